@@ -87,7 +87,7 @@ export const splitOnce = (line: string, separator: string): readonly [string, st
 }
 
 /** A piece of a line, with the emphasis that it gets where there are colours. */
-export interface Toned {
+export interface StyledText {
   readonly text: string
   readonly tone?: 'strong' | 'faint' | 'good' | 'warning' | 'bad'
 }

@@ -3,7 +3,7 @@ import { carryOut } from '../../src/apply/carry-out.js'
 import type { ApplyContext } from '../../src/apply/context.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { planRun } from '../../src/plan/make-plan.js'
-import { stagesBeforeNextLook, type Stage, type StageKind } from '../../src/plan/stage.js'
+import { stagesBeforeReplan, type Stage, type StageKind } from '../../src/plan/stage.js'
 import { readyOf, stagesOf } from '../plan/acts.js'
 import { changed, running, service, unit } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
@@ -35,7 +35,7 @@ const recorded = async (
     (_, { label }) => ({ stdout: label.startsWith('inspect') ? ACTIVE : '' }),
     plan,
   )
-  await carryOut('deploy', choose(stagesBeforeNextLook(plan.stages)), {
+  await carryOut('deploy', choose(stagesBeforeReplan(plan.stages)), {
     ...context,
     credentials: [],
     desired,
@@ -55,29 +55,32 @@ const recorded = async (
   return [...ran].sort()
 }
 
-describe.each(Object.entries(WORLDS))('law 11: nothing is done outside of the stages of %s', (_, world) => {
-  const stages = stagesBeforeNextLook(stagesOf(planRun(desired, world, { now: w.now }).plan))
+describe.each(Object.entries(WORLDS))(
+  'planned changes only: nothing is done outside of the stages of %s',
+  (_, world) => {
+    const stages = stagesBeforeReplan(stagesOf(planRun(desired, world, { now: w.now }).plan))
 
-  it('does of all stages what is done of each of them alone', async () => {
-    expect(stages).not.toEqual([])
-    const alone = await Promise.all(stages.map((stage) => recorded(world, () => [stage])))
-    expect(await recorded(world)).toEqual(alone.flat().sort())
-    expect(await recorded(world, () => [])).toEqual([])
-  })
+    it('does of all stages what is done of each of them alone', async () => {
+      expect(stages).not.toEqual([])
+      const alone = await Promise.all(stages.map((stage) => recorded(world, () => [stage])))
+      expect(await recorded(world)).toEqual(alone.flat().sort())
+      expect(await recorded(world, () => [])).toEqual([])
+    })
 
-  it('touches no member that has no item', async () => {
-    for (const stage of stages) {
-      // The engine is given the plan.
-      if (stage.kind === 'roll' || stage.kind === 'revert-leftovers') continue
-      for (const member of w.names) {
-        const items = stage.items.filter((item) => item.member !== member)
-        if (items.length === 0) continue
-        const ran = await recorded(world, () => [{ ...stage, items } as Stage])
-        expect(ran.filter((line) => line.startsWith(`${member}:`))).toEqual([])
+    it('touches no member that has no item', async () => {
+      for (const stage of stages) {
+        // The engine is given the plan.
+        if (stage.kind === 'roll' || stage.kind === 'revert-leftovers') continue
+        for (const member of w.names) {
+          const items = stage.items.filter((item) => item.member !== member)
+          if (items.length === 0) continue
+          const ran = await recorded(world, () => [{ ...stage, items } as Stage])
+          expect(ran.filter((line) => line.startsWith(`${member}:`))).toEqual([])
+        }
       }
-    }
-  })
-})
+    })
+  },
+)
 
 describe('stages that are carried out', () => {
   it('say that they touch hosts before they do, and notes of ours do not count', async () => {

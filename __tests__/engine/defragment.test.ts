@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { timeForDatabase } from '../../src/cluster/sizes.js'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
-import type { ClusterView, RollListener, RollTask, RollWorld } from '../../src/engine/port.js'
+import type { ClusterView, RollListener, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
 import { mentioning } from '../plan/findings.js'
@@ -19,7 +19,7 @@ const defragmenting = () => {
     clusterId: CLUSTER_ID,
     minorUpgrade: false,
   }
-  const go = (world: Partial<RollWorld> = {}, signal = run.signal, listener: RollListener = {}) =>
+  const go = (world: Partial<ClusterDriver> = {}, signal = run.signal, listener: RollListener = {}) =>
     defragmentEngine(task, POLICY, { ...run.world, ...world }, signal, DEFRAGMENT_RULES, listener)
   const touched = () => calls().filter((call) => /^(?:defragment|moveLeader) /.test(call))
   return { cluster, run, go, touched }
@@ -27,9 +27,12 @@ const defragmenting = () => {
 
 /** Every look as if this were so. */
 const seeing =
-  (look: RollWorld['look'], change: (view: ClusterView) => Partial<ClusterView>): RollWorld['look'] =>
+  (
+    observe: ClusterDriver['observe'],
+    change: (view: ClusterView) => Partial<ClusterView>,
+  ): ClusterDriver['observe'] =>
   async () => {
-    const view = await look()
+    const view = await observe()
     return { ...view, ...change(view) }
   }
 
@@ -97,7 +100,7 @@ describe('a defragmentation', () => {
   it('that is cancelled says that etcd finishes by itself', async () => {
     const { go, run } = defragmenting()
     const controller = new AbortController()
-    const stuck: RollWorld['look'] = seeing(run.world.look, ({ members }) => ({
+    const stuck: ClusterDriver['observe'] = seeing(run.world.observe, ({ members }) => ({
       members: members.map((member) =>
         controller.signal.aborted && member.name === 'etcd-2' ? { ...member, ready: false } : member,
       ),
@@ -105,7 +108,7 @@ describe('a defragmentation', () => {
     const failure = await failureOf(
       go(
         {
-          look: stuck,
+          observe: stuck,
           defragment: () => {
             controller.abort()
             return Promise.reject(new Error('cancelled'))
@@ -124,7 +127,7 @@ describe('a defragmentation', () => {
     const raised = (alarm: string) => async () => {
       const { go, run } = defragmenting()
       return go({
-        look: seeing(run.world.look, ({ members }) => ({
+        observe: seeing(run.world.observe, ({ members }) => ({
           alarms: [{ memberId: members[1]!.status!.memberId, alarm }],
         })),
       })

@@ -29,14 +29,14 @@ describe('a member that works with old members', () => {
   it('is the reason where it does not become healthy', async () => {
     const { go, run } = setUp(['good', 'deaf', 'good'], '3.6.14')
     // Its release is not what is changed.
-    const look = async (closely?: readonly string[]) => {
-      const view = await run.world.look(closely)
+    const observe = async (closely?: readonly string[]) => {
+      const view = await run.world.observe(closely)
       const members = view.members.map((member) =>
         member.status ? { ...member, status: { ...member.status, version: '3.6.14' } } : member,
       )
       return { ...view, members }
     }
-    const { message, facts } = await failureOf(go({ look, oldMembers: () => Promise.resolve(SAYS) }))
+    const { message, facts } = await failureOf(go({ observe, oldMembers: () => Promise.resolve(SAYS) }))
     expect(message).toContain(`etcd-2 ${SAYS}; `)
     expect(facts.next).toContain(OLD_MEMBERS_ADVICE)
   })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
-import type { HostReading, RollPolicy, RollWorld } from '../../src/engine/port.js'
+import type { HostReading, RollPolicy, ClusterDriver } from '../../src/engine/port.js'
 import {
   finishTurnsEngine,
   RESTART_RULES,
@@ -17,7 +17,7 @@ const UNREADABLE: HostReading = { signals: { clientPort: { ok: false, reason: 'b
 const isUpdated = ({ files }: Host): boolean => files.id === 'new'
 
 const failingAfter =
-  (name: string): RollWorld['hook'] =>
+  (name: string): ClusterDriver['hook'] =>
   (when, member) =>
     when === 'after' && member === name ? Promise.reject(new Error('exit status 1')) : Promise.resolve(true)
 
@@ -31,7 +31,7 @@ const gated = (read: (host: Host, now: number) => HostReading, version?: string)
       cluster.now,
     ),
   )
-  const roll = (world: Partial<RollWorld> = {}, policy: Partial<RollPolicy> = {}) => {
+  const roll = (world: Partial<ClusterDriver> = {}, policy: Partial<RollPolicy> = {}) => {
     for (const host of cluster.hosts) host.prepared = true
     return go({ health, ...world }, policy, run.signal, { leftOut: (text) => warnings.push(text) })
   }
@@ -116,7 +116,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
     }
     /** `afterHook` is the state in which `after-member` leaves the port; undefined means no hook. */
     const engineArguments = (afterHook?: HostReading | Error) => {
-      const hook: RollWorld['hook'] = (when, member) => {
+      const hook: ClusterDriver['hook'] = (when, member) => {
         if (when === 'before' || !afterHook) return Promise.resolve(false)
         if (afterHook instanceof Error) return Promise.reject(afterHook)
         hooked.push(member)
@@ -200,7 +200,7 @@ describe('a roll completes', () => {
     // With this interval, a member has always started by the second look.
     const policy = { soakMs: 0, pollMs: 1000 }
     await Promise.all([roll({}, policy), plain.go({}, policy)])
-    const looks = ({ done }: typeof run) => done.filter(({ name }) => name === 'look').length
+    const looks = ({ done }: typeof run) => done.filter(({ name }) => name === 'observe').length
     expect(reads).toBe(6)
     expect(looks(run)).toBe(looks(plain.run))
   })
@@ -248,8 +248,8 @@ describe('an error of a rule on the whole cluster', () => {
   /** Rolls while etcd-3 reports another raft term whenever `differs` holds for etcd-2. */
   const rollWithOtherTerm = (differs: (host: Host, now: number) => boolean) => {
     const { roll, run, cluster } = gated(() => portReading(true))
-    const look: RollWorld['look'] = async (closely) => {
-      const view = await run.world.look(closely)
+    const observe: ClusterDriver['observe'] = async (closely) => {
+      const view = await run.world.observe(closely)
       const third = view.members[2]!
       if (!third.status || !differs(cluster.hosts[1]!, cluster.now)) return view
       return {
@@ -257,7 +257,7 @@ describe('an error of a rule on the whole cluster', () => {
         members: view.members.with(2, { ...third, status: { ...third.status, raftTerm: '99' } }),
       }
     }
-    return roll({ look })
+    return roll({ observe })
   }
 
   it('stops the roll without a rollback if it is new', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { RollPolicy, RollTask, RollWorld } from '../../src/engine/port.js'
-import { type Prove, RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
+import type { RollPolicy, RollTask, ClusterDriver } from '../../src/engine/port.js'
+import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
 import { mentioning } from '../plan/findings.js'
@@ -25,7 +25,7 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
     clusterId,
     minorUpgrade: false,
   }
-  const taken: Prove = (member, { beside, serves }) => {
+  const taken: VerifyCertificate = (member, { beside, serves }) => {
     asked.push(`${member} by ${beside.join(' ') || 'nobody'}${serves ? '' : ', peers alone'}`)
     return Promise.resolve()
   }
@@ -35,8 +35,8 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
     policy = {},
     signal = run.signal,
   }: {
-    readonly prove?: Prove
-    readonly world?: Partial<RollWorld>
+    readonly prove?: VerifyCertificate
+    readonly world?: Partial<ClusterDriver>
     readonly policy?: Partial<RollPolicy>
     readonly signal?: AbortSignal
   } = {}) =>
@@ -52,7 +52,7 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
 
 const exchange = (member: string) => [`arm ${member}`, `swap ${member}`, `disarm ${member}`]
 const refusing =
-  (...names: readonly string[]): Prove =>
+  (...names: readonly string[]): VerifyCertificate =>
   (member) =>
     names.includes(member)
       ? Promise.reject(new Failure({ what: 'refused', why: 'bad certificate' }))
@@ -96,7 +96,7 @@ describe('a renewal', () => {
   it('asks once more where a connection failed by chance', async () => {
     const { go } = renewing()
     let tries = 0
-    const prove: Prove = () =>
+    const prove: VerifyCertificate = () =>
       ++tries === 1 ? Promise.reject(new Error('read ECONNRESET')) : Promise.resolve()
     expect((await go({ prove })).rolled).toHaveLength(3)
   })
@@ -167,14 +167,14 @@ describe('a renewal', () => {
 
   it('is none of the business of alarms and full databases', async () => {
     const { go, run } = renewing()
-    const look = async () => {
-      const view = await run.world.look()
+    const observe = async () => {
+      const view = await run.world.observe()
       const members = view.members.map((member) =>
         member.status ? { ...member, status: { ...member.status, dbSize: 99, dbSizeQuota: 100 } } : member,
       )
       return { ...view, members, alarms: [{ memberId: view.members[0]!.status!.memberId, alarm: 'NOSPACE' }] }
     }
-    expect((await go({ world: { look } })).rolled).toHaveLength(3)
+    expect((await go({ world: { observe } })).rolled).toHaveLength(3)
   })
 })
 
@@ -185,7 +185,7 @@ describe('a renewal of members that are cut off', () => {
   const deafUntil =
     (enough: number, { run, cluster }: ReturnType<typeof renewing>) =>
     async () => {
-      const view = await run.world.look()
+      const view = await run.world.observe()
       if (cluster.hosts.filter(({ files }) => files.id === 'new').length >= enough) return view
       const members = view.members.map((member) => ({
         ...member,
@@ -201,7 +201,7 @@ describe('a renewal of members that are cut off', () => {
   it('waits for no quorum, which comes of it', async () => {
     const world = renewing(CUT, '')
     const began = world.cluster.now
-    const result = await world.go({ world: { look: deafUntil(2, world) } })
+    const result = await world.go({ world: { observe: deafUntil(2, world) } })
     expect(result.rolled).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
     expect(world.asked).toEqual([
       'etcd-1 by nobody, peers alone',
@@ -214,7 +214,7 @@ describe('a renewal of members that are cut off', () => {
 
   it('leaves it to the next plan to say why no quorum came of it', async () => {
     const world = renewing(CUT, '')
-    expect((await world.go({ world: { look: deafUntil(4, world) } })).rolled).toHaveLength(3)
+    expect((await world.go({ world: { observe: deafUntil(4, world) } })).rolled).toHaveLength(3)
     expect(world.run.said.at(-1)).toMatch(/^the new certificates are served, but etcd-1: /)
   })
 
@@ -236,8 +236,8 @@ describe('a renewal of members that are cut off', () => {
     const world = renewing({ 'etcd-1': { roll: false }, 'etcd-2': { roll: false } })
     const host = world.cluster.hosts[2]!
     world.cluster.takeDown(host, 'other', true)
-    const look = async () => {
-      const view = await world.run.world.look()
+    const observe = async () => {
+      const view = await world.run.world.observe()
       const members = view.members.map((member) =>
         member.name === 'etcd-1'
           ? { ...member, peers: (member.peers ?? []).filter((id) => id !== host.memberId) }
@@ -245,7 +245,7 @@ describe('a renewal of members that are cut off', () => {
       )
       return { ...view, members }
     }
-    const failure = await failureOf(world.go({ world: { look } }))
+    const failure = await failureOf(world.go({ world: { observe } }))
     expect(failure.facts).toMatchObject({ where: 'etcd-1', why: missingLink('etcd-3') })
     expect(failure.facts.what).toMatchInlineSnapshot(
       `"the new certificates are served, but the cluster is not healthy"`,

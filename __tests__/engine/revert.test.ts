@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterView, RollTask, RollWorld } from '../../src/engine/port.js'
+import type { ClusterView, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
 import { CLUSTER_ID } from '../simulation/look.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
-type Left = Awaited<ReturnType<NonNullable<RollWorld['leftChange']>>>
+type Left = Awaited<ReturnType<NonNullable<ClusterDriver['leftChange']>>>
 
 /** A renewal was killed when it had exchanged the pair of etcd-2: what is to be settled is as asked. */
 const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = false) => {
@@ -28,8 +28,8 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = f
   }
   const leftChange = () => (left instanceof Error ? Promise.reject(left) : Promise.resolve(left))
   const go = <T>(
-    way: (task: RollTask, policy: typeof POLICY, world: RollWorld, signal: AbortSignal) => Promise<T>,
-    world: Partial<RollWorld> = {},
+    way: (task: RollTask, policy: typeof POLICY, world: ClusterDriver, signal: AbortSignal) => Promise<T>,
+    world: Partial<ClusterDriver> = {},
   ) => way(task, POLICY, { ...run.world, leftChange, ...world }, run.signal)
   const did = () => calls().slice(2)
   return { cluster, run, host, go, did, took: () => cluster.now - began }
@@ -37,9 +37,9 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = f
 
 /** Nobody has a quorum, and etcd-2 is like this. */
 const helpless =
-  (world: RollWorld, subState = 'start', mainPid = 7) =>
+  (world: ClusterDriver, subState = 'start', mainPid = 7) =>
   async (): Promise<ClusterView> => {
-    const view = await world.look()
+    const view = await world.observe()
     const members = view.members.map((member) => ({
       ...member,
       status: undefined,
@@ -99,7 +99,7 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
 
   it('waits for no quorum, which cannot be there yet, where it had ended before', async () => {
     const { go, did, run, took } = await killed('started', '')
-    expect(await go(finishEarlier, { look: helpless(run.world) })).toEqual([])
+    expect(await go(finishEarlier, { observe: helpless(run.world) })).toEqual([])
     expect(did()).toEqual(['disarm etcd-2'])
     expect(took()).toBeLessThan(POLICY.timeoutMs)
   })
@@ -115,7 +115,7 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     ['it has ended with that one, too', 'started', 'auto-restart', 0],
   ] as const)('is reverted at once without a quorum where %s', async (_name, left, subState, pid) => {
     const { go, did, run, took } = await killed(left, '')
-    expect(await go(finishEarlier, { look: helpless(run.world, subState, pid) })).toEqual(['etcd-2'])
+    expect(await go(finishEarlier, { observe: helpless(run.world, subState, pid) })).toEqual(['etcd-2'])
     expect(did()).toEqual(['revert etcd-2', 'audit etcd-2'])
     expect(took()).toBeLessThan(POLICY.timeoutMs)
   })

@@ -192,7 +192,7 @@ describe('roll', () => {
     const { go, calls, run, cluster } = setUp(['good', 'good', 'good'])
     const [first, , third] = cluster.hosts
     cluster.takeDown(third!, 'other', true)
-    const failure = await failureOf(go({ look: withoutLink(run.world, first!.name, third!.memberId) }))
+    const failure = await failureOf(go({ observe: withoutLink(run.world, first!.name, third!.memberId) }))
     expect(failure.facts).toMatchObject({ where: 'etcd-1', why: missingLink('etcd-3') })
     expect(failure.facts.what).toMatchInlineSnapshot(
       `"the cluster is not healthy after etcd-3 was updated (etcd-3 itself is healthy)"`,
@@ -209,9 +209,11 @@ describe('roll', () => {
   it('puts a member back that was healthy and comes back without a link', async () => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'])
     const [first, second] = cluster.hosts
-    const look = async () =>
-      second!.files.id === 'old' ? run.world.look() : withoutLink(run.world, first!.name, second!.memberId)()
-    const failure = await failureOf(go({ look }, { soakMs: 0 }))
+    const observe = async () =>
+      second!.files.id === 'old'
+        ? run.world.observe()
+        : withoutLink(run.world, first!.name, second!.memberId)()
+    const failure = await failureOf(go({ observe }, { soakMs: 0 }))
     expect(failure.facts).toMatchObject({ where: 'etcd-2', why: missingLink('etcd-2') })
     expect(failure.facts.why).toMatch(/^etcd-1: /)
     expect(failure.result.reverted).toBe('etcd-2')

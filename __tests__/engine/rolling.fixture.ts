@@ -1,5 +1,5 @@
 import { ROLL_RULES } from '../../src/engine/engine.js'
-import type { RollListener, RollPolicy, RollTask, RollWorld } from '../../src/engine/port.js'
+import type { RollListener, RollPolicy, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { rollEngine } from '../../src/engine/roll.js'
 import { RollFailure, rollFailure } from '../../src/engine/stop.js'
 import { createState } from '../../src/engine/work.js'
@@ -42,7 +42,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
     minorUpgrade: version.startsWith('3.6'),
   }
   const go = (
-    world: Partial<RollWorld> = {},
+    world: Partial<ClusterDriver> = {},
     policy: Partial<RollPolicy> = {},
     signal = run.signal,
     listener: RollListener = {},
@@ -58,7 +58,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
     return failureOf(go({ [name]: call }, policy, controller.signal))
   }
   const calls = () =>
-    run.done.filter(({ name }) => name !== 'look').map(({ name, member }) => `${name} ${member}`.trim())
+    run.done.filter(({ name }) => name !== 'observe').map(({ name, member }) => `${name} ${member}`.trim())
   return { cluster, run, task, go, goUntil, calls }
 }
 
@@ -82,8 +82,8 @@ export const defaultAdvice = (cancelled = false): string | undefined => {
 export const missingLink = (to: string): unknown => mentioning('connection', to, '"dial"')
 
 /** One way alone: what that member opens to the other one never arrives. */
-export const withoutLink = (world: RollWorld, from: string, to: string) => async () => {
-  const view = await world.look()
+export const withoutLink = (world: ClusterDriver, from: string, to: string) => async () => {
+  const view = await world.observe()
   const members = view.members.map((member) =>
     member.name === from ? { ...member, peers: (member.peers ?? []).filter((id) => id !== to) } : member,
   )

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RollListener, RollWorld } from '../../src/engine/port.js'
+import type { RollListener, ClusterDriver } from '../../src/engine/port.js'
 import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
 import { mentioning } from '../plan/findings.js'
 import { defaultAdvice, failureOf, POLICY, setUp } from './rolling.fixture.js'
@@ -9,8 +9,8 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
   const setting = setUp(['good', 'good', 'good'])
   const { run, task, calls } = setting
   let looks = 0
-  const look: RollWorld['look'] = async (closely) => {
-    const view = await run.world.look(closely)
+  const observe: ClusterDriver['observe'] = async (closely) => {
+    const view = await run.world.observe(closely)
     const ready = !isSlow(calls(), ++looks)
     return {
       ...view,
@@ -19,7 +19,7 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
       ),
     }
   }
-  const restart = (listener: RollListener = {}, more: Partial<RollWorld> = {}, closed = () => {}) =>
+  const restart = (listener: RollListener = {}, more: Partial<ClusterDriver> = {}, closed = () => {}) =>
     restartEngine({
       isDue: () => Promise.resolve(true),
       openTurn: () => Promise.resolve(),
@@ -29,12 +29,12 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
     })(
       { ...task, act: 'restart', members: task.members.map((one) => ({ ...one, version: '' })) },
       POLICY,
-      { ...run.world, look, ...more },
+      { ...run.world, observe, ...more },
       run.signal,
       RESTART_RULES,
       listener,
     )
-  return { ...setting, look, restart }
+  return { ...setting, observe, restart }
 }
 
 describe('a failed gate', () => {
@@ -47,8 +47,8 @@ describe('a failed gate', () => {
   })
 
   it('does so after a revert, too', async () => {
-    const { go, look } = withSlowLeader((calls) => calls.includes('swap etcd-2'))
-    expect((await failureOf(go({ look }))).facts.next).toEqual(mentioning('etcd-1', 'diagnose'))
+    const { go, observe } = withSlowLeader((calls) => calls.includes('swap etcd-2'))
+    expect((await failureOf(go({ observe }))).facts.next).toEqual(mentioning('etcd-1', 'diagnose'))
   })
 
   it('does not if the member is down', async () => {
@@ -58,11 +58,11 @@ describe('a failed gate', () => {
   })
 })
 
-describe('law 21: the comparison of data before the first restart', () => {
+describe('verified success: the comparison of data before the first restart', () => {
   it('is named as left out, with the member that goes first and why', async () => {
-    const { go, look } = withSlowLeader((calls) => !calls.includes('restart etcd-1'))
+    const { go, observe } = withSlowLeader((calls) => !calls.includes('restart etcd-1'))
     const said: string[] = []
-    const { rolled } = await go({ look }, {}, undefined, { leftOut: (text) => said.push(text) })
+    const { rolled } = await go({ observe }, {}, undefined, { leftOut: (text) => said.push(text) })
     expect(rolled[0]).toBe('etcd-1')
     expect(said).toEqual([mentioning('not compared', 'etcd-1', 'goes first', 'linearizable')])
   })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ROLL_RULES } from '../../src/engine/engine.js'
-import type { RollPolicy, RollWorld } from '../../src/engine/port.js'
+import type { RollPolicy, ClusterDriver } from '../../src/engine/port.js'
 import { cancelledBefore, rollFailure, thenRunAgain } from '../../src/engine/stop.js'
 import { createState } from '../../src/engine/work.js'
 
@@ -16,7 +16,7 @@ const workOn = (...members: readonly ReturnType<typeof member>[]) =>
   createState(
     { members, clusterId: 'abc', minorUpgrade: false },
     {} as RollPolicy,
-    { now: () => 0 } as RollWorld,
+    { now: () => 0 } as ClusterDriver,
     new AbortController().signal,
     ROLL_RULES,
     {},

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
-import type { RollWorld } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/port.js'
 import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { mentioning } from '../plan/findings.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
@@ -17,8 +17,8 @@ describe('a restart before the first healthy look', () => {
   ] as const)('stops $act at that member', async ({ act, during, engine, rules }) => {
     const { run, task, calls } = setUp(['good', 'good', 'good'], '')
     // The second member is changed after a look that asked no host.
-    const look: RollWorld['look'] = async (closely) => {
-      const view = await run.world.look(closely)
+    const observe: ClusterDriver['observe'] = async (closely) => {
+      const view = await run.world.observe(closely)
       if (!calls().includes(`${during} etcd-3`)) return view
       const members = view.members.map((member) =>
         member.name === 'etcd-3' ? { ...member, mainPid: member.mainPid + 1 } : member,
@@ -26,7 +26,7 @@ describe('a restart before the first healthy look', () => {
       return { ...view, members }
     }
     const { facts, result } = await failureOf(
-      engine({ ...task, act }, POLICY, { ...run.world, look }, run.signal, rules),
+      engine({ ...task, act }, POLICY, { ...run.world, observe }, run.signal, rules),
     )
     expect(facts).toMatchObject({ where: 'etcd-3', why: mentioning('has restarted') })
     expect(result).toMatchObject({ rolled: ['etcd-2'], untouched: ['etcd-1'] })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PhaseSpan } from '../../src/cluster/roll/phase.js'
-import type { RollListener, RollWorld } from '../../src/engine/port.js'
+import type { RollListener, ClusterDriver } from '../../src/engine/port.js'
 import { nextMember } from '../../src/engine/work.js'
 import { mentioning } from '../plan/findings.js'
 import type { Behaviour } from '../simulation/host.js'
@@ -88,7 +88,7 @@ describe('nextMember', () => {
 })
 
 /** Rolls three simulated members, led by etcd-1, and gives all that a listener heard. */
-const heard = async (behaviours: readonly Behaviour[], more: Partial<RollWorld> = {}) => {
+const heard = async (behaviours: readonly Behaviour[], more: Partial<ClusterDriver> = {}) => {
   const spans: PhaseSpan[] = []
   const waited: string[] = []
   const decided: string[] = []

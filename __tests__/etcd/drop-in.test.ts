@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type DropInWish, planDropIn, startAfterDropIn } from '../../src/etcd/drop-in/drop-in.js'
+import { type DropInSpec, planDropIn, startAfterDropIn } from '../../src/etcd/drop-in/drop-in.js'
 import { SNAPSHOT_COUNT } from '../../src/etcd/releases/upgrade-flags.js'
 import { resolveSettings } from '../../src/etcd/settings/settings.js'
 import { foreignSettings, type ForeignStart } from '../../src/etcd/unit/foreign-start.js'
@@ -7,7 +7,7 @@ import { expectWording } from '../plan/findings.js'
 
 const folder = '/etc/systemd/system/etcd.service.d'
 type Texts = Record<string, string | undefined>
-type Wish = Partial<DropInWish>
+type Wish = Partial<DropInSpec>
 
 const unit = (line: string, path = '/lib/etcd.service') => ({ path, text: `[Service]\nExecStart=${line}\n` })
 const started = (line: string, variables: Texts = {}, running?: string): ForeignStart => ({

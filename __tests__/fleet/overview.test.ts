@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { makeOverview, overviewFailure, overviewLines, overviewPage } from '../../src/fleet/overview.js'
-import { parseTold, readReports, type Told } from '../../src/fleet/reports.js'
+import { parseReportSummary, readReports, type ReportSummary } from '../../src/fleet/reports.js'
 import { renderReportJson } from '../../src/report/json.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { blockedPlan, endpoint, outcome, rollPlan, sick, verdict } from '../report/samples.js'
@@ -21,7 +21,7 @@ const planned = (name: string, more: Partial<Outcome> = {}): string =>
 const overviewOf = (names: readonly string[], texts: readonly string[]) =>
   makeOverview(
     names.map((name) => ({ name, wave: 1 })),
-    { told: texts.map((text) => parseTold(text) as Told), unreadable: [] },
+    { summaries: texts.map((text) => parseReportSummary(text) as ReportSummary), unreadable: [] },
     NOW,
   )
 const rowOf = (...texts: readonly string[]) => overviewOf(['a'], texts).clusters[0]!
@@ -157,11 +157,11 @@ describe('the overview', () => {
 
   it('stays below 1 MiB, and keeps the worst', () => {
     const names = Array.from({ length: 10_000 }, (_, n) => `${'c'.repeat(50)}-${n}`)
-    const told = parseTold(report('a')) as Told
+    const summaries = parseReportSummary(report('a')) as ReportSummary
     const failure = (n: number) => (n < 5000 ? undefined : `${n} ${'<'.repeat(590)}`)
-    const reports = names.map((cluster, n) => ({ ...told, cluster, failure: failure(n) }))
+    const reports = names.map((cluster, n) => ({ ...summaries, cluster, failure: failure(n) }))
     const expected = names.map((name) => ({ name, wave: 1 }))
-    const page = overviewPage(makeOverview(expected, { told: reports, unreadable: [] }, NOW))
+    const page = overviewPage(makeOverview(expected, { summaries: reports, unreadable: [] }, NOW))
     expect(Buffer.byteLength(page)).toBeLessThan(1024 * 1024)
     expect(page).toContain('10000 clusters: 5000 red, 5000 green')
     expect(page).toContain(`| 🔴 red | ${names[5000]} |`)
@@ -187,8 +187,11 @@ describe('a folder of reports', () => {
       'x/summary.md': 'not a report',
     })
     symlinkSync(folder, join(folder, 'loop'))
-    expect(readReports(folder)).toMatchObject({ told: [{ cluster: 'a' }, { cluster: 'b' }], unreadable: [] })
-    expect(readReports(join(folder, 'missing'))).toEqual({ told: [], unreadable: [] })
+    expect(readReports(folder)).toMatchObject({
+      summaries: [{ cluster: 'a' }, { cluster: 'b' }],
+      unreadable: [],
+    })
+    expect(readReports(join(folder, 'missing'))).toEqual({ summaries: [], unreadable: [] })
   })
 
   it('names each file that cannot be used, which fails the overview', () => {
@@ -222,9 +225,13 @@ describe('a folder of reports', () => {
     (value) => {
       const whole = JSON.parse(report('a', listed(stored(1)))) as object
       for (const key of Object.keys(whole)) {
-        const told = parseTold(JSON.stringify({ ...whole, [key]: value }))
-        if (typeof told === 'string') continue
-        const overview = makeOverview([{ name: 'a', wave: 1 }], { told: [told], unreadable: [] }, NOW)
+        const summaries = parseReportSummary(JSON.stringify({ ...whole, [key]: value }))
+        if (typeof summaries === 'string') continue
+        const overview = makeOverview(
+          [{ name: 'a', wave: 1 }],
+          { summaries: [summaries], unreadable: [] },
+          NOW,
+        )
         expect(overviewPage(overview), key).not.toMatch(/undefined|NaN|object/)
       }
     },

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { plainLog } from '../../src/ci/log.js'
-import { type Manner, openLauncher } from '../../src/fleet/side-by-side.js'
+import { type Concurrency, openLauncher } from '../../src/fleet/side-by-side.js'
 
 /** Runs each script in a Node of its own. `mark` leaves a file, and `after` waits for one. */
 const launch = async (
   scripts: readonly string[],
-  manner: Partial<Manner>,
+  concurrency: Partial<Concurrency>,
   onLine?: (line: string) => void,
 ) => {
   const folder = mkdtempSync(join(tmpdir(), 'side-by-side-'))
@@ -25,7 +25,7 @@ const launch = async (
   const tools = `process.chdir(process.env.FOLDER); const say = console.error, mark = (n) => fs.writeFileSync(n, '')
     const after = (n, act) => fs.existsSync(n) ? act() : setTimeout(after, 20, n, act);`
   const calls = scripts.map((script, n) => ({ title: `run ${n}`, words: ['-e', tools + script] }))
-  const ends = await launcher.run(calls, { limit: 2, stopsAtFailure: false, isQuiet: false, ...manner })
+  const ends = await launcher.run(calls, { limit: 2, stopsAtFailure: false, isQuiet: false, ...concurrency })
   return { lines, ends }
 }
 

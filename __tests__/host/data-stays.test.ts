@@ -13,7 +13,7 @@ const contents = (path: string): string => {
 let host: Host | undefined
 afterEach(() => host?.remove())
 
-describe.skipIf(process.getuid?.() !== 0)('law 5: the data of a member stay as they are', () => {
+describe.skipIf(process.getuid?.() !== 0)('data preservation: the data of a member stay as they are', () => {
   test.each(Object.entries(WORKS))('%s', async (name, { go }) => {
     host = await hostFor(['sh'], name)
     const { dataDir, walDir } = withWal(host)

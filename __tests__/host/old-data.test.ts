@@ -40,7 +40,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     ])
   })
 
-  it('law 5: deletes only a folder that was set aside, and none during a restore or a move', async () => {
+  it('data preservation: deletes only a folder that was set aside, and none during a restore or a move', async () => {
     for (const name of ['member', 'member.removed-1', LINK]) await expect(remove(name)).rejects.toThrow()
     for (const sign of ['restore', 'previous/moves']) {
       put(`state/etcd/${sign}`)

@@ -230,7 +230,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     ['waits for a person', 'manual', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', true],
     ['had nothing to do', 'boot', 'Result=success ExecMainStartTimestampMonotonic=5', 'ended', false],
     ['was disabled since', 'boot', 'Result=exit-code UnitFileState=disabled', 'ended', false],
-  ])('law 24: a service that %s after the reboot', async (_, kind, facts, state, isOpen) => {
+  ])('service continuity: a service that %s after the reboot', async (_, kind, facts, state, isOpen) => {
     put('/var/lib/etcd-deploy/etcd/reboot', `earlier\nopen\nshop.service\t${kind}\n`)
     program('systemctl', `printf '%s\\n' ${facts}`)
     expect(await closeTurn(site(), 'reboot', 0)).toEqual(state ? [{ unit: 'shop.service', state }] : [])
@@ -239,7 +239,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     expect(stillDown).toEqual(isOpen ? [{ unit: 'shop.service', state }] : [])
   })
 
-  it('law 25: the file that the advice names gives up a service, for this turn alone', async () => {
+  it('actionable advice: the file that the advice names gives up a service, for this turn alone', async () => {
     const noteService = () => put('/var/lib/etcd-deploy/etcd/reboot', 'earlier\nopen\nshop.service\tmanual\n')
     const file = unwantedServicesFile('etcd')
     noteService()

@@ -3,7 +3,7 @@ import type { HostObserved } from '../../src/cluster/observed-host.js'
 import { renderUnit } from '../../src/etcd/unit/unit.js'
 import type { InputTexts } from '../../src/init/decisions.js'
 import { inputsForMembers, otherEtcdServices } from '../../src/init/describe.js'
-import { parseForLook } from '../../src/init/request.js'
+import { parseForSurvey } from '../../src/init/request.js'
 import { checkAuthority } from '../../src/pki/authority.js'
 import { issueForRequest, memberCertificateRequest } from '../../src/pki/issue.js'
 import { createCa } from '../../src/pki/new-ca.js'
@@ -14,7 +14,7 @@ const now = new Date()
 const ca = await createCa(now)
 const { authority } = checkAuthority(ca.certificatePem, ca.privateKeyPem(), now)
 const desiredFor = (texts: InputTexts) =>
-  parseForLook(
+  parseForSurvey(
     {
       hosts: '10.0.0.1,10.0.0.2,10.0.0.3',
       'ssh-private-key': userKey,

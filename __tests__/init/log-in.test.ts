@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import type { Dialog } from '../../src/init/dialog.js'
 import { knownHostsFor, logInConfirmingHostKeys } from '../../src/init/log-in.js'
 import type { InputTexts } from '../../src/init/decisions.js'
-import { parseForLook } from '../../src/init/request.js'
+import { parseForSurvey } from '../../src/init/request.js'
 import { fingerprint, openSshKey } from '../ssh/keys.js'
 import { lineFor, startServer, type TestServer, userKey } from '../ssh/server.js'
 import { answering } from './answers.js'
@@ -17,7 +17,7 @@ afterEach(() => Promise.all([host.close(), jump.close()]))
 
 const knownAfterLogin = async (dialog: Dialog, more: InputTexts = {}): Promise<string> => {
   const texts = { hosts: '127.0.0.1', 'ssh-port': String(host.port), 'ssh-private-key': userKey, ...more }
-  const { sessions, knownHosts } = await logInConfirmingHostKeys(parseForLook(texts, {}), {
+  const { sessions, knownHosts } = await logInConfirmingHostKeys(parseForSurvey(texts, {}), {
     env: {},
     dialog,
     keepSecret: () => {},

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { writeNewFiles } from '../../src/init/files.js'
 import type { InitRequest, InputTexts } from '../../src/init/decisions.js'
-import { parseForLook } from '../../src/init/request.js'
+import { parseForSurvey } from '../../src/init/request.js'
 import { keyFiles, nextSteps, terminalSteps } from '../../src/init/results.js'
 import { NEW_CLUSTER } from '../../src/init/survey.js'
 import { createCa } from '../../src/pki/new-ca.js'
@@ -42,7 +42,7 @@ const findings = (more: InputTexts = {}) => {
     'ca-key': ca.privateKeyPem(),
     ...more,
   }
-  return { inputs, isNewCluster: true, desired: parseForLook(inputs, {}).desired }
+  return { inputs, isNewCluster: true, desired: parseForSurvey(inputs, {}).desired }
 }
 
 it('stores only secrets, and the key of the CA in one environment', () => {

@@ -20,10 +20,10 @@ const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index
 const atHome = endpoints.map((endpoint, own) => ({ ...endpoint, own }))
 
 /** An endpoint as one runner sees it. `down` refuses connections, and `overloaded` lets requests time out. */
-type Manner = 'healthy' | 'slow' | 'overloaded' | 'down'
+type Concurrency = 'healthy' | 'slow' | 'overloaded' | 'down'
 
 /** etcdctl at a place from which the endpoints behave in these manners; remembers what was asked. */
-const place = (...manners: readonly Manner[]) => {
+const place = (...manners: readonly Concurrency[]) => {
   const asked: string[] = []
   const run: RunEtcdctl = async (argv) => {
     const url = argv[1]!.slice('--endpoints='.length)
@@ -189,7 +189,7 @@ const wait = async (looks: readonly HealthVerdict[], timeoutMs: number, signal?:
   const said: string[] = []
   let count = 0
   const last = await waitHealthy({
-    look: () => Promise.resolve(looks[Math.min(count++, looks.length - 1)]!),
+    observe: () => Promise.resolve(looks[Math.min(count++, looks.length - 1)]!),
     timeoutMs,
     everyMs: 1,
     onWaiting: (text) => said.push(text),

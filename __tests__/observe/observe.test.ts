@@ -42,9 +42,9 @@ const world = (...answers: readonly (readonly [version: string, answer: CommandR
     isLeader: index === 0,
   }))
   const cluster: ClusterObserved = { clusterId: 'c', members: [], statuses }
-  const look = (to: string) =>
+  const observe = (to: string) =>
     observeUpgrade({ ...desired, release: { ...desired.release, version: to } }, hosts, cluster)
-  return { look, ran }
+  return { observe, ran }
 }
 
 describe('what only one upgrade needs to know', () => {
@@ -60,8 +60,8 @@ describe('what only one upgrade needs to know', () => {
     ['3.6.14', ['3.4.23', '3.4.23'], 2],
     ['3.7.1', ['3.5.33', '3.5.33'], 6],
   ])('is asked for %s of members with %j alone: of %i', async (to, versions, count) => {
-    const { look, ran } = world(...versions.map((version) => [version, CLEAN] as const))
-    const facts = await look(to)
+    const { observe, ran } = world(...versions.map((version) => [version, CLEAN] as const))
+    const facts = await observe(to)
     expect(ran).toHaveLength(count)
     expect(facts === undefined).toBe(count === 0)
   })
@@ -72,18 +72,18 @@ describe('what only one upgrade needs to know', () => {
     ['told by the one that can', [new Error('lost'), ON], { authentication: true }],
     ['told by nobody', [failing('Error: context deadline exceeded'), new Error('lost')], undefined],
   ])('authentication is %s', async (_name, answers, facts) => {
-    const { look } = world(...answers.map((answer) => ['3.4.23', answer] as const))
-    expect(await look('3.5.33')).toEqual(facts)
+    const { observe } = world(...answers.map((answer) => ['3.4.23', answer] as const))
+    expect(await observe('3.5.33')).toEqual(facts)
   })
 
   it('v2 data is looked for on every member, by the tool of what it runs', async () => {
-    const { look, ran } = world(
+    const { observe, ran } = world(
       ['3.5.33', CLEAN],
       ['3.5.33', DIRTY],
       ['3.5.33', new Error('the host is away.')],
     )
     const [first, second, third] = members.map(({ name }) => name)
-    expect(await look('3.6.14')).toEqual({
+    expect(await observe('3.6.14')).toEqual({
       // No pages of a database are in these answers.
       rows: [first, second, third].map((member) => ({ member, rows: [] })),
       v2: [

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest'
 import type { HashKvEntry, StatusEntry } from '../../src/cluster/status/answers.js'
-import { compareSnapshotSource, type Witness } from '../../src/observe/snapshot-source.js'
+import { compareSnapshotSource, type DataSource } from '../../src/observe/snapshot-source.js'
 
 /** A member: its answers to HashKV in turn, of which the last one repeats. A text is an error. */
-interface Told {
+interface ReportSummary {
   readonly says: readonly (number | string | Partial<HashKvEntry>)[]
   readonly version?: string
   readonly isDown?: true
 }
-const has = (...says: Told['says']): Told => ({ says })
-const DOWN: Told = { says: [], isDown: true }
+const has = (...says: ReportSummary['says']): ReportSummary => ({ says })
+const DOWN: ReportSummary = { says: [], isDown: true }
 
 /** Compares `a` with the members after it; `b` leads. Returns the result, and who hashed at which revision. */
-const compare = async (...told: readonly Told[]) => {
+const compare = async (...told: readonly ReportSummary[]) => {
   const asked: string[] = []
-  const [source, ...others] = told.map(({ says, version = '3.6.15', isDown }, index): Witness => {
+  const [source, ...others] = told.map(({ says, version = '3.6.15', isDown }, index): DataSource => {
     const name = 'abcde'[index]!
     const status = { clusterId: '1', memberId: name, leader: 'b', version, isLearner: false } as StatusEntry
     let turn = 0
@@ -39,7 +39,7 @@ const compare = async (...told: readonly Told[]) => {
 const IDLE = has({ compactRevision: '9' })
 
 describe('compareSnapshotSource', () => {
-  it.each<readonly [string, readonly Told[], string, string]>([
+  it.each<readonly [string, readonly ReportSummary[], string, string]>([
     ['asks one follower and spares the leader', [has(1), has(1), has(1)], 'same ac', 'a0 c9'],
     ['asks the leader if no follower answers', [has(1), has(1), DOWN], 'same ab', 'a0 b9'],
     ['lets a third outvote the source', [has(2), has(1), has(1)], 'differ a cb', 'a0 c9 b9 a0 c9 b9'],

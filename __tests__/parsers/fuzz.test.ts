@@ -40,8 +40,8 @@ describe('what is wrong is seen', () => {
       /RangeError/,
     ],
     [
-      'a law that does not hold',
-      { law: (text) => (text.includes('"') ? 'a quote' : undefined) },
+      'an invariant that does not hold',
+      { invariant: (text) => (text.includes('"') ? 'a quote' : undefined) },
       /: a quote$/,
     ],
   ])('%s', (_, more, report) => expect(fuzz(parser(more), 1000, 1)).toMatch(report))

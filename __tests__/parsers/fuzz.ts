@@ -10,7 +10,7 @@ export const SEED = 20_261_126
 const HANGS_MS = 5000
 
 /** What is wrong with how a reader takes a text, a sentence; undefined where nothing is. */
-export const wrongWith = ({ read, refuses, law }: Parser, text: string): string | undefined => {
+export const wrongWith = ({ read, refuses, invariant }: Parser, text: string): string | undefined => {
   const began = process.cpuUsage()
   try {
     read(text)
@@ -19,7 +19,7 @@ export const wrongWith = ({ read, refuses, law }: Parser, text: string): string 
     if (refuses === undefined) return `it threw a Failure: ${error.message}`
   }
   const took = process.cpuUsage(began).user / 1000
-  return took > HANGS_MS ? `it took ${took.toFixed(0)} ms` : law?.(text)
+  return took > HANGS_MS ? `it took ${took.toFixed(0)} ms` : invariant?.(text)
 }
 
 /** Tries a reader with so many texts. Gives a report with the smallest text that was found to be wrong; undefined: none was. */

@@ -12,7 +12,7 @@ export interface Parser {
   /** No longer text comes to it, characters; 1 MiB where not given. */
   readonly most?: number
   /** What has to hold of any text; gives a sentence where it does not. */
-  readonly law?: (text: string) => string | undefined
+  readonly invariant?: (text: string) => string | undefined
   /** How many of the fuzzing's cases it gets, compared with others; 1 where not given. Less for what takes long. */
   readonly share?: number
 }

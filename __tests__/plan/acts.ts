@@ -38,11 +38,14 @@ export const shortly = ({ kind, member, parts }: Act): string =>
 export const stagesOf = (plan: Plan): readonly Stage[] => (plan.kind === 'ready' ? plan.stages : [])
 
 /** A finding with whom it is about in a word. */
-export type Told = Omit<Finding, 'about'> & { readonly member: string }
+export type ReportSummary = Omit<Finding, 'about'> & { readonly member: string }
 
-export const told = ({ about, ...finding }: Finding): Told => ({ member: subjectName(about), ...finding })
+export const told = ({ about, ...finding }: Finding): ReportSummary => ({
+  member: subjectName(about),
+  ...finding,
+})
 
-export const findingsOf = (plan: Plan): readonly Told[] =>
+export const findingsOf = (plan: Plan): readonly ReportSummary[] =>
   plan.kind === 'blocked' ? plan.findings.map(told) : []
 
 /** The plan, which has to be one that may be done. */

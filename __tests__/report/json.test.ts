@@ -7,7 +7,7 @@ import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { planRun } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
-import { fromRecordedWorld, recordFacts } from '../../src/plan/record.js'
+import { fromRecordedObservation, recordFacts } from '../../src/plan/record.js'
 import { planDigest } from '../../src/plan/steps/digest.js'
 import { replayFile } from '../../src/replay.js'
 import { renderReportJson, replay, REPORT_SCHEMA } from '../../src/report/json.js'
@@ -187,6 +187,6 @@ describe('the names in a report', () => {
     const observed = changed({ 0: () => ({ handshake: { kind: 'broken' } }) }, { offlineData: [] })
     const { recorded } = JSON.parse(reportOf(observed))
     expect([recorded.observed.remains, recorded.observed.hosts[0].wire]).toEqual([[], { kind: 'broken' }])
-    expect(fromRecordedWorld(recorded.observed)).toEqual(observed)
+    expect(fromRecordedObservation(recorded.observed)).toEqual(observed)
   })
 })

@@ -41,7 +41,7 @@ describe('rollListener', () => {
     ])
   })
 
-  it('law 21: warns of a check that was left out, and keeps it for the verdict', () => {
+  it('verified success: warns of a check that was left out, and keeps it for the verdict', () => {
     const warnings: string[] = []
     const run = {
       progress: {},

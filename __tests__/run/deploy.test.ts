@@ -7,7 +7,7 @@ import type { Stage } from '../../src/plan/stage.js'
 import { bootstrapMarker } from '../../src/plan/state/bootstrap-marker.js'
 import { withToken } from '../../src/plan/unset-inputs/release-and-token.js'
 import { planLines } from '../../src/report/lines.js'
-import { decideNextStep, repeatLookWhileBlocked, progressGuard } from '../../src/run/deploy/deploy.js'
+import { decideNextStep, retryWhileBlocked, progressGuard } from '../../src/run/deploy/deploy.js'
 import type { Run } from '../../src/run/run.js'
 import { running } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
@@ -204,7 +204,7 @@ const unsettled: Observed = {
 /** Looks that are blocked until the one with this number, counted from 1. */
 const look = async (first: Observed, passesAt: number, later = first) => {
   let looks = 1
-  const seen = await repeatLookWhileBlocked(
+  const seen = await retryWhileBlocked(
     first,
     () => looks < passesAt,
     () => {

@@ -21,7 +21,7 @@ const CLUSTER_VERSION_MS = 4_000
 
 /**
  * A small model of etcd on a few hosts, in virtual time: raft with elections, one independent writer, systemd units, the armed
- * timers of hosts. What breaks a law is written down at the tick at which it happens.
+ * timers of hosts. What breaks an invariant is written down at the tick at which it happens.
  */
 export class Cluster {
   readonly hosts: readonly Host[]
@@ -239,7 +239,9 @@ export class Cluster {
   #sample(): void {
     const down = noteHealth(this.hosts, (host) => this.isHealthy(host), this.now)
     if (down.length > 1) {
-      this.violations.push(`law 2: down by our hand at once: ${down.map(({ name }) => name).join(', ')}`)
+      this.violations.push(
+        `one voter at a time: down by our hand at once: ${down.map(({ name }) => name).join(', ')}`,
+      )
     }
   }
 }

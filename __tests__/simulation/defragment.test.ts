@@ -8,7 +8,7 @@ import { scenarios } from './scenario.js'
 import type { Engine } from './simulate.js'
 
 // slow/simulations.test.ts plays more of them.
-it('defragmentations in a simulated world hold the laws in 200 random scenarios', () =>
+it('defragmentations in a simulated world hold the invariants in 200 random scenarios', () =>
   playDefragmentations(200))
 
 const waiting = ({ members }: RollTask): readonly string[] =>
@@ -27,7 +27,7 @@ const asAScript: Engine = async (task, _, world, signal) => {
 
 /** Followers first, but all that are left at a time. */
 const together: Engine = async (task, _, world, signal) => {
-  const { members } = await world.look()
+  const { members } = await world.observe()
   const leader = members.find(({ status }) => status?.leader === status?.memberId)?.name
   const followers = waiting(task).filter((member) => member !== leader)
   await Promise.all(followers.map((member) => world.defragment(member, 60_000, signal)))
@@ -41,24 +41,28 @@ const withoutGate: Engine = (task, policy, world, signal) =>
     judgeCluster: () => PASSED,
   })
 
-describe('the simulation catches a defragmentation that breaks a law', () => {
+describe('the simulation catches a defragmentation that breaks an invariant', () => {
   it.each([
     {
       name: 'the leader without handing over',
       engine: asAScript,
-      law: /law 2: \S+ was defragmented while it led/,
+      invariant: /one voter at a time: \S+ was defragmented while it led/,
     },
-    { name: 'two at a time', engine: together, law: /law 2: down by our hand at once/ },
-    { name: 'no gate', engine: withoutGate, law: /law 2: \S+ defragmented while \S+ was unhealthy/ },
+    { name: 'two at a time', engine: together, invariant: /one voter at a time: down by our hand at once/ },
+    {
+      name: 'no gate',
+      engine: withoutGate,
+      invariant: /one voter at a time: \S+ defragmented while \S+ was unhealthy/,
+    },
   ])(
     '$name',
-    async ({ engine, law }) => {
+    async ({ engine, invariant }) => {
       let caught = ''
       const { failed } = await fc.check(
         fc.asyncProperty(scenarios, async (scenario) => {
           // A script has no answer to a lost connection.
           const { violations } = await simulateDefragment(scenario, engine).catch(() => ({ violations: [] }))
-          caught = violations.find((violation: string) => law.test(violation)) ?? caught
+          caught = violations.find((violation: string) => invariant.test(violation)) ?? caught
           return caught === ''
         }),
         { numRuns: 500, endOnFailure: true },

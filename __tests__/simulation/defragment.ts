@@ -1,5 +1,5 @@
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
-import type { RollPolicy, RollResult, RollTask, RollWorld } from '../../src/engine/port.js'
+import type { RollPolicy, RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { Cluster } from './cluster.js'
 import type { Host } from './host.js'
@@ -45,16 +45,18 @@ export const simulateDefragment = async (
     story.push(
       ...done
         .map(({ at, name, member }) => `${at} ${name} ${member}`)
-        .filter((line) => !line.includes('look')),
+        .filter((line) => !line.includes('observe')),
       typeof ended === 'string' ? ended : `${ended.kind}: ${ended.sentence}`,
     )
     const quiet = run.events.length === 0 && typeof ended !== 'string'
     if (!quiet) return
     const sick = cluster.hosts.filter((host) => !cluster.isHealthy(host))
     if (ended.kind === 'done' && sick.length > 0)
-      cluster.violations.push(`law 8: ${sick.map(({ name }) => name).join(', ')} not healthy after success`)
+      cluster.violations.push(
+        `convergence: ${sick.map(({ name }) => name).join(', ')} not healthy after success`,
+      )
     if (run === QUIET && ended.kind !== 'done')
-      cluster.violations.push(`law 7: a quiet run ended as ${ended.kind}: ${ended.sentence}`)
+      cluster.violations.push(`resumability: a quiet run ended as ${ended.kind}: ${ended.sentence}`)
   }
 
   for (const run of scenario.runs) {
@@ -67,7 +69,7 @@ export const simulateDefragment = async (
   for (const host of cluster.hosts) if (!host.process && host.againAt === undefined) cluster.start(host)
   cluster.advance(20_000)
   for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(QUIET)
-  if (taskOf(cluster, isDone)) cluster.violations.push('law 7: the runs did not converge')
+  if (taskOf(cluster, isDone)) cluster.violations.push('resumability: the runs did not converge')
   return { violations: [...new Set(cluster.violations)], story, endings }
 }
 
@@ -75,7 +77,7 @@ const endOf = async (
   engine: Engine,
   task: RollTask,
   policy: RollPolicy,
-  world: RollWorld,
+  world: ClusterDriver,
   signal: AbortSignal,
 ): Promise<{ readonly kind: 'done' | 'stopped' | 'cancelled'; readonly sentence: string }> => {
   try {

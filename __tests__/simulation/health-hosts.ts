@@ -1,5 +1,5 @@
 import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
-import type { HealthHosts, HostReading, RollWorld } from '../../src/engine/port.js'
+import type { HealthHosts, HostReading, ClusterDriver } from '../../src/engine/port.js'
 
 export const portReading = (
   isOpen: boolean,
@@ -17,7 +17,7 @@ export const portReading = (
 
 /** Each call goes through `world.audit`, so that it takes time and suffers the run's faults. */
 export const simulatedHealthHosts = (
-  world: RollWorld,
+  world: ClusterDriver,
   markers: Map<string, HealthBaseline>,
   read: (member: string) => HostReading,
 ): HealthHosts => ({

@@ -2,7 +2,7 @@ import type { Cluster } from './cluster.js'
 import { entriesOf, type Host, walOf } from './host.js'
 import { areLinked, canLead, winnerOf } from './raft.js'
 
-/** Who of those that vote leads from now on, if any can. What is lost by it breaks law 1. */
+/** Who of those that vote leads from now on, if any can. What is lost by it breaks durability. */
 export const elect = (cluster: Cluster, voting: readonly Host[]): void => {
   const winner = winnerOf(voting)
   if (!winner) return
@@ -12,10 +12,12 @@ export const elect = (cluster: Cluster, voting: readonly Host[]): void => {
   const head = entriesOf(winner)
   if (winner.life !== cluster.life && acknowledged > 0) {
     cluster.violations.push(
-      `law 1: ${winner.name} leads a cluster founded anew, without ${acknowledged} acknowledged writes`,
+      `durability: ${winner.name} leads a cluster founded anew, without ${acknowledged} acknowledged writes`,
     )
   } else if (head < acknowledged) {
-    cluster.violations.push(`law 1: ${winner.name} leads with ${head} of ${acknowledged} acknowledged writes`)
+    cluster.violations.push(
+      `durability: ${winner.name} leads with ${head} of ${acknowledged} acknowledged writes`,
+    )
   }
   if (winner.life !== cluster.life || head < acknowledged) cluster.acknowledged = head
   cluster.life = winner.life ?? cluster.life

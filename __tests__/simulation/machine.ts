@@ -22,7 +22,9 @@ export const defragment = (cluster: Cluster, host: Host, ms: number): void => {
   host.process.busyUntil = cluster.now + ms
   host.defragmented = true
   if (cluster.leader === host && cluster.hosts.length > 1) {
-    cluster.violations.push(`law 2: ${host.name} was defragmented while it led, which stops all writes`)
+    cluster.violations.push(
+      `one voter at a time: ${host.name} was defragmented while it led, which stops all writes`,
+    )
   }
 }
 

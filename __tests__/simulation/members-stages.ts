@@ -1,6 +1,6 @@
 import type { Engine } from '../../src/engine/engine.js'
 import { createJoinEngine, MEMBER_RULES, removeEngine } from '../../src/engine/members.js'
-import type { RollResult, RollTask, RollWorld } from '../../src/engine/port.js'
+import type { RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { Failure } from '../../src/failure.js'
 import { stageKindsOf } from '../../src/plan/stages/planners.js'
 import type { Cluster } from './cluster.js'
@@ -42,7 +42,7 @@ export const GOOD: Hands = {
 interface Around {
   readonly cluster: Cluster
   readonly isWanted: (host: Host) => boolean
-  readonly world: RollWorld
+  readonly world: ClusterDriver
   readonly signal: AbortSignal
   readonly version: string
 }
@@ -87,12 +87,14 @@ export const carryOut = async (
     const task: RollTask = { members, act, clusterId: CLUSTER_ID, minorUpgrade: false }
     await engine(task, POLICY, world, signal, MEMBER_RULES)
   }
-  /** Law 5, for data that is set aside. */
+  /** Data preservation, for data that is set aside. */
   const clear = async (those: readonly Host[]): Promise<void> => {
     for (const host of those) {
       await world.audit(host.name, 'its data are set aside').catch(() => undefined)
       if (host.life !== undefined && host.seat !== 'out') {
-        cluster.violations.push(`law 5: the data of ${host.name} were set aside, and it is still a member`)
+        cluster.violations.push(
+          `data preservation: the data of ${host.name} were set aside, and it is still a member`,
+        )
       }
       cluster.takeDown(host, 'other', true)
       host.life = undefined

@@ -3,7 +3,7 @@ import { simulateMembers } from './members.js'
 import { playMemberChanges } from './play.js'
 
 // slow/simulations.test.ts plays more of them.
-it('members come and go in 150 random scenarios, and no law is broken', () => playMemberChanges(150))
+it('members come and go in 150 random scenarios, and no invariant is broken', () => playMemberChanges(150))
 
 it('nobody is removed where another member went down after the gate, and the answer to the first try was lost', async () => {
   const voters = (...those: readonly number[]) => [0, 1, 2, 3, 4, 5, 6].map((at) => those.includes(at))

@@ -96,7 +96,7 @@ export const simulateMembers = async (
     if (isWhole && each === QUIET && !ended.startsWith('done'))
       wrong.push(`nothing was wrong, and a run failed: ${ended}`)
     if (ended.startsWith('done') && each.events.length === 0)
-      wrong.push(...notAsAsked(cluster, isWanted, 'law 8'), ...withOldMembers(cluster))
+      wrong.push(...notAsAsked(cluster, isWanted, 'convergence'), ...withOldMembers(cluster))
     cluster.advance(each.delayMs)
   }
   const others = kept.filter(({ host, id }) => host.memberId !== id && !mended.has(host))
@@ -105,8 +105,10 @@ export const simulateMembers = async (
       ...new Set([
         ...cluster.violations,
         ...wrong,
-        ...notAsAsked(cluster, isWanted, 'law 7'),
-        ...others.map(({ host: { name } }) => `law 4: ${name} kept its data, and has another member id`),
+        ...notAsAsked(cluster, isWanted, 'resumability'),
+        ...others.map(
+          ({ host: { name } }) => `stable identity: ${name} kept its data, and has another member id`,
+        ),
       ]),
     ],
     story,
@@ -143,21 +145,29 @@ const begin = ({ from, wiped, stalled, saved, old }: MembersScenario, random: ()
 }
 
 /** Members are those that were asked for, all vote and are healthy, and nobody else has left anything in its place. */
-const notAsAsked = (cluster: Cluster, isWanted: (host: Host) => boolean, law: string): readonly string[] =>
+const notAsAsked = (
+  cluster: Cluster,
+  isWanted: (host: Host) => boolean,
+  invariant: string,
+): readonly string[] =>
   cluster.hosts.flatMap((host) => {
     const { name, seat, life } = host
     if (isWanted(host)) {
-      return seat === 'voter' && cluster.isHealthy(host) ? [] : [`${law}: ${name} is ${seat} in the end`]
+      return seat === 'voter' && cluster.isHealthy(host)
+        ? []
+        : [`${invariant}: ${name} is ${seat} in the end`]
     }
-    return seat === 'out' && life === undefined ? [] : [`${law}: ${name} is ${seat}, with data, in the end`]
+    return seat === 'out' && life === undefined
+      ? []
+      : [`${invariant}: ${name} is ${seat}, with data, in the end`]
   })
 
-/** Law 17, after a run that went well: each member works with those in the member list, also after it was restarted as often as one likes. */
+/** Consistent membership, after a run that went well: each member works with those in the member list, also after it was restarted as often as one likes. */
 const withOldMembers = (cluster: Cluster): readonly string[] =>
   cluster.hosts.flatMap((host) => {
     if (host.seat === 'out' || isSaved(cluster, host)) return []
     const when = worksOf(cluster, host) === 'no' ? 'works with old members' : 'comes back with old members'
-    return [`law 17: ${host.name} ${when}`]
+    return [`consistent membership: ${host.name} ${when}`]
   })
 
 /** One run, and how it ended. */
@@ -174,7 +184,7 @@ const play = async (
     const ended = await Promise.race([work, died])
     const acts = done
       .map(({ name, member }) => `${name} ${member}`)
-      .filter((line) => !line.startsWith('look'))
+      .filter((line) => !line.startsWith('observe'))
     return `${ended}: ${acts.join(', ')}`
   } catch (error) {
     if (!(error instanceof Failure)) throw error

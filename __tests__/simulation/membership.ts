@@ -1,4 +1,4 @@
-import type { RollWorld } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/port.js'
 import { Failure } from '../../src/failure.js'
 import type { Cluster } from './cluster.js'
 import { entriesOf, type Host } from './host.js'
@@ -30,7 +30,7 @@ export const membership = (
   cluster: Cluster,
   onHost: OnHost,
   { stops, changes, tookPart }: Watch,
-): Pick<RollWorld, 'addLearner' | 'found' | 'promote' | 'readdress' | 'remove'> => {
+): Pick<ClusterDriver, 'addLearner' | 'found' | 'promote' | 'readdress' | 'remove'> => {
   const refuse = (why: string): never => {
     throw new Failure({ what: 'the member list was not changed', why })
   }
@@ -64,7 +64,9 @@ export const membership = (
         if (host.seat === 'voter') return
         const behind = cluster.leader ? entriesOf(cluster.leader) - entriesOf(host) : 0
         if (!tookPart().includes(host.name) || behind > ON_ITS_WAY) {
-          cluster.violations.push(`law 12: ${host.name} got its vote ${behind} entries behind the others`)
+          cluster.violations.push(
+            `planned quorum: ${host.name} got its vote ${behind} entries behind the others`,
+          )
         }
         changes(`${host.name} got its vote`)
         cluster.seat(host, 'voter')

@@ -1,4 +1,4 @@
-import type { Prove } from '../../src/engine/renew.js'
+import type { VerifyCertificate } from '../../src/engine/renew.js'
 import type { Cluster } from './cluster.js'
 import type { Host } from './host.js'
 
@@ -6,7 +6,7 @@ import type { Host } from './host.js'
 export const provePair = (
   { hosts, now }: Cluster,
   host: Host,
-  { beside, serves }: Parameters<Prove>[1],
+  { beside, serves }: Parameters<VerifyCertificate>[1],
 ): void => {
   for (const { name, process, cutUntil } of [host, ...hosts.filter(({ name }) => beside.includes(name))]) {
     if (cutUntil > now) throw new Error(`${name}: no answer`)

@@ -6,7 +6,7 @@ import { renewals, simulateRenewal } from './renew.js'
 import { QUIET, type Scenario, scenarios } from './scenario.js'
 import { simulate } from './simulate.js'
 
-/** The same scenarios each time, so that a change that breaks a law is to blame; `script/simulate` tries new ones. */
+/** The same scenarios each time, so that a change that breaks an invariant is to blame; `script/simulate` tries new ones. */
 const ROLL_SEED = 20_261_123
 export const SEED = 20_261_218
 
@@ -39,7 +39,7 @@ interface Simulated {
   readonly story: readonly string[]
 }
 
-/** Plays random scenarios, expects that none breaks a law, and that runs end in each of the `endings` often enough. */
+/** Plays random scenarios, expects that none breaks an invariant, and that runs end in each of the `endings` often enough. */
 export const play = async <S>(
   among: fc.Arbitrary<S>,
   simulation: (scenario: S) => Promise<Simulated>,
@@ -55,13 +55,13 @@ export const play = async <S>(
     }),
     parameters,
   )
-  // Else the laws would hold for want of work, or of faults.
+  // Else the invariants would hold for want of work, or of faults.
   for (const ending of endings) {
     expect(seen.filter((one) => one === ending).length, ending).toBeGreaterThan(parameters.numRuns / 50)
   }
 }
 
-/** Expects that so many random rolls hold the laws. */
+/** Expects that so many random rolls hold the invariants. */
 export const playRolls = (count: number): Promise<void> =>
   play(scenarios, simulate, ['rolled', 'stopped', 'cancelled', 'died'], {
     numRuns: count,
@@ -69,21 +69,21 @@ export const playRolls = (count: number): Promise<void> =>
     examples: [[AHEAD]],
   })
 
-/** Expects that so many random renewals of certificates hold the laws. */
+/** Expects that so many random renewals of certificates hold the invariants. */
 export const playRenewals = (count: number): Promise<void> =>
   play(renewals, simulateRenewal, ['rolled', 'stopped', 'cancelled', 'died'], {
     numRuns: count,
     seed: SEED,
   })
 
-/** Expects that so many random defragmentations hold the laws. */
+/** Expects that so many random defragmentations hold the invariants. */
 export const playDefragmentations = (count: number): Promise<void> =>
   play(scenarios, simulateDefragment, ['done', 'stopped', 'cancelled', 'died'], {
     numRuns: count,
     seed: SEED,
   })
 
-/** Expects that so many random changes of members hold the laws. */
+/** Expects that so many random changes of members hold the invariants. */
 export const playMemberChanges = (count: number): Promise<void> =>
   fc.assert(
     fc.asyncProperty(memberScenarios, async (scenario) => {

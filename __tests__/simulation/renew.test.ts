@@ -2,5 +2,5 @@ import { it } from 'vitest'
 import { playRenewals } from './play.js'
 
 // slow/simulations.test.ts plays more of them.
-it('renewals of certificates in a simulated world hold the laws in 200 random scenarios', () =>
+it('renewals of certificates in a simulated world hold the invariants in 200 random scenarios', () =>
   playRenewals(200))

@@ -4,7 +4,7 @@ import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { finishEarlier } from '../../src/engine/roll.js'
 import { Cluster } from './cluster.js'
 import type { Build, Host } from './host.js'
-import { judgeRenewal } from './laws.js'
+import { judgeRenewal } from './invariants.js'
 import { CLUSTER_ID } from './look.js'
 import { type Event, type Fault, FAULTS, QUIET, randomFrom, type RunOfScenario } from './scenario.js'
 import { playRun, policyOf, putRight, type Simulated, storyOf } from './simulate.js'
@@ -106,7 +106,7 @@ export const simulateRenewal = async (renewal: Renewal, engines = ENGINES): Prom
     story.push(...storyOf(ended))
     violations.push(...judgeRenewal(cluster, ended, run))
     if (mustComplete && ended.kind !== 'rolled')
-      violations.push(`law 7: a run that nothing disturbed ended as ${ended.kind}: ${ended.sentence}`)
+      violations.push(`resumability: a run that nothing disturbed ended as ${ended.kind}: ${ended.sentence}`)
   }
 
   const isLeftAlone = runs.every(({ events }) => events.length === 0)
@@ -119,7 +119,7 @@ export const simulateRenewal = async (renewal: Renewal, engines = ENGINES): Prom
   putRight(cluster, buildWith(renewal, 'mended', 'accepted'))
   await play(QUIET, true)
   cluster.hosts.forEach((host, index) => {
-    if (!cluster.isHealthy(host)) violations.push(`law 8: ${host.name} is not healthy in the end`)
+    if (!cluster.isHealthy(host)) violations.push(`convergence: ${host.name} is not healthy in the end`)
     if (isLeftAlone && members[index]!.old !== 'exits' && host.stops > 0)
       violations.push(`${host.name} was restarted, though nothing had ended its process`)
   })

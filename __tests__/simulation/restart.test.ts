@@ -20,7 +20,7 @@ const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = 
   return simulateDefragment(scenario, engine, ({ stops }) => stops > 0)
 }
 
-it.each(['restart', 'reboot'] as const)('%s holds the laws in 100 random scenarios', (act) =>
+it.each(['restart', 'reboot'] as const)('%s holds the invariants in 100 random scenarios', (act) =>
   play(scenarios, (scenario) => simulateRestart(scenario, act), ['done', 'stopped', 'died'], {
     numRuns: 100,
   }),
@@ -29,7 +29,9 @@ it.each(['restart', 'reboot'] as const)('%s holds the laws in 100 random scenari
 it('the simulation catches restarts without gates', async () => {
   const rules = { ...RESTART_RULES, judgeMember: () => PASSED, judgeCluster: () => PASSED }
   const holdsLaw2 = async (scenario: Scenario) =>
-    !(await simulateRestart(scenario, 'restart', rules)).violations.some((one) => one.startsWith('law 2'))
+    !(await simulateRestart(scenario, 'restart', rules)).violations.some((one) =>
+      one.startsWith('one voter at a time'),
+    )
   const { failed, errorInstance } = await fc.check(fc.asyncProperty(scenarios, holdsLaw2), {
     numRuns: 500,
     endOnFailure: true,

@@ -109,7 +109,7 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
 
 /**
  * The same of units without the guard, as others write them, where the disks of a quorum are exchanged when the first run begins. The
- * laws do not hold there, whatever the engine does: systemd alone founds an empty cluster.
+ * invariants do not hold there, whatever the engine does: systemd alone founds an empty cluster.
  */
 export const unguarded: fc.Arbitrary<Scenario> = fc.tuple(scenarios, fc.nat(4)).map(([scenario, host]) => {
   const exchange: Event = { kind: 'exchange', atMs: 0, host }

@@ -1,10 +1,10 @@
 import { minorOf } from '../../src/cluster/version.js'
-import type { RollPolicy, RollResult, RollTask, RollWorld } from '../../src/engine/port.js'
+import type { RollPolicy, RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { Cluster } from './cluster.js'
 import type { Build } from './host.js'
-import { convergesAtOnce, type Ended, judgeRun } from './laws.js'
+import { convergesAtOnce, type Ended, judgeRun } from './invariants.js'
 import { mendDisks } from './lives.js'
 import { CLUSTER_ID } from './look.js'
 import { buildOf, isUndisturbed, QUIET, randomFrom, type RunOfScenario, type Scenario } from './scenario.js'
@@ -13,7 +13,7 @@ import { type SimulatedRun, startRun } from './world.js'
 export type Engine = (
   task: RollTask,
   policy: RollPolicy,
-  world: RollWorld,
+  world: ClusterDriver,
   signal: AbortSignal,
 ) => Promise<RollResult>
 
@@ -70,7 +70,7 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
   }
   putRight(cluster, buildOf(scenario, 'good', 'mended', scenario.to))
   for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(QUIET)
-  if (taskOf(cluster, scenario)) cluster.violations.push('law 7: the runs did not converge')
+  if (taskOf(cluster, scenario)) cluster.violations.push('resumability: the runs did not converge')
   return { violations: [...new Set(cluster.violations)], story, endings }
 }
 
@@ -100,7 +100,7 @@ export const playRun = async (
 }
 
 export const storyOf = ({ done, kind, sentence }: Ended): string[] => [
-  ...done.filter(({ name }) => name !== 'look').map(({ at, name, member }) => `${at} ${name} ${member}`),
+  ...done.filter(({ name }) => name !== 'observe').map(({ at, name, member }) => `${at} ${name} ${member}`),
   `${kind}: ${sentence}`,
 ]
 

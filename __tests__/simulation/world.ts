@@ -1,6 +1,6 @@
-import type { ClusterView, RollWorld } from '../../src/engine/port.js'
-import type { Prove } from '../../src/engine/renew.js'
-import { NO_WORDS } from '../../src/etcd/exit-reason.js'
+import type { ClusterView, ClusterDriver } from '../../src/engine/port.js'
+import type { VerifyCertificate } from '../../src/engine/renew.js'
+import { NO_EXIT_REASON } from '../../src/etcd/exit-reason.js'
 import { Failure } from '../../src/failure.js'
 import type { Cluster } from './cluster.js'
 import { happen } from './events.js'
@@ -27,8 +27,8 @@ export interface Done {
 
 /** One run's world: the model, reached over connections that fail, by a runner that may die. */
 export interface SimulatedRun {
-  readonly world: RollWorld
-  readonly prove: Prove
+  readonly world: ClusterDriver
+  readonly prove: VerifyCertificate
   readonly signal: AbortSignal
   /** Resolves when the runner dies; the engine is never heard of again. */
   readonly died: Promise<'died'>
@@ -109,7 +109,7 @@ export const startRun = (
     call(name, member, () => effect(cluster.hosts.find((host) => host.name === member)!))
 
   /**
-   * Law 2, for a member that is about to be stopped while it serves: what the last look could show counts, of it and of the others,
+   * One voter at a time, for a member that is about to be stopped while it serves: what the last look could show counts, of it and of the others,
    * as nobody can know what happens while a slow call is on its way.
    */
   const stops = (host: Host, how = 'restarted'): void => {
@@ -123,7 +123,7 @@ export const startRun = (
         !healthyThen.includes(other.name),
     )
     if (sick && cluster.isHealthy(host) && healthyThen.includes(host.name)) {
-      cluster.violations.push(`law 2: ${host.name} ${how} while ${sick.name} was unhealthy`)
+      cluster.violations.push(`one voter at a time: ${host.name} ${how} while ${sick.name} was unhealthy`)
     }
   }
 
@@ -133,17 +133,20 @@ export const startRun = (
    */
   const intoOtherLife = ({ name, life }: Host): void => {
     if (ledThen === undefined || life === undefined || ledThen === life || ledThen.published.has(name)) return
-    cluster.violations.push(`law 1: ${name} was started with its data into a cluster that was founded anew`)
+    cluster.violations.push(
+      `durability: ${name} was started with its data into a cluster that was founded anew`,
+    )
   }
 
-  /** Law 2: a change of members counts as one that is down, until somebody has looked at what became of it. */
+  /** One voter at a time: a change of members counts as one that is down, until somebody has looked at what became of it. */
   let unsettled = false
   const changes = (what: string): void => {
-    if (unsettled) cluster.violations.push(`law 2: ${what} before anybody looked at the change before`)
+    if (unsettled)
+      cluster.violations.push(`one voter at a time: ${what} before anybody looked at the change before`)
     unsettled = true
   }
 
-  const world: RollWorld = {
+  const world: ClusterDriver = {
     now: () => cluster.now,
     // Simulated members are reached by their names.
     noteRestart: () => undefined,
@@ -155,7 +158,7 @@ export const startRun = (
       if (kinds.includes('cancel')) controller.abort()
       pass(kinds.includes('cancel') && wake ? ms / 2 : ms)
     },
-    look: async (closely) => {
+    observe: async (closely) => {
       let at = 0
       let healthy: readonly string[] = []
       let voting: readonly string[] = []
@@ -167,7 +170,7 @@ export const startRun = (
         voting = cluster.hosts.filter(({ process }) => process?.voting).map(({ name }) => name)
         return viewOf(cluster, closely)
       }
-      const view = await call('look', '', see, closely?.length ?? cluster.hosts.length)
+      const view = await call('observe', '', see, closely?.length ?? cluster.hosts.length)
       lookedAt = at
       unsettled = false
       healthyThen = healthy
@@ -191,13 +194,18 @@ export const startRun = (
         if (heir.seat !== 'voter') throw new Failure({ what: 'bad leader transferee' })
         if (cluster.leader !== host || !cluster.moveLeader(heir)) throw new Failure({ what: 'not leader' })
         if (worksOf(cluster, heir) === 'no') {
-          cluster.violations.push(`law 17: ${to} was given the leadership, and works with old members`)
+          cluster.violations.push(
+            `consistent membership: ${to} was given the leadership, and works with old members`,
+          )
         }
       }),
     arm: (member, seconds) =>
       onHost('arm', member, (host) => {
         const armed = cluster.hosts.find((other) => other !== host && other.timerAt !== undefined)
-        if (armed) cluster.violations.push(`law 2: ${member} was armed while ${armed.name} was unconfirmed`)
+        if (armed)
+          cluster.violations.push(
+            `one voter at a time: ${member} was armed while ${armed.name} was unconfirmed`,
+          )
         if (host.timerAt === undefined) host.notedPid = host.process?.pid ?? 0
         host.timerAt = cluster.now + seconds * 1000
         host.putBack = false
@@ -227,7 +235,7 @@ export const startRun = (
         host.prepared = false
         if (host.putBack) return 'reverted'
         if (host.kept?.pair === 'accepted' && host.files.pair === 'refused')
-          cluster.violations.push(`law 3: the refused pair of ${member} was confirmed`)
+          cluster.violations.push(`stop on failure: the refused pair of ${member} was confirmed`)
         host.kept = undefined
         return 'confirmed'
       }),
@@ -248,12 +256,13 @@ export const startRun = (
     ...membership(cluster, onHost, { stops, changes, tookPart: () => tookPart }),
     connectedPeers: (member) =>
       Promise.resolve(cluster.hosts.filter(({ name, process }) => name !== member && process).length),
-    lastWords: (member) => onHost('lastWords', member, () => NO_WORDS),
+    lastWords: (member) => onHost('lastWords', member, () => NO_EXIT_REASON),
     hook: (when) => (hooks ? call(`hook-${when}`, '', () => true) : Promise.resolve(false)),
     audit: (member) => onHost('audit', member, () => undefined),
     writeGap: () => undefined,
     say: (line) => void said.push(line),
   }
-  const prove: Prove = (member, about) => onHost('prove', member, (host) => provePair(cluster, host, about))
+  const prove: VerifyCertificate = (member, about) =>
+    onHost('prove', member, (host) => provePair(cluster, host, about))
   return { world, prove, signal: controller.signal, died, done, said }
 }

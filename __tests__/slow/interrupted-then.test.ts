@@ -14,7 +14,7 @@ const wayOn = (asked: Desired, world: Observed, left = 4): readonly string[] => 
 /** Nothing shows whose data that is, outside the folders of the inputs. The refusal names the command for it. */
 const BY_HAND = 'removed, not cleared, new folder'
 
-it('laws 22 and 25: each pair of an interruption and a next wish has a plan, or advice that leads to one', async () => {
+it('unfinished work first and actionable advice: each pair of an interruption and a next wish has a plan, or advice that leads to one', async () => {
   const lines = Object.entries(POINTS).flatMap(([point, world]) =>
     Object.entries(WISHES).map(([wish, asked]) => {
       const way = wayOn(asked, world)

@@ -1,4 +1,4 @@
-/** The simulation of changes of members must notice an engine that breaks a law. */
+/** The simulation of changes of members must notice an engine that breaks an invariant. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Engine } from '../../src/engine/engine.js'
@@ -60,23 +60,31 @@ const withoutVote: Engine<RollResult> = async (task, _, world) => {
 
 const withoutSnapshots = stages.filter((stage) => !stage.endsWith('save-snapshots'))
 
-it.each<[what: string, hands: Partial<Hands>, law: string]>([
-  ['removes a member while another one is unhealthy', { remove: withoutGate }, 'law 2'],
-  ['removes all at once', { remove: allAtOnce }, 'law 2'],
-  ['replaces members that are only down', { isLost: (cluster, host) => !cluster.isHealthy(host) }, 'law 4'],
-  ['sets data aside before the member is removed', { stages: [...stages].reverse() }, 'law 5'],
-  ['forgets to give members their votes', { join: withoutVote }, 'law 8'],
-  ['gives votes to members without data', { join: withoutPatience }, 'law 12'],
-  ['adds members with a vote', { join: withoutLearner }, 'law 12'],
-  ['never has members save raft snapshots', { stages: withoutSnapshots }, 'law 17'],
-  ['leaves members that work with old members', { isLost: (_, { life }) => life === undefined }, 'law 17'],
+it.each<[what: string, hands: Partial<Hands>, invariant: string]>([
+  ['removes a member while another one is unhealthy', { remove: withoutGate }, 'one voter at a time'],
+  ['removes all at once', { remove: allAtOnce }, 'one voter at a time'],
+  [
+    'replaces members that are only down',
+    { isLost: (cluster, host) => !cluster.isHealthy(host) },
+    'stable identity',
+  ],
+  ['sets data aside before the member is removed', { stages: [...stages].reverse() }, 'data preservation'],
+  ['forgets to give members their votes', { join: withoutVote }, 'convergence'],
+  ['gives votes to members without data', { join: withoutPatience }, 'planned quorum'],
+  ['adds members with a vote', { join: withoutLearner }, 'planned quorum'],
+  ['never has members save raft snapshots', { stages: withoutSnapshots }, 'consistent membership'],
+  [
+    'leaves members that work with old members',
+    { isLost: (_, { life }) => life === undefined },
+    'consistent membership',
+  ],
 ])(
   'an engine that %s is caught',
-  async (_, hands, law) => {
+  async (_, hands, invariant) => {
     const details = await fc.check(
       fc.asyncProperty(memberScenarios, async (scenario) => {
         const { violations } = await simulateMembers(scenario, hands)
-        return !violations.some((violation) => violation.startsWith(law))
+        return !violations.some((violation) => violation.startsWith(invariant))
       }),
       { numRuns: 2_000, seed: SEED, endOnFailure: true },
     )

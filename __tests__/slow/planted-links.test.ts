@@ -14,7 +14,7 @@ const SOMEBODY = 1
  * All that is in a directory of root's, itself included: names, kinds, modes, owners, contents' times and
  * sizes.
  */
-const look = (path: string): string =>
+const observe = (path: string): string =>
   execFileSync('find', [path, '-printf', '%P %y %m %u %g %s %T@ %l\n'], { encoding: 'utf8' })
     .split('\n')
     .sort()
@@ -42,11 +42,11 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
       chownSync(trap, SOMEBODY, SOMEBODY)
       symlinkSync('trap/link', join(host.folder, 'way'))
       symlinkSync(join(host.folder, 'way'), path)
-      const before = look(real)
+      const before = observe(real)
       await expect(go(host)).rejects.toThrow(
         /trap is drwxr-xr-x, owner daemon: others than root could exchange/,
       )
-      expect(look(real)).toBe(before)
+      expect(observe(real)).toBe(before)
     },
   )
 
@@ -56,9 +56,9 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
     async (_name, { where, go }) => {
       const path = where(host)
       chownSync(path, SOMEBODY, SOMEBODY)
-      const before = look(path)
+      const before = observe(path)
       await expect(go(host)).rejects.toThrow(`${path} is d`)
-      expect(look(path)).toBe(before)
+      expect(observe(path)).toBe(before)
     },
   )
 
@@ -67,9 +67,9 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
     renameSync(snapshots(host), real)
     symlinkSync(real, snapshots(host))
     chownSync(host.folder, SOMEBODY, SOMEBODY)
-    const before = look(real)
+    const before = observe(real)
     await discardSnapshot(host.session, saved(host))
-    expect(look(real)).toBe(before)
+    expect(observe(real)).toBe(before)
   })
 
   test('a key that is a link is corrected where root has put the key, and the link stays', async () => {
@@ -80,7 +80,7 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
     chmodSync(real, 0o644)
     // Here is no systemd, which comes last.
     await correctKeyAndEnableService(siteOf(host.session, host.layout)).catch(() => undefined)
-    expect(look(real)).toMatch(/ f 600 daemon /)
-    expect(look(key)).toMatch(/ l 777 root /)
+    expect(observe(real)).toMatch(/ f 600 daemon /)
+    expect(observe(key)).toMatch(/ l 777 root /)
   })
 })

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { PASSED, type RollWorld } from '../../src/engine/port.js'
+import { PASSED, type ClusterDriver } from '../../src/engine/port.js'
 import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { SEED } from '../simulation/play.js'
@@ -10,7 +10,7 @@ type Renew = Engines['renew']
 
 /** The real engine, with some of its calls replaced. */
 const withCalls =
-  (calls: (world: RollWorld) => Partial<RollWorld>): Renew =>
+  (calls: (world: ClusterDriver) => Partial<ClusterDriver>): Renew =>
   (task, policy, run) =>
     ENGINES.renew(task, policy, { ...run, world: { ...run.world, ...calls(run.world) } })
 
@@ -22,8 +22,8 @@ const withoutRevert = withCalls(() => ({ revert: () => Promise.resolve() }))
 
 const withoutConfirmation = withCalls((world) => ({
   disarm: () => Promise.resolve('confirmed'),
-  look: async (closely) => {
-    const view = await world.look(closely)
+  observe: async (closely) => {
+    const view = await world.observe(closely)
     return { ...view, members: view.members.map((member) => ({ ...member, armed: false })) }
   },
 }))
@@ -68,7 +68,7 @@ const confirmingLeftovers: Engines['settle'] = (task, policy, run) =>
     world: { ...run.world, leftChange: () => Promise.resolve(undefined) },
   })
 
-it.each<[what: string, engines: Partial<Engines>, law: RegExp]>([
+it.each<[what: string, engines: Partial<Engines>, invariant: RegExp]>([
   ['restarts members', { renew: withRestart }, /was restarted for a new pair/],
   ['leaves a refused pair in place', { renew: withoutRevert }, /neither confirmed nor reverted/],
   ['has two pairs unconfirmed', { renew: withoutConfirmation }, /was armed while \S+ was unconfirmed/],
@@ -78,7 +78,7 @@ it.each<[what: string, engines: Partial<Engines>, law: RegExp]>([
   ['goes on after a cancel', { renew: withoutCancel }, /after the run was cancelled/],
   ['has no gate', { renew: withoutGate }, /got a new pair while \S+ was unhealthy/],
   ['goes on after a revert', { renew: withoutStop }, /was touched after \S+ was reverted/],
-  ['waits for the quorum that only it can bring back', { renew: withoutRepair }, /law 7/],
+  ['waits for the quorum that only it can bring back', { renew: withoutRepair }, /resumability/],
   [
     'confirms what a killed run left',
     { settle: confirmingLeftovers },
@@ -86,11 +86,11 @@ it.each<[what: string, engines: Partial<Engines>, law: RegExp]>([
   ],
 ])(
   'a renewal that %s is caught',
-  async (_, engines, law) => {
+  async (_, engines, invariant) => {
     const { failed, errorInstance } = await fc.check(
       fc.asyncProperty(renewals, async (renewal) => {
         const { violations } = await simulateRenewal(renewal, { ...ENGINES, ...engines })
-        if (violations.some((violation) => law.test(violation))) throw new Error('caught')
+        if (violations.some((violation) => invariant.test(violation))) throw new Error('caught')
       }),
       { numRuns: 2_000, seed: SEED, endOnFailure: true },
     )

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { ROLL_RULES } from '../../src/engine/engine.js'
-import { type ClusterView, PASSED, type RollTask, type RollWorld } from '../../src/engine/port.js'
+import { type ClusterView, PASSED, type RollTask, type ClusterDriver } from '../../src/engine/port.js'
 import { rollEngine } from '../../src/engine/roll.js'
 import { RollFailure } from '../../src/engine/stop.js'
 import { findLeader } from '../../src/engine/view.js'
@@ -35,13 +35,13 @@ const withOldEyes: Engine = (task, policy, world, signal) => {
     seen = undefined
     return world.restart(member)
   }
-  const disarm: RollWorld['disarm'] = async (member) => {
+  const disarm: ClusterDriver['disarm'] = async (member) => {
     const outcome = await world.disarm(member)
-    seen = await world.look()
+    seen = await world.observe()
     return outcome
   }
-  const look = async (): Promise<ClusterView> => seen ?? world.look()
-  return rollEngine(task, policy, { ...world, restart, disarm, look }, signal)
+  const observe = async (): Promise<ClusterView> => seen ?? world.observe()
+  return rollEngine(task, policy, { ...world, restart, disarm, observe }, signal)
 }
 
 /** Goes on with the members that are left when one has failed, as if it were as asked. */
@@ -51,7 +51,7 @@ const withoutStop: Engine = async (task, policy, world, signal) => {
   } catch (error) {
     const failed = error instanceof RollFailure && !error.cancelled ? error.result.reverted : undefined
     if (failed === undefined) throw error
-    const view = await world.look()
+    const view = await world.observe()
     const members: RollTask['members'] = task.members.map((member) => {
       const version = view.members.find(({ name }) => name === member.name)?.status?.version
       return member.name === failed ? { ...member, roll: false, version: version ?? member.version } : member
@@ -70,17 +70,17 @@ const intoAnyLife: Engine = (task, policy, world, signal) =>
     },
   })
 
-/** Checks whether some scenario shows that the engine breaks this law. */
+/** Checks whether some scenario shows that the engine breaks this invariant. */
 const isCaught = async (
   engine: Engine,
-  law: RegExp,
+  invariant: RegExp,
   among: fc.Arbitrary<Scenario> = scenarios,
 ): Promise<boolean> => {
   let caught = false
   const { failed, errorInstance } = await fc.check(
     fc.asyncProperty(among, async (scenario) => {
       const { violations } = await simulate(scenario, engine)
-      caught = violations.some((violation) => law.test(violation))
+      caught = violations.some((violation) => invariant.test(violation))
       return !caught
     }),
     { numRuns: WITHIN, endOnFailure: true },
@@ -92,23 +92,31 @@ const isCaught = async (
 
 const WITHIN = 500
 
-describe('the simulation catches an engine that breaks a law', () => {
+describe('the simulation catches an engine that breaks an invariant', () => {
   it.each([
-    { name: 'no gate', engine: withoutGate, law: /law [1238]/ },
-    { name: 'the leader first', engine: leaderFirst, law: /the leader etcd-\d was not rolled last/ },
-    { name: 'no stop on failure', engine: withoutStop, law: /law 3/ },
-    { name: 'old eyes', engine: withOldEyes, law: /law 2: \S+ was restarted without a look/ },
+    {
+      name: 'no gate',
+      engine: withoutGate,
+      invariant: /durability|one voter at a time|stop on failure|convergence/,
+    },
+    { name: 'the leader first', engine: leaderFirst, invariant: /the leader etcd-\d was not rolled last/ },
+    { name: 'no stop on failure', engine: withoutStop, invariant: /stop on failure/ },
+    {
+      name: 'old eyes',
+      engine: withOldEyes,
+      invariant: /one voter at a time: \S+ was restarted without a look/,
+    },
   ])(
     `$name, within ${WITHIN} scenarios`,
-    async ({ engine, law }) => {
-      expect(await isCaught(engine, law)).toBe(true)
+    async ({ engine, invariant }) => {
+      expect(await isCaught(engine, invariant)).toBe(true)
     },
     120_000,
   )
 })
 
-const FOUNDED_ANEW = /law 1: \S+ leads a cluster founded anew/
-const INTO_ANOTHER = /law 1: \S+ was started with its data into a cluster that was founded anew/
+const FOUNDED_ANEW = /durability: \S+ leads a cluster founded anew/
+const INTO_ANOTHER = /durability: \S+ was started with its data into a cluster that was founded anew/
 
 describe('where units have no guard and disks are exchanged', () => {
   it('the simulation catches the writes that go when a quorum founds an empty cluster', async () => {

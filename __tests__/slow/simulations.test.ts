@@ -4,7 +4,7 @@ import { playDefragmentations, playMemberChanges, playRenewals, playRolls } from
 
 const ROLLS = IS_LONG_RUN ? 5_000 : 2_000
 
-describe('the laws hold in a simulated world', { timeout: 900_000 }, () => {
+describe('the invariants hold in a simulated world', { timeout: 900_000 }, () => {
   it(`in ${ROLLS} random rolls`, () => playRolls(ROLLS))
   it('in 2000 random renewals of certificates', () => playRenewals(2_000))
   it('in 1000 random changes of members', () => playMemberChanges(1_000))

@@ -66,7 +66,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
 
   ...SHARDS.map((shard) => [new RegExp(`^${folderOf(shard)}`), [shard]] as const),
   // The slow tests share the fixtures of the unit tests, and repeat those of the scripts for hosts under bash.
-  [/^__tests__\/(?!e2e\/|laws\/).*\/.*(?<!\.test\.ts)$/, ['slow']],
+  [/^__tests__\/(?!e2e\/|invariants\/).*\/.*(?<!\.test\.ts)$/, ['slow']],
   [/^__tests__\/host\//, ['slow']],
   // What script/test checks by itself, or no test runs. The bundle and sh.json follow their sources.
   [/^__tests__\/((?!e2e\/).*\.test\.ts|e2e\/(smoke|kill-points)\/.*|seconds\.json)$/, []],

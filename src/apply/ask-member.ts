@@ -30,7 +30,7 @@ import {
 import { OpenFailure } from '../ssh/port.js'
 
 /** The members to observe, and the connections to them. */
-export interface LookTargets {
+export interface ObservationTargets {
   readonly members: readonly Member[]
   /** Returns a member's site, if there is a session to its host. */
   readonly siteOf: (name: string) => Site | undefined
@@ -48,17 +48,20 @@ const UNREF = { ref: false } as const
 /** Time limits: for etcdctl's request, for its process, and for any answer during an observation. */
 const COMMAND_MS = 2000
 const PROCESS_MS = 3000
-const LOOK_MS = 3500
+const ANSWER_MS = 3500
 /** A member that has taken this long to answer is not asked again in the same observation. */
 export const SLOW_MS = 1500
 /** The time within which a member that serves usually answers. */
 export const QUICK_MS = 500
 
-export const readServiceState = ({ siteOf }: LookTargets, { name }: Member): Promise<Answer<MemberState>> => {
+export const readServiceState = (
+  { siteOf }: ObservationTargets,
+  { name }: Member,
+): Promise<Answer<MemberState>> => {
   const site = siteOf(name)
   return answerInTime(
     site &&
-      memberState(site, LOOK_MS).then((value) => ({
+      memberState(site, ANSWER_MS).then((value) => ({
         ok: true as const,
         value,
       })),
@@ -66,13 +69,19 @@ export const readServiceState = ({ siteOf }: LookTargets, { name }: Member): Pro
 }
 
 /** Returns undefined if the metrics are not available. */
-export const readMetrics = async (hosts: LookTargets, member: Member): Promise<MemberMetrics | undefined> => {
+export const readMetrics = async (
+  hosts: ObservationTargets,
+  member: Member,
+): Promise<MemberMetrics | undefined> => {
   const ask = metricsClientFor(hosts, member)
   return ask && readMetricsPort(ask, COMMAND_MS)
 }
 
 /** Returns undefined if there is no session to the member's host. */
-const metricsClientFor = ({ siteOf, loopbackOf }: LookTargets, { name }: Member): AskLoopback | undefined => {
+const metricsClientFor = (
+  { siteOf, loopbackOf }: ObservationTargets,
+  { name }: Member,
+): AskLoopback | undefined => {
   const site = siteOf(name)
   return site && (loopbackOf?.(name) ?? askLoopback(site))
 }
@@ -83,7 +92,7 @@ const metricsClientFor = ({ siteOf, loopbackOf }: LookTargets, { name }: Member)
  * check at once.
  */
 export const checkReady = (
-  hosts: LookTargets,
+  hosts: ObservationTargets,
   member: Member,
   status: Promise<Answer<StatusEntry>>,
 ): Promise<boolean> => {
@@ -97,7 +106,7 @@ export const checkReady = (
  * unless the member is a learner or its port is closed. Without a session, asks from other hosts.
  */
 const servesReads = async (
-  hosts: LookTargets,
+  hosts: ObservationTargets,
   member: Member,
   isLearner: Promise<boolean>,
 ): Promise<boolean> => {
@@ -129,7 +138,7 @@ export const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
 
 /** Runs etcdctl against a member that has no session, from one other host after another until it answers. */
 const askFromOtherHosts = async <T>(
-  hosts: LookTargets,
+  hosts: ObservationTargets,
   member: Member,
   command: (access: EtcdctlAccess) => EtcdctlCommand,
   read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
@@ -143,7 +152,7 @@ const askFromOtherHosts = async <T>(
   return answer
 }
 
-export const readStatus = (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> =>
+export const readStatus = (hosts: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> =>
   gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member))
 
 /** `quick` is the answer of etcd's HTTP gateway. */
@@ -159,7 +168,7 @@ const gatewayOrEtcdctl = async <T>(
  * Reads a member's status with etcdctl on its host, and elsewhere if that host could not ask.
  * A closed port fails at once, because etcdctl would wait for its whole timeout.
  */
-const statusByEtcdctl = async (hosts: LookTargets, member: Member): Promise<Answer<StatusEntry>> => {
+const statusByEtcdctl = async (hosts: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> => {
   const site = hosts.siteOf(member.name)
   if (!site) {
     return askFromOtherHosts(hosts, member, endpointStatus, (result) =>
@@ -192,7 +201,7 @@ const nobodyListens = async (site: Site, { address, clientUrl }: Member): Promis
   // sshd would resolve a name while everything else on the connection waits.
   if (isIP(address) === 0) return false
   try {
-    const stream = await site.openTcp(address, portOf(clientUrl), LOOK_MS)
+    const stream = await site.openTcp(address, portOf(clientUrl), ANSWER_MS)
     stream.destroy()
     return false
   } catch (error) {
@@ -205,7 +214,7 @@ const nobodyListens = async (site: Site, { address, clientUrl }: Member): Promis
  * a member without client URLs, and in the end returns the most complete list, if any.
  */
 export const readMemberList = async (
-  hosts: LookTargets,
+  hosts: ObservationTargets,
   readiness: readonly Promise<boolean>[],
 ): Promise<MemberListReply | undefined> => {
   const asked = new Set<Member>()
@@ -233,7 +242,7 @@ export const readMemberList = async (
 
 /** Returns undefined if there is no session to the host of `from`. */
 const runEtcdctlFrom = <T>(
-  { siteOf }: LookTargets,
+  { siteOf }: ObservationTargets,
   from: Member,
   to: Member,
   command: (access: EtcdctlAccess) => EtcdctlCommand,
@@ -247,7 +256,7 @@ const runEtcdctlFrom = <T>(
 /** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
 const answerInTime = async <T>(work: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
   if (!work) return { ok: false, reason: NO_SESSION }
-  const late = sleep(LOOK_MS, { ok: false as const, reason: 'its host does not answer' }, UNREF)
+  const late = sleep(ANSWER_MS, { ok: false as const, reason: 'its host does not answer' }, UNREF)
   try {
     return await Promise.race([work, late])
   } catch (error) {

@@ -119,7 +119,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     confirm: bootstrap.removeBootstrapMarkers,
     users: users.changeUsers,
     authentication: users.switchAuthentication,
-    logins: users.proveLogins,
+    logins: users.verifyLogins,
   },
   backup: { snapshot: change.takePlannedSnapshots, 'remove-old-data': removeOldData },
   defrag: {

@@ -177,8 +177,8 @@ const [readStatus, readHash] = [firstRowParser(parseEndpointStatus), firstRowPar
  */
 const waitForRestoredStatus = async (start: ClosedStart, one: ClosedMember): Promise<StatusEntry> => {
   const timeoutMs = start.timeoutMs + wholeDatabaseTimeoutMs(start) - timeForDatabase(0)
-  const look = () => askRestoredMember(one, STATUS, readStatus, 3000)
-  const status = await pollUntil(look, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal })
+  const observe = () => askRestoredMember(one, STATUS, readStatus, 3000)
+  const status = await pollUntil(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal })
   if (status.ok) return status.value
   throw restoreCheckFailure(
     `it did not join the others: ${status.reason}`,

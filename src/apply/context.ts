@@ -118,7 +118,7 @@ export interface VerifyingContext extends ApplyContext {
 }
 
 /** The members that the engine watches, if they are not those of the plan. */
-export interface Bystanders {
+export interface WatchedMembers {
   /** Members whose health is checked. */
   readonly asked: readonly Member[]
   /** Members that are down. The engine does not wait for their answers. */
@@ -129,7 +129,7 @@ export type RunEngine = <T>(
   task: RollTask,
   engine: Engine<T>,
   rules?: RollRules,
-  bystanders?: Bystanders,
+  bystanders?: WatchedMembers,
 ) => Promise<T>
 
 /**

@@ -58,7 +58,7 @@ const startDependentUnits = async (
  */
 export const waitingForDependentUnits =
   <T>(context: ApplyContext, engine: Engine<T>): Engine<T> =>
-  (task, policy, world, ...rest) => {
+  (task, policy, driver, ...rest) => {
     const hosts = hostsWithDependentUnits(context)
     const waiting = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0))
     const triedAfterTurn = new Set<HostWithUnits>()
@@ -83,7 +83,7 @@ export const waitingForDependentUnits =
       return undefined
     }
     const checks = { dependentsDown, ...(waiting.size > 0 && { dependentsLeftDown }) }
-    return engine(task, policy, hosts.length === 0 ? world : { ...world, ...checks }, ...rest)
+    return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest)
   }
 
 /**

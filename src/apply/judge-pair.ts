@@ -5,7 +5,7 @@
  */
 import { whyKeyPairRejected } from '../etcd/exit-reason.js'
 import { Failure } from '../failure.js'
-import { tryKeyAndCertificate, type PairToJudge } from '../host/judge-pair.js'
+import { tryKeyAndCertificate, type PairToCheck } from '../host/judge-pair.js'
 import { describeHost } from '../host/refusal.js'
 import type { Site } from '../host/site.js'
 import { membersIn } from '../plan/stage.js'
@@ -112,7 +112,7 @@ type Trial =
  */
 const tryPair = async (
   site: Site,
-  pair: Pick<PairToJudge, 'certificatePem' | 'privateKeyPem'>,
+  pair: Pick<PairToCheck, 'certificatePem' | 'privateKeyPem'>,
   { release, caPem }: Setup,
 ): Promise<Trial> => {
   const start = performance.now()

@@ -24,7 +24,7 @@ export interface Reboot {
   readonly everyMs?: number
 }
 
-const LOOK_EVERY_MS = 500
+const POLL_INTERVAL_MS = 500
 /** sshd and fail2ban ban an address whose logins fail often, as they do while "System is booting up". */
 const PAUSES_AFTER_REFUSED_LOGIN = 10
 /** A run that the other hosts refuse holds the lock of this one for a few seconds. */
@@ -36,10 +36,10 @@ const RELOCK_MS = 10_000
  * the host shows another key, or another run has taken it.
  */
 export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> => {
-  const { bootId, entry, locks, timeoutMs, signal, onWaiting, everyMs = LOOK_EVERY_MS } = reboot
+  const { bootId, entry, locks, timeoutMs, signal, onWaiting, everyMs = POLL_INTERVAL_MS } = reboot
   for (const lock of locks) lock.expectLoss()
   /** Returns what is still missing, or undefined. */
-  const look = async (): Promise<string | undefined> => {
+  const observe = async (): Promise<string | undefined> => {
     // The old connection stays while it answers, because it holds the locks.
     const state = await readBootState(site).catch(async () => {
       for (const lock of locks) lock.expectLoss()
@@ -50,16 +50,16 @@ export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> =
     await lockAgain(locks, signal)
     return state.isBooting ? 'it is still booting, and etcd does not serve yet' : undefined
   }
-  const lookOrExplain = (): Promise<string | undefined> =>
-    look().catch(async (error: unknown) => {
+  const checkOrExplain = (): Promise<string | undefined> =>
+    observe().catch(async (error: unknown) => {
       if (isBeyondWaiting(error)) throw error
       if (!isUnreachable(error)) await pause(PAUSES_AFTER_REFUSED_LOGIN * everyMs, signal)
       return errorClause(error)
     })
   const wait = async (): Promise<string | undefined> => {
     await requestReboot(site, bootId, entry)
-    const patience = { timeoutMs, everyMs, signal, onWaiting: (reason = '') => onWaiting(reason) }
-    return pollUntil(lookOrExplain, (reason) => reason === undefined, patience)
+    const pollOptions = { timeoutMs, everyMs, signal, onWaiting: (reason = '') => onWaiting(reason) }
+    return pollUntil(checkOrExplain, (reason) => reason === undefined, pollOptions)
   }
   const missing = await untilAborted(wait(), signal).catch((error: unknown) => {
     if (!signal.aborted) throw error
@@ -86,7 +86,7 @@ const lockAgain = async (locks: readonly RunLock[], signal: AbortSignal): Promis
     const take = () => lock.take().catch((error: unknown) => error as Error)
     const error = await pollUntil(take, (result) => !isHeldByOther(result), {
       timeoutMs: RELOCK_MS,
-      everyMs: LOOK_EVERY_MS,
+      everyMs: POLL_INTERVAL_MS,
       signal,
     })
     if (error === undefined) continue

@@ -34,7 +34,7 @@ export const correctAndCheckServing = async (
   })
 }
 
-const LOOK_EVERY_MS = 100
+const POLL_INTERVAL_MS = 100
 
 /**
  * Waits until systemd reports every member as active, which means that it has joined the cluster. Calls
@@ -49,22 +49,22 @@ export const waitUntilActive = async (
 
   const timeoutMs = timeToJoin(context)
   let waiting = hosts
-  const lookAt = async (host: HostContext) => {
+  const targets = async (host: HostContext) => {
     const state = await serviceState(host.site, { awaitsStart: true })
     // A member that has become active is told of even if another one still starts, or has failed.
     if (state.activeState === 'active') onActive(host)
     return { host, state }
   }
-  const look = async (): Promise<readonly HostContext[]> => {
+  const observe = async (): Promise<readonly HostContext[]> => {
     // `onActive` must not be called after this has thrown.
-    const states = await awaitAllThenThrowFirst(waiting.map(lookAt))
+    const states = await awaitAllThenThrowFirst(waiting.map(targets))
     for (const { host, state } of states) if (hasServiceFailed(state)) throw exitFailure(host, state)
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }
   const onWaiting = (): void => live.set(`waiting for ${namesOfHosts(waiting)} to join the cluster`)
-  const [late] = await pollUntil(look, ({ length }) => length === 0, {
+  const [late] = await pollUntil(observe, ({ length }) => length === 0, {
     timeoutMs,
-    everyMs: LOOK_EVERY_MS,
+    everyMs: POLL_INTERVAL_MS,
     signal,
     onWaiting,
   })

@@ -84,7 +84,7 @@ export const judgeSnapshotRevision = async (
   }
 }
 
-export interface SnapshotToProve {
+export interface SnapshotToVerify {
   readonly site: Site
   /** Access to the member that the snapshot came from. */
   readonly access: EtcdctlAccess
@@ -118,7 +118,7 @@ type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
  * member's. Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other
  * data.
  */
-export const requireTestRestoreMatches = async (snapshot: SnapshotToProve): Promise<string> => {
+export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Promise<string> => {
   const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot
   const fail = (why: string, next: string, kinds?: readonly string[]): Failure =>
     new Failure({
@@ -194,7 +194,7 @@ export interface AnswersAround {
  * or the revision leaves doubt. Returns the revision of the test restore, if any. Throws Failure.
  */
 export const requireSnapshotMatchesMember = async (
-  snapshot: Omit<SnapshotToProve, 'age'>,
+  snapshot: Omit<SnapshotToVerify, 'age'>,
   { before, after }: AnswersAround,
 ): Promise<string | undefined> => {
   const { site, access, saved, revision, verify, stepMs } = snapshot
@@ -301,7 +301,7 @@ const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/
  * test failed. The user has not asked for the test, so only damage makes it throw Failure.
  */
 const searchForDamage = (
-  snapshot: Omit<SnapshotToProve, 'age'>,
+  snapshot: Omit<SnapshotToVerify, 'age'>,
 ): Promise<{ readonly proven?: string; readonly unchecked?: string }> =>
   requireTestRestoreMatches({ ...snapshot, age: 'right' }).then(
     (proven) => ({ proven }),

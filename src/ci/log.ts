@@ -1,4 +1,4 @@
-import { inert, type Toned } from '../text.js'
+import { inert, type StyledText } from '../text.js'
 import type { Wrapper } from '../wrap.js'
 import type { ErrorLog } from './port.js'
 
@@ -40,7 +40,7 @@ export interface Style {
   readonly warning: (text: string) => string
   readonly error: (text: string) => string
   /** Absent: the pieces of a line are printed as they are. */
-  readonly tones?: Readonly<Record<NonNullable<Toned['tone']>, (text: string) => string>>
+  readonly tones?: Readonly<Record<NonNullable<StyledText['tone']>, (text: string) => string>>
 }
 
 const unstyled = (text: string): string => text

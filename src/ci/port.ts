@@ -1,5 +1,5 @@
 import { isatty } from 'node:tty'
-import type { Toned } from '../text.js'
+import type { StyledText } from '../text.js'
 
 /**
  * The values that the main step saves for the post step. The runner stores them in a file, so none may be a
@@ -26,7 +26,7 @@ export interface Log {
   /** Prints a line that is not part of the result to standard error. Absent in GitHub's log. */
   readonly aside?: (line: string) => void
   /** Prints one line from its pieces, in their colours. Absent in a log that never has colours. */
-  readonly toned?: (pieces: readonly Toned[]) => void
+  readonly toned?: (pieces: readonly StyledText[]) => void
   /**
    * Shows the progress of work that has lasted for `ms`. A terminal updates it in place. Other logs print it
    * now and then, and only if the work takes long.

@@ -36,7 +36,7 @@ export interface ClusterObserved {
    * IDs of members that are on none of the observed hosts, but answer at their client URL; absent if none.
    */
   readonly answering?: readonly string[]
-  /** Proof that members hold different data; absent if none was found. */
+  /** Evidence that members hold different data; absent if none was found. */
   readonly divergence?: Divergence
   /**
    * The reason why the data could not be compared, as a clause; absent if it could, or there was no doubt.

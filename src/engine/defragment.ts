@@ -24,8 +24,8 @@ import {
  * cannot cancel or revert this, so an unknown outcome throws RollFailure only after a wait for the member.
  */
 export const defragmentMember: Act = async (work, { member }, before) => {
-  const { world } = work
-  await world.requireRoomToDefragment(member).catch((cause: unknown) => {
+  const { driver } = work
+  await driver.requireRoomToDefragment(member).catch((cause: unknown) => {
     if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
     throw rollFailure(work, { what: 'it was not defragmented', ...causeFacts(cause), member, cause })
   })
@@ -33,7 +33,7 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   const dbSize = findMember(view, member)?.status?.dbSize ?? 0
   enterPhase(work, member, 'defragment')
   try {
-    await world.defragment(member, timeForDatabase(dbSize), work.signal)
+    await driver.defragment(member, timeForDatabase(dbSize), work.signal)
   } catch (cause) {
     throw await explainInterruption(work, { member, dbSize, cause, view })
   }
@@ -47,10 +47,10 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   const now = databaseSize(after, member) ?? dbSize
   work.rolled.push(member)
   work.listener.defragmented?.({ member, before: dbSize, after: now })
-  await world
+  await driver
     .audit(member, `defragmented, from ${inMebibytes(dbSize)} to ${inMebibytes(now)}`)
     .catch((error: unknown) =>
-      world.say(`${member}: could not write the audit line to its journal: ${errorSentence(error)}`),
+      driver.say(`${member}: could not write the audit line to its journal: ${errorSentence(error)}`),
     )
 }
 
@@ -64,7 +64,7 @@ export const checkBeforeOutage = async (
   before: ClusterView,
   except: readonly string[] = [],
 ): Promise<ClusterView> => {
-  const { world, policy, task } = work
+  const { driver, policy, task } = work
   const rest = judgeAllExcept(work, except)
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
     const leads = voterNames(task).length > 1 && findLeader(view)?.name === member
@@ -72,7 +72,7 @@ export const checkBeforeOutage = async (
       ? { ok: false, reason: 'it has become the leader again', member, final: true }
       : rest(view, index)
   }
-  const wait = { until: world.now() + policy.timeoutMs, closely: [member] }
+  const wait = { until: driver.now() + policy.timeoutMs, closely: [member] }
   const { verdict, view, cancelled } = await waitFor(work, judge, wait)
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok) return view ?? before
@@ -89,12 +89,12 @@ const waitUntilHealthyAgain = (
   before: ClusterView,
   busyMs = 0,
 ): Promise<WaitResult> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   const seen = findMember(before, member)
   const process = seen && { pid: seen.mainPid, restarts: seen.restarts }
   enterPhase(work, member, 'join')
   return waitFor(work, steadyMemberCheck(work, { ...memberRequirements(work, member), process }), {
-    until: world.now() + busyMs + policy.timeoutMs + policy.soakMs,
+    until: driver.now() + busyMs + policy.timeoutMs + policy.soakMs,
     steadyMs: policy.soakMs,
     closely: [member],
     onCancel: 'finish',

@@ -9,7 +9,7 @@ import {
   type ClusterView,
   type RollPolicy,
   type RollTask,
-  type RollWorld,
+  type ClusterDriver,
   describeRefusal,
   refusalFacts,
 } from './port.js'
@@ -26,10 +26,10 @@ import {
   type RollRules,
   type EngineState,
   judgeAllExcept,
-  callKeepingCachedLook,
+  callKeepingCachedView,
   unhealthyMembers,
   remainingMembers,
-  look,
+  observe,
 } from './work.js'
 
 export const ROLL_RULES: RollRules = { judgeMember, judgeCluster, nextMember }
@@ -38,7 +38,7 @@ export const ROLL_RULES: RollRules = { judgeMember, judgeCluster, nextMember }
 export type Engine<T> = (
   task: RollTask,
   policy: RollPolicy,
-  world: RollWorld,
+  driver: ClusterDriver,
   signal: AbortSignal,
   rules?: RollRules,
   listener?: RollListener,
@@ -49,8 +49,8 @@ export type Engine<T> = (
  */
 export const defineEngine =
   <T>(procedure: (work: EngineState) => Promise<T>): Engine<T> =>
-  async (task, policy, world, signal, rules = ROLL_RULES, listener = {}) => {
-    const work = createState(task, policy, world, signal, rules, listener)
+  async (task, policy, driver, signal, rules = ROLL_RULES, listener = {}) => {
+    const work = createState(task, policy, driver, signal, rules, listener)
     try {
       await identifyMembers(work)
       const result = await procedure(work)
@@ -69,7 +69,7 @@ export const defineEngine =
  * if the run is cancelled.
  */
 const identifyMembers = async (work: EngineState): Promise<void> => {
-  const { world, policy, task, ids } = work
+  const { driver, policy, task, ids } = work
   enterPhase(work, '', 'look')
   const recordIds = (view: ClusterView): Verdict => {
     for (const { name } of task.members) {
@@ -80,7 +80,7 @@ const identifyMembers = async (work: EngineState): Promise<void> => {
   }
   // Without a quorum at planning time there is no point in waiting: only this change can restore it.
   const wait = task.clusterId === '' ? 0 : policy.timeoutMs
-  const { verdict, view, cancelled } = await waitFor(work, recordIds, { until: world.now() + wait })
+  const { verdict, view, cancelled } = await waitFor(work, recordIds, { until: driver.now() + wait })
   if (cancelled) throw cancelledBefore(work, wordsForTask(task).began)
   if (view) await moveLeadershipIfOutdated(work, view)
   if (!verdict.ok && !view) throw rollFailure(work, { what: wordsForTask(task).cannot, why: verdict.reason })
@@ -96,9 +96,9 @@ export const waitForCluster = async (
   what: string,
   soak = true,
 ): Promise<void> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   enterPhase(work, '', 'whole cluster')
-  const until = world.now() + policy.timeoutMs + policy.soakMs
+  const until = driver.now() + policy.timeoutMs + policy.soakMs
   const wait = soak ? { until, steadyMs: policy.soakMs } : { until }
   const { verdict, cancelled } = await waitFor(work, judgeAllExcept(work, except), wait)
   if (cancelled) throw cancelledBefore(work, 'the health check of the whole cluster had finished')
@@ -118,22 +118,22 @@ export const requireSameData = async (
   when: string,
   compare: 'if all are healthy' | 'always' = 'if all are healthy',
 ): Promise<boolean> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   enterPhase(work, '', 'compare data')
   let why = ''
   let next: string | undefined
   for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
     if (work.signal.aborted) throw cancelledBefore(work, `the data was compared ${when}`)
-    if (attempt > 0) await world.sleep(policy.pollMs * attempt, work.signal)
+    if (attempt > 0) await driver.sleep(policy.pollMs * attempt, work.signal)
     try {
-      const { view } = await look(work)
+      const { view } = await observe(work)
       const sick = unhealthyMembers(work, view, undefined)
       if (sick.length > 0 && remainingMembers(work).length > 0 && compare !== 'always') {
-        world.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`)
+        driver.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`)
         return false
       }
       const pace = hashPaceFor(view.members.flatMap(({ status }) => status ?? []))
-      const hashes = await callKeepingCachedLook(work, () => world.hashKv(newestRevision(view), pace))
+      const hashes = await callKeepingCachedView(work, () => driver.hashKv(newestRevision(view), pace))
       const verdict = judgeSameData(hashes, view)
       if (verdict.ok) return true
       why = describeRefusal(verdict)
@@ -162,7 +162,7 @@ export const oneByOneWithSameData = async (
     const { member, sick, whySick } = turn
     const order = `${member} goes first, whatever the plan's order, because it is unhealthy (${whySick})`
     if (sick.length === 0) compared ||= await requireSameData(work, `before ${member} was touched`, 'always')
-    else if (compared) work.world.say(order)
+    else if (compared) work.driver.say(order)
     else
       work.listener.leftOut?.(`the members' data was not compared before the restart of ${member}: ${order}`)
     await act(turn)

@@ -17,7 +17,7 @@ import { type WaitResult, waitFor, whyUnhealthy } from './wait.js'
 import {
   enterPhase,
   servingVoters,
-  look,
+  observe,
   type EngineState,
   memberRequirements,
   steadyMemberCheck,
@@ -51,17 +51,17 @@ export const retryRequest = async <T>(
   member: string,
   { phase, what, state, ask }: RetriedRequest<T>,
 ): Promise<T> => {
-  const { world, policy, signal } = work
+  const { driver, policy, signal } = work
   enterPhase(work, member, phase)
-  const until = world.now() + policy.timeoutMs
+  const until = driver.now() + policy.timeoutMs
   for (;;) {
     try {
       return await ask()
     } catch (cause) {
       if (signal.aborted) throw cancelledBefore(work, `the change of ${member} was complete; ${state}`)
-      if (world.now() + RETRY_MS > until)
+      if (driver.now() + RETRY_MS > until)
         throw rollFailure(work, { what, member, ...causeFacts(cause), state, cause })
-      await world.sleep(RETRY_MS, signal)
+      await driver.sleep(RETRY_MS, signal)
     }
   }
 }
@@ -71,7 +71,7 @@ export const retryRequest = async <T>(
  * chooses `member` itself only if no other voter serves. Throws Error if no voter serves.
  */
 export const chooseCoordinator = async (work: EngineState, member: string): Promise<string> => {
-  const { view } = await look(work, [])
+  const { view } = await observe(work, [])
   const serving = servingVoters(work, view)
   const others = serving.filter(({ name }) => name !== member)
   const leader = findLeader(view)?.name
@@ -105,21 +105,21 @@ export const startLearnerAndCatchUp = async (
   member: string,
   { before, runs }: Newcomer,
 ): Promise<void> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   for (let again = 0; ; again++) {
     if (!runs || again > 0) {
       await retryRequest(work, member, {
         phase: 'start',
         what: 'it could not be started',
         state: STILL_A_LEARNER,
-        ask: () => world.found(member),
+        ask: () => driver.found(member),
       })
     }
     enterPhase(work, member, 'catch up')
     // Copying takes longer for a larger database.
     const busyMs = timeForDatabase(findLeader(before)?.status?.dbSize ?? 0)
     const waited = await waitFor(work, judgeLearner(work, member), {
-      until: world.now() + busyMs + policy.timeoutMs,
+      until: driver.now() + busyMs + policy.timeoutMs,
       closely: [member],
     })
     if (waited.verdict.ok) return
@@ -141,7 +141,7 @@ export const startLearnerAndCatchUp = async (
  * need its vote.
  */
 export const assertCaughtUp = async (work: EngineState, member: string): Promise<void> => {
-  const { view, index } = await look(work, [])
+  const { view, index } = await observe(work, [])
   const verdict = judgeLearner(work, member)(view, index)
   if (!verdict.ok) throw new Error(verdict.reason)
 }
@@ -184,15 +184,15 @@ export type Settle = (member: string) => Promise<void>
  */
 export const createJoinEngine = (settle: Settle, beforePromotion?: Settle) =>
   defineEngine<RollResult>(async (work) => {
-    const { world } = work
+    const { driver } = work
     await oneByOne(work, (turn) =>
       changeMemberWithChecks(work, turn, async (_, { member }, view) => {
         const id = await joinMember(work, member, view, beforePromotion)
         work.rolled.push(member)
         const logDeferred = (error: unknown): void =>
-          world.say(`${member}: left to the next run: ${errorSentence(error)}`)
+          driver.say(`${member}: left to the next run: ${errorSentence(error)}`)
         await settle(member).catch(logDeferred)
-        await world.audit(member, `joined the cluster as member ${id}`).catch(logDeferred)
+        await driver.audit(member, `joined the cluster as member ${id}`).catch(logDeferred)
       }),
     )
     return successResult(work)
@@ -204,12 +204,12 @@ const joinMember = async (
   before: ClusterView,
   beforePromotion?: Settle,
 ): Promise<string> => {
-  const { world } = work
+  const { driver } = work
   const id = await retryRequest(work, member, {
     phase: 'add',
     what: 'it could not be added to the member list',
     state: 'the cluster is unchanged',
-    ask: async () => world.addLearner(member, await chooseCoordinator(work, member)),
+    ask: async () => driver.addLearner(member, await chooseCoordinator(work, member)),
   })
   work.ids.set(member, id)
   // An earlier run may have started it, and it may have copied a lot already.
@@ -223,7 +223,7 @@ const joinMember = async (
       await beforePromotion?.(member)
       const through = await chooseCoordinator(work, member)
       await assertCaughtUp(work, member)
-      await world.promote(member, id, through)
+      await driver.promote(member, id, through)
     },
   })
   await soakNewVoter(work, member)
@@ -231,13 +231,13 @@ const joinMember = async (
 }
 
 const soakNewVoter = async (work: EngineState, member: string): Promise<void> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   enterPhase(work, member, 'join')
   const { verdict, cancelled } = await waitFor(
     work,
     steadyMemberCheck(work, memberRequirements(work, member)),
     {
-      until: world.now() + policy.timeoutMs + policy.soakMs,
+      until: driver.now() + policy.timeoutMs + policy.soakMs,
       steadyMs: policy.soakMs,
       closely: [member],
       onCancel: 'finish',
@@ -279,7 +279,7 @@ export const createMoveEngine = (move: Move) =>
             cause,
           })
         }
-        work.world.noteRestart(member)
+        work.driver.noteRestart(member)
         work.rolled.push(member)
       }),
     )
@@ -298,7 +298,7 @@ export const removeEngine = defineEngine<RollResult>(async (work) => {
 })
 
 const removeMember: Act = async (work, { member, sick }) => {
-  const { world, task } = work
+  const { driver, task } = work
   const id = task.members.find(({ name }) => name === member)?.leaves ?? ''
   await retryRequest(work, member, {
     phase: 'remove',
@@ -306,10 +306,10 @@ const removeMember: Act = async (work, { member, sick }) => {
     state: 'unless the answer was lost, it is still a member',
     ask: async () => {
       // Another member may have gone down since the gate, above all before a retry.
-      const { view, index } = await look(work)
+      const { view, index } = await observe(work)
       const others = judgeAllExcept(work, [...sick, member])(view, index)
       if (!others.ok) throw new Error(others.reason)
-      return world.remove(id, await chooseCoordinator(work, member))
+      return driver.remove(id, await chooseCoordinator(work, member))
     },
   })
   work.rolled.push(member)

@@ -1,7 +1,7 @@
 import { canLoseMembers, OLD_MEMBERS_ADVICE } from '../cluster/status/raft-members.js'
 import { RollFailure, rollFailure } from './stop.js'
 import { findMember, restartsMembers } from './view.js'
-import { look, type EngineState } from './work.js'
+import { observe, type EngineState } from './work.js'
 
 /**
  * Runs `act`, then throws RollFailure if the member restarted with an outdated member list in its raft, a bug
@@ -38,14 +38,14 @@ export const withMembershipCheck = async (
  * task restarts nothing, or if the member's version lacks the bug.
  */
 const describeOldMembership = async (work: EngineState, member: string): Promise<string | undefined> => {
-  const { world, task } = work
+  const { driver, task } = work
   if (!restartsMembers(task)) return undefined
   try {
-    const { view } = await look(work, [])
+    const { view } = await observe(work, [])
     const version = findMember(view, member)?.status?.version
     // Unaffected versions are not queried, because that would discard the cached observation.
     if (!canLoseMembers(version ?? '') || view.listed === undefined) return undefined
-    return await world.oldMembers?.(member, version!, view.listed)
+    return await driver.oldMembers?.(member, version!, view.listed)
   } catch {
     // The next gate reports a member that does not respond.
     return undefined

@@ -16,11 +16,11 @@ export const requireConnectedPeers = async (
   others: number,
   latest = Infinity,
 ): Promise<void> => {
-  const { world } = work
-  const until = Math.min(world.now() + CONNECT_MS, latest)
+  const { driver } = work
+  const until = Math.min(driver.now() + CONNECT_MS, latest)
   for (let connected = 0; connected < others;) {
-    connected = await world.connectedPeers(member)
-    if (connected < others && (world.now() > until || work.cancelledAt !== undefined))
+    connected = await driver.connectedPeers(member)
+    if (connected < others && (driver.now() > until || work.cancelledAt !== undefined))
       throw new Error(
         `${connected} of ${others} are connected; if its journal says "rejected connection", add the address that it names to certificate-sans`,
       )

@@ -1,5 +1,5 @@
-// The engine never accesses a host directly: it is control flow over a driver, `RollWorld`, and reports to a
-// `RollListener`. The real driver is in apply/world.ts, and the simulated one is in __tests__/simulation.
+// The engine never accesses a host directly: it is control flow over a driver, `ClusterDriver`, and reports to a
+// `RollListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in __tests__/simulation.
 //
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
@@ -10,7 +10,7 @@ import type { Defragmented } from '../cluster/sizes.js'
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/status/answers.js'
 import type { HashPace, KeysHash } from '../cluster/status/divergence.js'
 import type { MendsLinks } from '../cluster/status/peer-links.js'
-import type { LastWords } from '../etcd/exit-reason.js'
+import type { ExitReason } from '../etcd/exit-reason.js'
 import type { MemberSignals } from '../health/signals.js'
 
 export interface MemberView {
@@ -18,7 +18,7 @@ export interface MemberView {
   readonly name: string
   /**
    * systemd's ActiveState; empty if the host did not respond. The host of a serving member is only queried on
-   * request (see `RollWorld.look`). Otherwise the member is reported as active and running, without restarts,
+   * request (see `ClusterDriver.observe`). Otherwise the member is reported as active and running, without restarts,
    * PID or timer.
    */
   readonly activeState: string
@@ -102,7 +102,7 @@ export interface HealthHosts {
  * Any call may throw Failure, and may have taken effect all the same. Calls on one member are therefore
  * idempotent. After a failure the engine repeats the call or reverts the member before it does anything else.
  */
-export interface RollWorld {
+export interface ClusterDriver {
   /** Returns the time of a monotonic clock, in milliseconds. */
   now(): number
   /** Waits for `ms`, or until `wake` is aborted. Never rejects. */
@@ -114,7 +114,7 @@ export interface RollWorld {
    *
    * Unreachable members are included with a reason. Throws only if nothing can be queried at all.
    */
-  look(closely?: readonly string[]): Promise<ClusterView>
+  observe(closely?: readonly string[]): Promise<ClusterView>
   /** Hashes the keys of all members at one revision: at `revision`, unless that is unavailable. */
   hashKv(revision: string, pace: HashPace): Promise<readonly KeysHash[]>
   /** Transfers the leadership to another voter, and resolves when etcd reports success. */
@@ -190,7 +190,7 @@ export interface RollWorld {
   /** If absent, health is not compared before and after a restart. */
   readonly health?: HealthHosts
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */
-  lastWords(member: string): Promise<LastWords>
+  lastWords(member: string): Promise<ExitReason>
   /** Runs the user's hook on the runner and returns whether there is one. Throws if it fails. */
   hook(when: 'before' | 'after', member: string): Promise<boolean>
   /** Writes one line to the host's journal. */

@@ -11,11 +11,11 @@ import { type PendingChange, RESERVE_MS, revertAndExplain } from './revert.js'
 import { cancelledBefore, rollFailure, thenRunAgain, wordsForTask } from './stop.js'
 import { restartsMembers } from './view.js'
 import {
-  callKeepingCachedLook,
+  callKeepingCachedView,
   type EngineState,
   enterPhase,
   type HealthWatch,
-  look,
+  observe,
   recordVerdict,
 } from './work.js'
 
@@ -24,8 +24,8 @@ const RETRY_MS = 500
 
 type FindingFilter = (finding: HealthFinding) => boolean
 
-const hasRegressionGate = ({ world, task }: EngineState): boolean =>
-  world.health !== undefined && restartsMembers(task)
+const hasRegressionGate = ({ driver, task }: EngineState): boolean =>
+  driver.health !== undefined && restartsMembers(task)
 
 /** Reads a member's host before its restart. Returns undefined if the task restarts nothing. */
 export const sampleHostBeforeRestart = async (
@@ -38,13 +38,13 @@ export const sampleHostBeforeRestart = async (
 }
 
 const readGateSignals = (work: EngineState, member: string): Promise<HostReading> =>
-  callKeepingCachedLook(work, async () => {
-    const reading = await work.world.health!.read(member)
+  callKeepingCachedView(work, async () => {
+    const reading = await work.driver.health!.read(member)
     // One lost response must not disable the comparison.
     const isIncomplete = [reading.signals.clientPort, reading.signals.host].some(
       (answer) => answer?.ok === false,
     )
-    return isIncomplete && !work.signal.aborted ? work.world.health!.read(member) : reading
+    return isIncomplete && !work.signal.aborted ? work.driver.health!.read(member) : reading
   })
 
 /** Sets the baseline for a member's turn. One that an earlier run has left takes precedence. */
@@ -66,10 +66,10 @@ export const recordBaseline = async (
 
 /** Rolls back an unconfirmed member that has a new error of its own, and throws RollFailure. */
 export const revertIfRegressed = async (work: EngineState, pending: PendingChange): Promise<void> => {
-  const { healthWatch: watch, world, policy } = work
+  const { healthWatch: watch, driver, policy } = work
   if (!watch) return
   const isOwn = concernsMember(watch.member)
-  const until = Math.min(world.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS)
+  const until = Math.min(driver.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS)
   const regressions = await waitForBaseline(work, watch, isOwn, until)
   // A member whose data files are gone would not start again, so only the end of its turn stops the run.
   if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing')) return
@@ -143,7 +143,7 @@ export const requireNoEarlierRegression = async (
 
 const loadSavedBaselines = async (work: EngineState): Promise<void> => {
   try {
-    const saved = await callKeepingCachedLook(work, () => work.world.health!.load())
+    const saved = await callKeepingCachedView(work, () => work.driver.health!.load())
     for (const [member, baseline] of saved) work.savedBaselines.set(member, baseline)
     work.hasLoadedBaselines = true
   } catch (cause) {
@@ -168,9 +168,9 @@ const waitForBaseline = async (
   work: EngineState,
   watch: HealthWatch,
   isRelevant: FindingFilter,
-  until = work.world.now() + work.policy.timeoutMs,
+  until = work.driver.now() + work.policy.timeoutMs,
 ): Promise<readonly HealthFinding[]> => {
-  const { world, signal } = work
+  const { driver, signal } = work
   enterPhase(work, watch.member, 'compare health')
   let regressions: readonly HealthFinding[] = watch.closedPort ? [watch.closedPort] : []
   for (;;) {
@@ -183,8 +183,8 @@ const waitForBaseline = async (
       return []
     }
     watch.reading = undefined
-    if (world.now() + RETRY_MS > until) return regressions
-    await world.sleep(RETRY_MS, signal)
+    if (driver.now() + RETRY_MS > until) return regressions
+    await driver.sleep(RETRY_MS, signal)
     if (signal.aborted) return regressions
   }
 }
@@ -203,7 +203,7 @@ const compareHealthNow = async (work: EngineState, watch: HealthWatch): Promise<
   const { member, baseline } = watch
   watch.reading ??= await readGateSignals(work, member)
   try {
-    const { view } = await look(work, [])
+    const { view } = await observe(work, [])
     return compareWithBaseline(baseline, { ...watch.reading, member, view })
   } catch (error) {
     const next = 'check the network between this machine and the hosts'
@@ -229,7 +229,7 @@ const acceptHealth = async (work: EngineState, { member, unchecked }: HealthWatc
     const text = `health rules skipped for the ${wordsForTask(work.task).act} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`
     // Gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
     if (kinds.includes('client-port')) work.listener.leftOut?.(text)
-    else work.world.say(text)
+    else work.driver.say(text)
   }
   await dropBaseline(work, member)
 }
@@ -240,7 +240,7 @@ const regressionFacts = (
   regressions: readonly HealthFinding[],
 ) => {
   const { next } = regressions.find(({ isRootCause }) => isRootCause) ?? regressions[0]!
-  const marker = work.world.health!.markerPath(member)
+  const marker = work.driver.health!.markerPath(member)
   return {
     what: `a new problem appeared after its ${wordsForTask(work.task).act}`,
     member,
@@ -254,7 +254,7 @@ const regressionFacts = (
 const persistBaseline = async (work: EngineState, { member, baseline }: HealthWatch): Promise<void> => {
   if (work.savedBaselines.has(member)) return
   try {
-    await work.world.health!.save(member, baseline)
+    await work.driver.health!.save(member, baseline)
     work.savedBaselines.set(member, baseline)
   } catch (error) {
     work.listener.leftOut?.(
@@ -266,7 +266,7 @@ const persistBaseline = async (work: EngineState, { member, baseline }: HealthWa
 const dropBaseline = async (work: EngineState, member: string): Promise<void> => {
   if (!work.savedBaselines.delete(member)) return
   // A marker file that stays only makes the next run repeat the comparison.
-  await callKeepingCachedLook(work, () => work.world.health!.delete(member)).catch((error: unknown) =>
-    work.world.say(`${member}: ${errorClause(error)}`),
+  await callKeepingCachedView(work, () => work.driver.health!.delete(member)).catch((error: unknown) =>
+    work.driver.say(`${member}: ${errorClause(error)}`),
   )
 }

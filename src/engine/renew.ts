@@ -58,33 +58,33 @@ const nextRenewal = (
  * accept it as server and as client. Rejects with the reason otherwise. `serves` includes the client port:
  * without a quorum a member listens only to its peers.
  */
-export type Prove = (
+export type VerifyCertificate = (
   member: string,
   about: { readonly beside: readonly string[]; readonly serves: boolean },
 ) => Promise<void>
 
 /** etcd reads the certificate at each handshake, so one that is rejected for this long stays rejected. */
-const PROOF_MS = 10_000
+const VERIFY_MS = 10_000
 
 /**
  * After the health gate, replaces one member's key and certificate under its host's revert timer, and
  * confirms them once they work on new connections. Starts etcd only if it is not running. On a failure,
  * restores the old pair and throws RollFailure.
  */
-const renewMember = async (work: EngineState, turn: Turn, prove: Prove): Promise<void> => {
+const renewMember = async (work: EngineState, turn: Turn, prove: VerifyCertificate): Promise<void> => {
   const { member } = turn
-  const { world } = work
+  const { driver } = work
   const view = await gateBeforeRenewal(work, turn)
   const pending = await armAndSwap(work, member, view)
   if (work.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
-    const call = () => world.restart(member)
+    const call = () => driver.restart(member)
     await stepOrRevert(work, pending, { phase: 'restart', what: 'it could not be started', call })
   }
   if (work.cancelledAt !== undefined) {
     const what = 'the run was cancelled before it was confirmed'
     throw await revertAndExplain(work, pending, { what, started: false })
   }
-  await proveOrRevert(work, turn, pending, prove)
+  await verifyOrRollBack(work, turn, pending, prove)
   if (!wasCutOff(work, member)) await soakOrRevert(work, turn, pending, view)
   await confirmSwap(work, pending, 'certificate renewed, without a restart')
   work.rolled.push(member)
@@ -101,7 +101,7 @@ const wasCutOff = ({ task }: EngineState, member: string): boolean =>
  */
 const gateBeforeRenewal = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
-  const until = work.world.now() + work.policy.timeoutMs
+  const until = work.driver.now() + work.policy.timeoutMs
   const judge = wasCutOff(work, member) ? () => ({ ok: true }) as const : judgeAllExcept(work, sick)
   const { verdict, view, cancelled } = await waitFor(work, judge, { until, closely: [member] })
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
@@ -112,14 +112,14 @@ const gateBeforeRenewal = async (work: EngineState, { member, sick }: Turn): Pro
   })
 }
 
-const proveOrRevert = async (
+const verifyOrRollBack = async (
   work: EngineState,
   turn: Turn,
   pending: PendingChange,
-  prove: Prove,
+  prove: VerifyCertificate,
 ): Promise<void> => {
   enterPhase(work, turn.member, 'prove')
-  const why = await proveWithRetries(work, turn, pending, prove)
+  const why = await verifyWithRetries(work, turn, pending, prove)
   if (why === undefined) return
   throw await revertAndExplain(work, pending, {
     what: NO_HANDSHAKE.test(why)
@@ -137,15 +137,15 @@ const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachab
  * Verifies a member's new certificate on new connections. Retries for a limited time, because connections
  * also fail for other reasons. Returns the last error, or undefined on success.
  */
-const proveWithRetries = async (
+const verifyWithRetries = async (
   work: EngineState,
   { member, sick }: Turn,
   pending: PendingChange,
-  prove: Prove,
+  prove: VerifyCertificate,
 ): Promise<string | undefined> => {
-  const { world, policy, task } = work
-  const timeoutMs = wasCutOff(work, member) ? policy.timeoutMs : Math.min(PROOF_MS, policy.timeoutMs)
-  const until = Math.min(world.now() + timeoutMs, pending.armedUntil - RESERVE_MS)
+  const { driver, policy, task } = work
+  const timeoutMs = wasCutOff(work, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs)
+  const until = Math.min(driver.now() + timeoutMs, pending.armedUntil - RESERVE_MS)
   const beside = task.members
     .map(({ name }) => name)
     .filter((name) => name !== member && (work.rolled.includes(name) || !isUnfitAsPeer(work, sick, name)))
@@ -157,8 +157,8 @@ const proveWithRetries = async (
     } catch (error) {
       why = errorClause(error)
     }
-    if (work.cancelledAt !== undefined || world.now() + policy.pollMs > until) return why
-    await world.sleep(policy.pollMs, work.signal)
+    if (work.cancelledAt !== undefined || driver.now() + policy.pollMs > until) return why
+    await driver.sleep(policy.pollMs, work.signal)
   }
 }
 
@@ -178,13 +178,13 @@ const soakOrRevert = async (
   pending: PendingChange,
   before: ClusterView,
 ): Promise<void> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   const seen = findMember(before, member)
   const process = seen && seen.mainPid !== 0 ? { pid: seen.mainPid, restarts: seen.restarts } : undefined
   enterPhase(work, member, 'soak')
   const itself = steadyMemberCheck(work, { ...memberRequirements(work, member), process }, sick)
   const others = judgeAllExcept(work, [member, ...sick])
-  const until = Math.min(world.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
+  const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
   const { verdict, view, cancelled } = await waitFor(
     work,
     (latest, index) => {
@@ -224,7 +224,7 @@ export const RENEW_RULES: RollRules = {
  * at a time, without restarts. Each is confirmed or reverted after `prove` has tried it on new connections.
  * Rejected certificates come first and need no healthy cluster. Needs `RENEW_RULES`; throws RollFailure.
  */
-export const createRenewalEngine = (prove: Prove) =>
+export const createRenewalEngine = (prove: VerifyCertificate) =>
   defineEngine<RollResult>(async (work) => {
     await settleUnconfirmedMembers(work, 'continue')
     await oneByOne(work, (turn) => renewMember(work, turn, prove))
@@ -237,16 +237,16 @@ export const createRenewalEngine = (prove: Prove) =>
  * the hosts and plans again.
  */
 const verifyAfterRenewal = async (work: EngineState): Promise<void> => {
-  const { world, policy, task } = work
+  const { driver, policy, task } = work
   if (work.rolled.length === 0) return
   enterPhase(work, '', 'whole cluster')
   const { verdict, cancelled } = await waitFor(work, (view, index) => judgeRenewed(work, view, index), {
-    until: world.now() + policy.timeoutMs,
+    until: driver.now() + policy.timeoutMs,
   })
   if (cancelled) throw cancelledBefore(work, 'the health check of the whole cluster had finished')
   if (verdict.ok) return
   if (task.clusterId === '')
-    return world.say(`the new certificates are served, but ${describeRefusal(verdict)}`)
+    return driver.say(`the new certificates are served, but ${describeRefusal(verdict)}`)
   throw rollFailure(work, {
     what: 'the new certificates are served, but the cluster is not healthy',
     ...refusalFacts(verdict),

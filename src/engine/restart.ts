@@ -25,7 +25,7 @@ import {
   successResult,
 } from './work.js'
 
-/** What these engines need beyond `RollWorld`. Every call may throw Failure. */
+/** What these engines need beyond `ClusterDriver`. Every call may throw Failure. */
 export interface RestartHosts {
   /** Checks after `before-member` whether the member is still to be restarted. Throws if it must not be. */
   isDue(member: string): Promise<boolean>
@@ -59,7 +59,7 @@ export const rulesToRevive = (frozen: readonly string[]): RollRules => ({
 })
 
 const callOrStop = async <T>(work: EngineState, stop: Stop, call: () => Promise<T>): Promise<T> => {
-  work.cachedLook = undefined
+  work.cachedView = undefined
   try {
     return await call()
   } catch (cause) {
@@ -73,7 +73,7 @@ const callOrStop = async <T>(work: EngineState, stop: Stop, call: () => Promise<
 const restartAsItIs =
   (hosts: RestartHosts): Act =>
   async (work, { member, sick }, before) => {
-    const { world, task, signal } = work
+    const { driver, task, signal } = work
     const { done } = wordsForTask(task)
     await callOrStop(work, { what: `it was not ${done}`, member, shown: true }, () => hosts.openTurn(member))
     const view = await checkBeforeOutage(work, member, before, sick)
@@ -82,24 +82,24 @@ const restartAsItIs =
     enterPhase(work, member, isReboot ? 'reboot' : 'restart')
     await callOrStop(work, { what, member, inHand: true, shown: isReboot }, () =>
       isReboot
-        ? hosts.reboot(member, signal).finally(() => world.noteRestart(member))
+        ? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
         : sick.includes(member)
-          ? hosts.restartFrozen(member).finally(() => world.noteRestart(member))
-          : world.restart(member),
+          ? hosts.restartFrozen(member).finally(() => driver.noteRestart(member))
+          : driver.restart(member),
     )
     // A new boot may give etcd the PID that it had before.
     await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid)
     work.rolled.push(member)
-    await world
+    await driver
       .audit(member, `${done}, and healthy again`)
       .catch((error: unknown) =>
-        world.say(`${member}: could not write the audit line to its journal: ${errorClause(error)}`),
+        driver.say(`${member}: could not write the audit line to its journal: ${errorClause(error)}`),
       )
   }
 
 /** Waits until a member has stayed healthy in another process than `notPid`. Otherwise throws RollFailure. */
 const requireHealthyAgain = async (work: EngineState, member: string, notPid?: number): Promise<void> => {
-  const { world, policy, task } = work
+  const { driver, policy, task } = work
   const check = steadyMemberCheck(work, { ...memberRequirements(work, member), notPid })
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
     const verdict = check(view, index)
@@ -109,7 +109,7 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
   }
   enterPhase(work, member, 'join')
   const { verdict, view, cancelled } = await waitFor(work, judge, {
-    until: world.now() + policy.timeoutMs + policy.soakMs,
+    until: driver.now() + policy.timeoutMs + policy.soakMs,
     steadyMs: policy.soakMs,
     closely: [member],
     onCancel: 'finish',

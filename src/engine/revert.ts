@@ -39,15 +39,17 @@ export const sendConfirmation = async (
   { member, armedUntil }: { readonly member: string; readonly armedUntil: number },
   done?: string,
 ): Promise<'confirmed' | 'reverted' | 'unknown'> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   for (;;) {
     try {
-      return await world.disarm(member, done)
+      return await driver.disarm(member, done)
     } catch (error) {
       const graceEnd = work.cancelledAt === undefined ? Infinity : work.cancelledAt + 2 * policy.cancelGraceMs
-      if (world.now() > Math.min(armedUntil, graceEnd)) return 'unknown'
-      world.say(`${member}: the confirmation may not have arrived, sending it again: ${errorSentence(error)}`)
-      await world.sleep(policy.pollMs)
+      if (driver.now() > Math.min(armedUntil, graceEnd)) return 'unknown'
+      driver.say(
+        `${member}: the confirmation may not have arrived, sending it again: ${errorSentence(error)}`,
+      )
+      await driver.sleep(policy.pollMs)
     }
   }
 }
@@ -142,8 +144,8 @@ export const revertAndExplain = async (
   return rollFailure(work, { ...stop, reverted: true, state })
 }
 
-const describeTimer = ({ world }: EngineState, { armedUntil }: PendingChange): string =>
-  `its host rolls it back automatically within ${formatDuration(Math.max(0, armedUntil - world.now()))}`
+const describeTimer = ({ driver }: EngineState, { armedUntil }: PendingChange): string =>
+  `its host rolls it back automatically within ${formatDuration(Math.max(0, armedUntil - driver.now()))}`
 
 /** The reason not to revert a member. `silent`: its host does not respond, so it may be serving. */
 interface Obstacle {
@@ -184,16 +186,16 @@ export const awaitAndDescribeRevert = async (
   work: EngineState,
   { member, version }: PendingChange,
 ): Promise<string> => {
-  const { world, policy, task, ids } = work
+  const { driver, policy, task, ids } = work
   const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version }
   const steady = work.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {}
   const { verdict, view } = await waitFor(work, steadyMemberCheck(work, want), {
-    until: world.now() + policy.timeoutMs + policy.soakMs,
+    until: driver.now() + policy.timeoutMs + policy.soakMs,
     ...steady,
     closely: [member],
     onCancel: 'shorten',
   })
-  await world.audit(member, 'reverted').catch((error: unknown) => world.say(errorSentence(error)))
+  await driver.audit(member, 'reverted').catch((error: unknown) => driver.say(errorSentence(error)))
   if (!verdict.ok) {
     const { reason, final } = verdict
     const why = work.cancelledAt === undefined ? await whyUnhealthy(work, member, reason, view) : reason
@@ -202,12 +204,12 @@ export const awaitAndDescribeRevert = async (
   return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`
 }
 
-const callWithRetries = async <T>({ world, policy }: EngineState, call: () => Promise<T>): Promise<T> => {
+const callWithRetries = async <T>({ driver, policy }: EngineState, call: () => Promise<T>): Promise<T> => {
   for (let attempt = 1; attempt < ATTEMPTS; attempt++) {
     try {
       return await call()
     } catch {
-      await world.sleep(policy.pollMs)
+      await driver.sleep(policy.pollMs)
     }
   }
   return call()
@@ -215,7 +217,7 @@ const callWithRetries = async <T>({ world, policy }: EngineState, call: () => Pr
 
 /** Reverts a member, with retries. Returns the error of the last attempt, or undefined on success. */
 const tryRevert = (work: EngineState, member: string): Promise<string | undefined> =>
-  callWithRetries(work, () => work.world.revert(member)).then(() => undefined, errorClause)
+  callWithRetries(work, () => work.driver.revert(member)).then(() => undefined, errorClause)
 
 /**
  * Checks whether the cluster version has moved to the new minor, after which the old binary refuses to start.
@@ -247,8 +249,8 @@ export const settleUnconfirmedMembers = async (
   work: EngineState,
   then: 'continue' | 'replan',
 ): Promise<void> => {
-  const { world, policy } = work
-  const until = world.now() + policy.timeoutMs
+  const { driver, policy } = work
+  const until = driver.now() + policy.timeoutMs
   const { verdict, view, cancelled } = await waitFor(work, judgeHostsRespond, { until })
   if (cancelled) throw cancelledBefore(work, 'the rolling restart began')
   if (!verdict.ok) {
@@ -263,9 +265,9 @@ export const settleUnconfirmedMembers = async (
     if (work.signal.aborted)
       throw cancelledBefore(work, `an earlier run's change of ${name} was confirmed or rolled back`)
     enterPhase(work, name, 'earlier run')
-    world.say(`${name} was left unconfirmed by an earlier run`)
+    driver.say(`${name} was left unconfirmed by an earlier run`)
     // The timer's real deadline is unknown here. The host's response to `disarm` decides.
-    const armedUntil = world.now() + policy.timeoutMs + policy.soakMs
+    const armedUntil = driver.now() + policy.timeoutMs + policy.soakMs
     const pending: PendingChange = { member: name, version: undefined, armedUntil }
     if (!doneMembers(work).includes(name)) {
       await revertWhenSafe(work, pending)
@@ -302,10 +304,10 @@ const settleLeftover = async (
   pending: PendingChange,
   { mainPid, subState }: MemberView,
 ): Promise<'confirmed' | 'reverted' | 'taken back'> => {
-  const { world, task } = work
+  const { driver, task } = work
   const { member } = pending
   // Without this answer, the health of an old process could confirm a certificate that it has never used.
-  const change = await callWithRetries(work, async () => world.leftChange?.(member)).catch(
+  const change = await callWithRetries(work, async () => driver.leftChange?.(member)).catch(
     (cause: unknown) => {
       const state = 'its host rolls it back automatically when its timer fires'
       throw rollFailure(work, {
@@ -334,10 +336,10 @@ const soakAndConfirm = async (
   work: EngineState,
   pending: PendingChange,
 ): Promise<'confirmed' | 'reverted'> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   const { member } = pending
   const waited = await waitFor(work, steadyMemberCheck(work, memberRequirements(work, member)), {
-    until: world.now() + policy.timeoutMs + policy.soakMs,
+    until: driver.now() + policy.timeoutMs + policy.soakMs,
     steadyMs: policy.soakMs,
   })
   if (waited.cancelled) throw cancelledBefore(work, `an earlier run's change of ${member} was confirmed`)
@@ -373,9 +375,9 @@ const confirmLeftover = async (
 
 /** A rollback restarts the member, so if the member is serving, all other members must be healthy first. */
 const revertWhenSafe = async (work: EngineState, pending: PendingChange): Promise<void> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   const { member } = pending
-  const until = world.now() + policy.timeoutMs
+  const until = driver.now() + policy.timeoutMs
   const rest = judgeAllExcept(work, [member])
   // A member in a crash loop may serve again at any time, so this is decided at every observation.
   const judge = (view: ClusterView, index: string | undefined): Verdict =>
@@ -405,14 +407,14 @@ const revertLeftover = async (work: EngineState, member: string): Promise<void> 
 
 const recordRevert = async (work: EngineState, pending: PendingChange): Promise<void> => {
   work.revertedLeftovers.push(pending.member)
-  work.world.say(`${pending.member}: ${await awaitAndDescribeRevert(work, pending)}`)
+  work.driver.say(`${pending.member}: ${await awaitAndDescribeRevert(work, pending)}`)
 }
 
 const recordCertificateRevert = async (work: EngineState, member: string): Promise<void> => {
-  const { world } = work
+  const { driver } = work
   work.revertedLeftovers.push(member)
-  world.say(
+  driver.say(
     `${member}: the new certificate was rolled back because it is unknown whether the other members accept it`,
   )
-  await world.audit(member, 'reverted').catch((error: unknown) => world.say(errorSentence(error)))
+  await driver.audit(member, 'reverted').catch((error: unknown) => driver.say(errorSentence(error)))
 }

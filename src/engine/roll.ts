@@ -16,7 +16,7 @@ import { waitFor, type WaitResult, whyUnhealthy } from './wait.js'
 import {
   judgeAllExcept,
   steadyMemberCheck,
-  callKeepingCachedLook,
+  callKeepingCachedView,
   memberRequirements,
   noteConfirmed,
   enterPhase,
@@ -50,7 +50,7 @@ const rollMember: Act = async (work, turn, view) => {
   await stepOrRevert(work, pending, {
     phase: 'restart',
     what: 'it could not be restarted',
-    call: () => work.world.restart(member),
+    call: () => work.driver.restart(member),
     started: true,
   })
   const want: MemberRequirements = { ...memberRequirements(work, member), notPid: pending.pid }
@@ -77,7 +77,7 @@ const readdressBeforeRestart = async (
   await stepOrRevert(work, pending, {
     phase: 'move',
     what: 'its new address could not be written to the member list',
-    call: async () => work.world.readdress(id, to, await chooseCoordinator(work, member)),
+    call: async () => work.driver.readdress(id, to, await chooseCoordinator(work, member)),
   })
 }
 
@@ -91,7 +91,7 @@ const readdressAfterRestart = async (
     phase: 'move',
     what: 'its new address could not be written to the member list',
     state: `it serves at ${to}, and the next run updates the member list`,
-    ask: async () => work.world.readdress(id, to, await chooseCoordinator(work, member)),
+    ask: async () => work.driver.readdress(id, to, await chooseCoordinator(work, member)),
   })
 
 /**
@@ -103,18 +103,18 @@ const restoreOldAddress = async (
   member: string,
   { id, from, to }: AddressChange,
 ): Promise<void> => {
-  const { world, policy } = work
-  const until = world.now() + (work.cancelledAt === undefined ? policy.timeoutMs : policy.cancelGraceMs)
+  const { driver, policy } = work
+  const until = driver.now() + (work.cancelledAt === undefined ? policy.timeoutMs : policy.cancelGraceMs)
   for (;;) {
     try {
-      return await world.readdress(id, from, await chooseCoordinator(work, member))
+      return await driver.readdress(id, from, await chooseCoordinator(work, member))
     } catch (error) {
-      if (world.now() + policy.pollMs > until) {
-        return world.say(
+      if (driver.now() + policy.pollMs > until) {
+        return driver.say(
           `${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${errorClause(error)}`,
         )
       }
-      await world.sleep(policy.pollMs)
+      await driver.sleep(policy.pollMs)
     }
   }
 }
@@ -125,10 +125,10 @@ const restoreOldAddress = async (
  * timer leaves too little time, or after a cancel.
  */
 const checkBeforeRestart = async (work: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
-  const { world, policy, task } = work
+  const { driver, policy, task } = work
   const what = 'it was not restarted'
   const latest = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
-  const until = Math.min(world.now() + policy.timeoutMs, latest)
+  const until = Math.min(driver.now() + policy.timeoutMs, latest)
   const wait = { until, closely: [turn.member] }
   // A member that was down at the start of its turn may serve again. All others must then be healthy.
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
@@ -154,7 +154,7 @@ const checkBeforeRestart = async (work: EngineState, turn: Turn, pending: Pendin
   ) {
     throw await revertAndExplain(work, pending, { ...trouble, why: 'it has become the leader again' })
   }
-  if (world.now() > latest) {
+  if (driver.now() > latest) {
     throw await revertAndExplain(work, pending, {
       ...trouble,
       why: 'its host was too slow, so not enough time was left to restart it safely',
@@ -173,12 +173,12 @@ const gateAndConfirm = async (
   pending: PendingChange,
   want: MemberRequirements,
 ): Promise<void> => {
-  const { world, policy, task } = work
+  const { driver, policy, task } = work
   const { member } = turn
   const judge = steadyMemberCheck(work, want, turn.sick)
   enterPhase(work, member, 'join')
   const onPass = (at: number) => enterPhase(work, member, 'soak', at)
-  const until = Math.min(world.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
+  const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
   // Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
   // confirmed first and soaked afterwards.
   const isLast = task.minorUpgrade && remainingMembers(work).length === 1
@@ -191,9 +191,9 @@ const gateAndConfirm = async (
   if (!isLast && !turn.sick.includes(member)) await revertIfRegressed(work, pending)
 
   const send = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`)
-  await (isLast ? send() : callKeepingCachedLook(work, send))
+  await (isLast ? send() : callKeepingCachedView(work, send))
   if (!isLast) return noteConfirmed(work, member)
-  const wait = { until: world.now() + policy.timeoutMs, steadyMs: policy.soakMs }
+  const wait = { until: driver.now() + policy.timeoutMs, steadyMs: policy.soakMs }
   const soaked = await waitFor(work, judge, { ...common, ...wait })
   if (!soaked.verdict.ok && !soaked.cancelled) {
     const why = await whyUnhealthy(work, member, soaked.verdict.reason, soaked.view)
@@ -263,7 +263,7 @@ const rollAll = async (work: EngineState): Promise<RollResult> => {
 /** No member can be rolled back once the last member of a minor upgrade has restarted. */
 const checkBeforeLastMember = async (work: EngineState, sick: readonly string[]): Promise<void> => {
   const [last] = remainingMembers(work)
-  work.world.say(
+  work.driver.say(
     `restarting ${last} completes the upgrade and cannot be undone: checking all members again first`,
   )
   await waitForCluster(

@@ -45,24 +45,24 @@ export const armAndSwap = async (
   view: ClusterView,
   beforeSwap?: (pending: PendingChange) => Promise<void>,
 ): Promise<PendingChange> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000)
   const pending: PendingChange = {
     member,
     version: findMember(view, member)?.status?.version,
-    armedUntil: world.now() + seconds * 1000,
+    armedUntil: driver.now() + seconds * 1000,
   }
   pending.pid = await stepOrRevert(work, pending, {
     phase: 'arm',
     what: 'the rollback timer on its host could not be started',
-    call: () => world.arm(member, seconds),
+    call: () => driver.arm(member, seconds),
   })
   if (work.cancelledAt === undefined) await beforeSwap?.(pending)
   if (work.cancelledAt !== undefined) return pending
   await stepOrRevert(work, pending, {
     phase: 'swap',
     what: swapWords(work).notSwapped,
-    call: () => world.swap(member),
+    call: () => driver.swap(member),
   })
   return pending
 }
@@ -112,6 +112,6 @@ export const confirmSwap = async (work: EngineState, pending: PendingChange, don
     member,
     inHand: true,
     why: 'its host did not answer',
-    state: `unless the confirmation reached it, its host ${words.timerActs(armedUntil - work.world.now())}`,
+    state: `unless the confirmation reached it, its host ${words.timerActs(armedUntil - work.driver.now())}`,
   })
 }

@@ -44,7 +44,7 @@ export const transferLeadership = async (
   member: string,
   seen: ClusterView,
 ): Promise<ClusterView> => {
-  const { world, policy, task } = work
+  const { driver, policy, task } = work
   const voters = voterNames(task)
   let view = seen
   let why = ''
@@ -57,11 +57,11 @@ export const transferLeadership = async (
       throw cancelledBefore(work, `leadership was transferred from ${member} to ${successor.name}`)
     enterPhase(work, member, 'hand over')
     try {
-      await world.moveLeader(member, successor)
+      await driver.moveLeader(member, successor)
     } catch (error) {
       why = errorClause(error)
     }
-    const wait = { until: world.now() + policy.timeoutMs, closely: [] }
+    const wait = { until: driver.now() + policy.timeoutMs, closely: [] }
     const waited = await waitFor(work, (latest) => judgeNewLeader(latest, member), wait)
     if (waited.cancelled) throw cancelledBefore(work, `${member} was touched`)
     view = waited.view ?? view
@@ -144,10 +144,10 @@ export const refuseDowntime = (work: EngineState): void => {
  * nothing once all members are done.
  */
 export const stopIfCancelledOrWritesStalled = (work: EngineState): void => {
-  const { world, policy, signal } = work
+  const { driver, policy, signal } = work
   if (remainingMembers(work).length === 0) return
   if (signal.aborted) throw cancelledBefore(work, 'the next member was touched')
-  const longest = world.writeGap()?.longestMs ?? 0
+  const longest = driver.writeGap()?.longestMs ?? 0
   if (policy.maxWriteGapMs === undefined || longest <= policy.maxWriteGapMs) return
   throw rollFailure(work, {
     what: `writes stopped for ${formatDuration(longest)}, longer than max-write-gap allows (${formatDuration(policy.maxWriteGapMs)})`,
@@ -189,7 +189,7 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
  * done. Throws RollFailure after the health timeout or a cancel.
  */
 const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
-  const { world, policy, task, rules } = work
+  const { driver, policy, task, rules } = work
   if (remainingMembers(work).length === 0) return undefined
   enterPhase(work, '', 'choose')
   let next: Next = { kind: 'finished' }
@@ -201,7 +201,7 @@ const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
       ? { ok: false, reason: next.reason, member: next.member, final: false }
       : PASSED
   }
-  const wait = { until: world.now() + policy.timeoutMs, ...hostsToQuery(work) }
+  const wait = { until: driver.now() + policy.timeoutMs, ...hostsToQuery(work) }
   const { verdict, cancelled } = await waitFor(work, judge, wait)
   if (cancelled) throw cancelledBefore(work, 'the next member was touched')
   if (!verdict.ok) throw rollFailure(work, { what: wordsForTask(task).blocked, ...refusalFacts(verdict) })
@@ -261,9 +261,9 @@ export const DEPENDENTS_DOWN = {
  * the next host.
  */
 const requireDependents = async (work: EngineState, member: string): Promise<void> => {
-  if (!work.world.dependentsDown) return
+  if (!work.driver.dependentsDown) return
   enterPhase(work, member, 'other services')
-  const down = await work.world.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
+  const down = await work.driver.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
   if (down.length === 0) return
   throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
 }
@@ -273,9 +273,9 @@ const requireDependents = async (work: EngineState, member: string): Promise<voi
  * Otherwise each new run would take that unit down on one more host.
  */
 const requireEarlierDependents = async (work: EngineState, member: string): Promise<void> => {
-  if (!work.world.dependentsLeftDown) return
+  if (!work.driver.dependentsLeftDown) return
   enterPhase(work, member, 'gate')
-  const down = await work.world.dependentsLeftDown(member).catch((cause: unknown) => causeFacts(cause))
+  const down = await work.driver.dependentsLeftDown(member).catch((cause: unknown) => causeFacts(cause))
   if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
   if (down === undefined) return
   const what = `${DEPENDENTS_DOWN.what}, so ${member} was not touched`
@@ -284,7 +284,7 @@ const requireEarlierDependents = async (work: EngineState, member: string): Prom
 
 const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
-  const wait = { until: work.world.now() + work.policy.timeoutMs, ...hostsToQuery(work) }
+  const wait = { until: work.driver.now() + work.policy.timeoutMs, ...hostsToQuery(work) }
   const { verdict, view, cancelled } = await waitFor(work, judgeAllExcept(work, sick), wait)
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok && view) return view
@@ -299,11 +299,11 @@ const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<Cl
  * throws RollFailure, and reverts nothing.
  */
 const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<void> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   enterPhase(work, member, 'gate after')
   const except = sick.filter((name) => name !== member)
   const waited = await waitFor(work, judgeAllExcept(work, except), {
-    until: world.now() + policy.timeoutMs,
+    until: driver.now() + policy.timeoutMs,
     ...hostsToQuery(work),
     onCancel: 'finish',
   })
@@ -328,9 +328,9 @@ export const runBeforeHook = async (work: EngineState, member: string): Promise<
 
 /** A hook may change anything, so running one discards the cached observation. */
 const callHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
-  const { cachedLook } = work
-  work.cachedLook = undefined
-  if (!(await work.world.hook(when, member))) work.cachedLook = cachedLook
+  const { cachedView } = work
+  work.cachedView = undefined
+  if (!(await work.driver.hook(when, member))) work.cachedView = cachedView
 }
 
 const runAfterHook = async (work: EngineState, member: string): Promise<void> => {

@@ -1,17 +1,17 @@
 import { MEMBER_CONDITIONS } from '../cluster/roll/phase.js'
-import { NO_WORDS, type LastWords } from '../etcd/exit-reason.js'
+import { NO_EXIT_REASON, type ExitReason } from '../etcd/exit-reason.js'
 import { errorClause, errorSentence } from '../failure.js'
 import { judgeMember } from './gates.js'
 import { notYet, type Refusal, describeRefusal, type Verdict, type ClusterView } from './port.js'
 import { findMember } from './view.js'
-import { recordVerdict, look, type EngineState } from './work.js'
+import { recordVerdict, observe, type EngineState } from './work.js'
 
 export interface WaitOptions {
   /** The deadline, on the driver's clock. */
   readonly until: number
   /** The time for which the check must keep passing. If set, it must pass at least twice. */
   readonly steadyMs?: number
-  /** The members whose hosts are queried too; default all. See `RollWorld.look`. */
+  /** The members whose hosts are queried too; default all. See `ClusterDriver.observe`. */
   readonly closely?: readonly string[]
   /**
    * The effect of a cancel.
@@ -67,7 +67,7 @@ export const waitFor = async (
   judge: (view: ClusterView, index: string | undefined) => Verdict,
   { until, steadyMs, closely, onCancel = 'stop', onPass }: WaitOptions,
 ): Promise<WaitResult> => {
-  const { world, policy } = work
+  const { driver, policy } = work
   // Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
   // seems connected to it until its next dial fails.
   const samples = steadyMs === undefined ? 1 : 2
@@ -79,19 +79,19 @@ export const waitFor = async (
   /** The start of the current series of passing observations. */
   let since: number | undefined
   let slowMember: string | undefined
-  const began = world.now()
+  const began = driver.now()
   const deadline = () => {
     if (work.cancelledAt === undefined || onCancel === 'stop') return until
     const from = onCancel === 'shorten' ? Math.max(began, work.cancelledAt) : work.cancelledAt
     return Math.min(until, from + policy.cancelGraceMs)
   }
-  const earliestPass = () => (since ?? world.now()) + (steadyMs ?? 0)
+  const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0)
   for (;;) {
     const cancelled = work.cancelledAt !== undefined && onCancel !== 'shorten'
     if (cancelled && (onCancel === 'stop' || earliestPass() > deadline())) return { verdict, view, cancelled }
-    const started = world.now()
+    const started = driver.now()
     try {
-      const seen = await look(work, closely)
+      const seen = await observe(work, closely)
       view = seen.view
       verdict = judge(view, seen.index)
       if (!verdict.ok) slowMember = slowMemberIn(view, seen.index, verdict)
@@ -113,12 +113,12 @@ export const waitFor = async (
       if (isBasedOnStatus(verdict)) answered = verdict
       if (verdict.final) return { verdict, view, cancelled: false }
     }
-    if (world.now() + policy.pollMs > deadline()) {
+    if (driver.now() + policy.pollMs > deadline()) {
       work.slowMember ??= slowMember
       const unsteady = notYet('it was healthy, but not long enough before the deadline')
       return { verdict: verdict.ok ? unsteady : withEarlierReason(verdict, answered), view, cancelled }
     }
-    await world.sleep(policy.pollMs, work.signal.aborted ? undefined : work.signal)
+    await driver.sleep(policy.pollMs, work.signal.aborted ? undefined : work.signal)
   }
 }
 
@@ -127,16 +127,16 @@ export const waitFor = async (
  * its service is not active and the journal says more. Never throws.
  */
 export const whyUnhealthy = async (
-  { world }: EngineState,
+  { driver }: EngineState,
   member: string,
   reason: string,
   seen: ClusterView | undefined,
 ): Promise<string> => {
-  let words: LastWords = NO_WORDS
+  let words: ExitReason = NO_EXIT_REASON
   try {
-    words = await world.lastWords(member)
+    words = await driver.lastWords(member)
   } catch (error) {
-    world.say(errorSentence(error))
+    driver.say(errorSentence(error))
   }
   const { ended, said, lastWarning: logged = said } = words
   const state = seen && findMember(seen, member)?.activeState

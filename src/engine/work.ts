@@ -8,7 +8,7 @@ import {
   type RollTask,
   type RollPolicy,
   type RollResult,
-  type RollWorld,
+  type ClusterDriver,
   type CurrentPhase,
   type RollListener,
   describeRefusal,
@@ -96,7 +96,7 @@ export interface HealthWatch {
 export interface EngineState {
   readonly task: RollTask
   readonly policy: RollPolicy
-  readonly world: RollWorld
+  readonly driver: ClusterDriver
   readonly signal: AbortSignal
   readonly rules: RollRules
   readonly listener: RollListener
@@ -111,7 +111,7 @@ export interface EngineState {
   /** The leader's raft index at the last observation. */
   leaderIndex: string | undefined
   /** The last observation, kept until the next action or wait. */
-  cachedLook: ViewWithIndex | undefined
+  cachedView: ViewWithIndex | undefined
   /** The first member that has made a wait of this turn fail by being slow, not down. */
   slowMember?: string | undefined
   /** Set for each turn that restarts a member. */
@@ -128,7 +128,7 @@ export interface EngineState {
 export const createState = (
   task: RollTask,
   policy: RollPolicy,
-  world: RollWorld,
+  driver: ClusterDriver,
   signal: AbortSignal,
   rules: RollRules,
   listener: RollListener,
@@ -139,20 +139,20 @@ export const createState = (
     signal,
     rules,
     listener,
-    world: watchActions(world, () => {
-      work.cachedLook = undefined
+    driver: watchActions(driver, () => {
+      work.cachedView = undefined
     }),
     ids: new Map(),
     savedBaselines: new Map(),
     deferredWatches: new Map(),
     rolled: [],
     revertedLeftovers: [...(task.undone ?? [])],
-    cancelledAt: signal.aborted ? world.now() : undefined,
+    cancelledAt: signal.aborted ? driver.now() : undefined,
     leaderIndex: undefined,
-    cachedLook: undefined,
+    cachedView: undefined,
     currentPhase: undefined,
   }
-  signal.addEventListener('abort', () => (work.cancelledAt ??= world.now()), { once: true })
+  signal.addEventListener('abort', () => (work.cancelledAt ??= driver.now()), { once: true })
   return work
 }
 
@@ -160,43 +160,43 @@ export const createState = (
  * Wraps the driver so that `onAction` runs before every call that changes something or takes time.
  * Observations and the user's hooks do not trigger `onAction`; `callHook` in turns.ts handles the hooks.
  */
-const watchActions = (world: RollWorld, onAction: () => void): RollWorld => {
-  const { health } = world
+const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDriver => {
+  const { health } = driver
   const action =
     <Args extends unknown[], Result>(method: (...args: Args) => Result) =>
     (...args: Args): Result => {
       onAction()
-      return method.apply(world, args)
+      return method.apply(driver, args)
     }
   return {
-    now: () => world.now(),
-    say: (line) => world.say(line),
-    writeGap: () => world.writeGap(),
-    noteRestart: (member) => world.noteRestart(member),
-    look: (closely) => world.look(closely),
-    hook: (when, member) => world.hook(when, member),
-    sleep: action(world.sleep),
-    hashKv: action(world.hashKv),
-    moveLeader: action(world.moveLeader),
-    arm: action(world.arm),
-    swap: action(world.swap),
-    restart: action(world.restart),
-    disarm: action(world.disarm),
-    revert: action(world.revert),
-    requireRoomToDefragment: action(world.requireRoomToDefragment),
-    defragment: action(world.defragment),
-    addLearner: action(world.addLearner),
-    found: action(world.found),
-    promote: action(world.promote),
-    readdress: action(world.readdress),
-    remove: action(world.remove),
-    lastWords: action(world.lastWords),
-    audit: action(world.audit),
-    ...(world.leftChange && { leftChange: action(world.leftChange) }),
-    ...(world.dependentsDown && { dependentsDown: action(world.dependentsDown) }),
-    ...(world.dependentsLeftDown && { dependentsLeftDown: action(world.dependentsLeftDown) }),
-    connectedPeers: action(world.connectedPeers),
-    ...(world.oldMembers && { oldMembers: action(world.oldMembers) }),
+    now: () => driver.now(),
+    say: (line) => driver.say(line),
+    writeGap: () => driver.writeGap(),
+    noteRestart: (member) => driver.noteRestart(member),
+    observe: (closely) => driver.observe(closely),
+    hook: (when, member) => driver.hook(when, member),
+    sleep: action(driver.sleep),
+    hashKv: action(driver.hashKv),
+    moveLeader: action(driver.moveLeader),
+    arm: action(driver.arm),
+    swap: action(driver.swap),
+    restart: action(driver.restart),
+    disarm: action(driver.disarm),
+    revert: action(driver.revert),
+    requireRoomToDefragment: action(driver.requireRoomToDefragment),
+    defragment: action(driver.defragment),
+    addLearner: action(driver.addLearner),
+    found: action(driver.found),
+    promote: action(driver.promote),
+    readdress: action(driver.readdress),
+    remove: action(driver.remove),
+    lastWords: action(driver.lastWords),
+    audit: action(driver.audit),
+    ...(driver.leftChange && { leftChange: action(driver.leftChange) }),
+    ...(driver.dependentsDown && { dependentsDown: action(driver.dependentsDown) }),
+    ...(driver.dependentsLeftDown && { dependentsLeftDown: action(driver.dependentsLeftDown) }),
+    connectedPeers: action(driver.connectedPeers),
+    ...(driver.oldMembers && { oldMembers: action(driver.oldMembers) }),
     ...(health && {
       health: {
         read: action(health.read),
@@ -225,14 +225,14 @@ export interface ViewWithIndex {
  * hosts in `closely`, by default all. Reuses the last observation if it covers those hosts and no action or
  * wait has followed. Throws if nothing can be queried.
  */
-export const look = async (work: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
-  if (work.cachedLook && coversHosts(work.cachedLook, closely)) return work.cachedLook
-  const view = await work.world.look(closely)
+export const observe = async (work: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
+  if (work.cachedView && coversHosts(work.cachedView, closely)) return work.cachedView
+  const view = await work.driver.observe(closely)
   const index = work.leaderIndex
   work.leaderIndex = findLeader(view)?.status?.raftIndex ?? index
   work.listener.looked?.(view)
-  work.cachedLook = { view, index, closely }
-  return work.cachedLook
+  work.cachedView = { view, index, closely }
+  return work.cachedView
 }
 
 /** The longest call, in milliseconds, after which the preceding observation is still valid. */
@@ -243,20 +243,20 @@ const BRIEF_MS = 500
  * observation puts load on every member. The call must leave the members running as they are. Do not use this
  * right before a restart, which needs a fresh observation.
  */
-export const callKeepingCachedLook = async <T>(work: EngineState, call: () => Promise<T>): Promise<T> => {
-  const { cachedLook, world } = work
-  const began = world.now()
+export const callKeepingCachedView = async <T>(work: EngineState, call: () => Promise<T>): Promise<T> => {
+  const { cachedView, driver } = work
+  const began = driver.now()
   const result = await call()
-  if (world.now() - began <= BRIEF_MS) work.cachedLook = cachedLook
+  if (driver.now() - began <= BRIEF_MS) work.cachedView = cachedView
   return result
 }
 
 /** Marks a member's rollback timer as stopped in the cached observation, if there is one. */
 export const noteConfirmed = (work: EngineState, member: string): void => {
-  if (!work.cachedLook) return
-  const { view } = work.cachedLook
+  if (!work.cachedView) return
+  const { view } = work.cachedView
   const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen))
-  work.cachedLook = { ...work.cachedLook, view: { ...view, members } }
+  work.cachedView = { ...work.cachedView, view: { ...view, members } }
 }
 
 const coversHosts = ({ closely: seen }: ViewWithIndex, closely: readonly string[] | undefined): boolean =>
@@ -351,7 +351,7 @@ export const enterPhase = (
   work: EngineState,
   member: string,
   phase: RollPhase,
-  at = work.world.now(),
+  at = work.driver.now(),
 ): void => {
   if (work.currentPhase?.member === member && work.currentPhase.phase === phase) return
   endPhase(work, true, at)
@@ -359,7 +359,7 @@ export const enterPhase = (
   work.listener.began?.(member, phase)
 }
 
-export const endPhase = (work: EngineState, ok: boolean, at = work.world.now()): void => {
+export const endPhase = (work: EngineState, ok: boolean, at = work.driver.now()): void => {
   const { currentPhase, listener } = work
   work.currentPhase = undefined
   if (!currentPhase) return

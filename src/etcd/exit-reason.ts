@@ -43,7 +43,7 @@ export const describeStartFailure = (status: number, name: string): string => {
 }
 
 /** The end of a member's process, and the reason that it logged. */
-export interface LastWords {
+export interface ExitReason {
   /** A clause such as "exited with status 1" or "was killed by SIGSEGV". Empty if no end is known. */
   readonly ended: string
   /** The fatal log line as one clause, or empty if there is none. */
@@ -52,7 +52,7 @@ export interface LastWords {
   readonly lastWarning?: string
 }
 
-export const NO_WORDS: LastWords = { ended: '', said: '' }
+export const NO_EXIT_REASON: ExitReason = { ended: '', said: '' }
 
 const MAX_LENGTH = 300
 
@@ -60,7 +60,7 @@ const MAX_LENGTH = 300
  * Finds out how and why etcd ended, from the journal of one start (`journalctl --output=short-iso`, oldest
  * line first). systemd logs how (src/core/service.c, "Main process exited"), and etcd logs why.
  */
-export const exitReasonInJournal = (journal: string): LastWords => {
+export const exitReasonInJournal = (journal: string): ExitReason => {
   const lines = journal.split('\n').flatMap((line) => {
     const [, from, message] = PREFIX.exec(line) ?? []
     return from === undefined || message === undefined ? [] : [{ from, message }]

@@ -19,8 +19,8 @@ import { count, jsonFields } from '../text.js'
 import { checkClusters, inWaves } from './check.js'
 import { endWithOverview, type FleetEnd, type FleetJob, openFleet, requireNoProblems } from './job.js'
 import { makeOverview, sharedSentences, someClusters } from './overview.js'
-import { parseTold, type Told } from './reports.js'
-import { type Launcher, type Manner, openLauncher } from './side-by-side.js'
+import { parseReportSummary, type ReportSummary } from './reports.js'
+import { type Launcher, type Concurrency, openLauncher } from './side-by-side.js'
 
 export interface AllJob extends FleetJob {
   /** The arguments of Node that start this program. */
@@ -61,7 +61,7 @@ interface Fleet {
   readonly launcher: Launcher
   /** The flags that every run gets. */
   readonly flags: readonly string[]
-  readonly told: Told[]
+  readonly summaries: ReportSummary[]
   /** The whole report of each cluster's last run. */
   readonly reports: Map<string, unknown>
   /** Why a cluster is red although no report says so. */
@@ -83,7 +83,7 @@ export const runForAll = async (job: AllJob): Promise<FleetEnd> => {
   // We ask for the runs that go by waves. A backup that would ask by itself must not get an answer from us.
   const approved = goesByWaves(word) || job.commandLine.yes ? ['--yes'] : []
   const flags = [...handed.flags, `--config=${file.path}`, '--json', ...approved]
-  const fleet: Fleet = { job, launcher, flags, told: [], reports: new Map(), problems: new Map() }
+  const fleet: Fleet = { job, launcher, flags, summaries: [], reports: new Map(), problems: new Map() }
   const ordered = inWaves(clusters).flat()
   try {
     if (goesByWaves(word)) await changeWaveByWave(fleet, word, ordered)
@@ -92,19 +92,19 @@ export const runForAll = async (job: AllJob): Promise<FleetEnd> => {
     launcher.close()
   }
   const expected = ordered.map(({ name, wave }) => ({ name, wave, problem: fleet.problems.get(name) }))
-  const overview = makeOverview(expected, { told: fleet.told, unreadable: [] }, new Date())
+  const overview = makeOverview(expected, { summaries: fleet.summaries, unreadable: [] }, new Date())
   if (word === 'status')
     for (const warning of sharedSentences(overview.clusters, 'warnings')) ci.warning(warning)
   const end = await ci.group('Overview', () => Promise.resolve(endWithOverview(job, overview)))
   return {
     ...end,
-    outputs: { ...end.outputs, changed: String(fleet.told.some(({ changed }) => changed)) },
+    outputs: { ...end.outputs, changed: String(fleet.summaries.some(({ changed }) => changed)) },
     document: { ...overview, reports: Object.fromEntries(fleet.reports) },
-    plansChange: isPlanOnly(word) && fleet.told.some(hasWork),
+    plansChange: isPlanOnly(word) && fleet.summaries.some(hasWork),
   }
 }
 
-const hasWork = ({ plan }: Told): boolean => plan !== undefined && plan.kind !== 'none'
+const hasWork = ({ plan }: ReportSummary): boolean => plan !== undefined && plan.kind !== 'none'
 
 /** Plans for all, asks once, and then carries out exactly those plans until a cluster fails. */
 const changeWaveByWave = async (
@@ -116,11 +116,11 @@ const changeWaveByWave = async (
   const planWord = operationWord({ ...operationAndMode(word), mode: 'plan' })
   let failed = await runClusters(fleet, planWord, clusters)
   if (failed.length > 0) return ci.info(`Nothing was changed: there is no plan for ${someClusters(failed)}.`)
-  const plans = new Map(fleet.told.map((told) => [told.cluster, told]))
+  const plans = new Map(fleet.summaries.map((summaries) => [summaries.cluster, summaries]))
   await ci.group('The plans', async () => {
     for (const { name, wave } of clusters) ci.info(`wave ${wave}, ${name}: ${plans.get(name)?.plan?.summary}`)
   })
-  const changing = new Set(fleet.told.filter(hasWork).map(({ cluster }) => cluster))
+  const changing = new Set(fleet.summaries.filter(hasWork).map(({ cluster }) => cluster))
   const sizes = inWaves(clusters).map((wave) => wave.filter(({ name }) => changing.has(name)).length)
   const atOnce = Math.min(Math.max(...sizes), commandLine.parallel)
   const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave'
@@ -145,7 +145,10 @@ const runClusters = async (
   fleet: Fleet,
   word: OperationWord,
   clusters: readonly DescribedCluster[],
-  { approval, ...manner }: Partial<Manner> & { approval?: (name: string) => readonly string[] } = {},
+  {
+    approval,
+    ...concurrency
+  }: Partial<Concurrency> & { approval?: (name: string) => readonly string[] } = {},
 ): Promise<readonly string[]> => {
   const { program, resultsDir, commandLine, ci } = fleet.job
   const calls = clusters.map(({ name, wave }) => ({
@@ -160,19 +163,24 @@ const runClusters = async (
     ],
   }))
   const limit = commandLine.parallel
-  const ends = await fleet.launcher.run(calls, { limit, stopsAtFailure: false, isQuiet: false, ...manner })
+  const ends = await fleet.launcher.run(calls, {
+    limit,
+    stopsAtFailure: false,
+    isQuiet: false,
+    ...concurrency,
+  })
   const failed = clusters.flatMap(({ name }, index) => {
     const end = ends[index]
     if (end === undefined) return []
-    const told = parseTold(end.stdout)
-    if (typeof told !== 'string') {
-      fleet.told.push(told)
+    const summaries = parseReportSummary(end.stdout)
+    if (typeof summaries !== 'string') {
+      fleet.summaries.push(summaries)
       fleet.reports.set(name, jsonFields(end.stdout))
-      if (told.failure !== undefined) return name
+      if (summaries.failure !== undefined) return name
       if (end.fault === undefined) return []
     }
     for (const line of end.log) ci.info(`${name}: ${line}`)
-    const why = end.fault ?? `gave a report that cannot be used: ${String(told)}`
+    const why = end.fault ?? `gave a report that cannot be used: ${String(summaries)}`
     fleet.problems.set(name, `${word} ${why}; run it for this cluster alone to see what state that is in`)
     return name
   })

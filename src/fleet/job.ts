@@ -122,9 +122,11 @@ export const showOverview = (job: FleetJob): FleetEnd => {
   if (folder === '')
     requireNoProblems([{ input: 'reports', value: '', rule: 'is empty', example: 'reports' }])
   const reports = readReports(folder)
-  job.ci.info(`Read ${count(reports.told.length + reports.unreadable.length, 'report')} below ${folder}.`)
+  job.ci.info(
+    `Read ${count(reports.summaries.length + reports.unreadable.length, 'report')} below ${folder}.`,
+  )
   const known = new Set(file.clusters.map(({ name }) => name))
-  const strangers = [...new Set(reports.told.map(({ cluster }) => cluster))].filter(
+  const strangers = [...new Set(reports.summaries.map(({ cluster }) => cluster))].filter(
     (name) => !known.has(name),
   )
   if (strangers.length > 0)

@@ -8,7 +8,7 @@ import { alignedColumns } from '../report/columns.js'
 import { block, escapeMarkdown, layOut, list, type Piece, table } from '../report/markdown.js'
 import { count, visibleLine } from '../text.js'
 import { formatAge, formatTimestamp } from '../time/format.js'
-import type { Reports, Told, Unreadable } from './reports.js'
+import type { Reports, ReportSummary, Unreadable } from './reports.js'
 
 /** From the worst to the best. Only `red` fails the run. */
 const STATES = ['red', 'yellow', 'green'] as const
@@ -26,13 +26,13 @@ export interface ClusterRow {
   /** The warnings of its runs. They do not change its state. */
   readonly warnings: readonly string[]
   readonly versions: readonly string[] | null
-  readonly health: NonNullable<Told['health']> | null
+  readonly health: NonNullable<ReportSummary['health']> | null
   /** How it differs from its inputs, by the newest `plan` or `deploy`. */
   readonly drift: 'none' | 'changes' | 'refused' | null
   readonly certificateDaysLeft: number | null
   /** The time of the newest snapshot in ISO 8601, or `none`. */
   readonly backup: string | null
-  readonly size: NonNullable<Told['size']> | null
+  readonly size: NonNullable<ReportSummary['size']> | null
   /** The start of its newest run in ISO 8601, and that run's page. */
   readonly reportedAt: string | null
   readonly runUrl: string | null
@@ -58,8 +58,9 @@ const DAY_MS = 86_400_000
 
 /** Evaluates each expected cluster from its reports. Reports of other clusters are left out. */
 export const makeOverview = (expected: readonly Expected[], reports: Reports, now: Date): Overview => {
-  const byCluster = new Map(expected.map(({ name }) => [name, [] as Told[]]))
-  for (const told of reports.told.toSorted((a, b) => b.at - a.at)) byCluster.get(told.cluster)?.push(told)
+  const byCluster = new Map(expected.map(({ name }) => [name, [] as ReportSummary[]]))
+  for (const summaries of reports.summaries.toSorted((a, b) => b.at - a.at))
+    byCluster.get(summaries.cluster)?.push(summaries)
   const rows = expected.map((cluster) => judgeByReports(cluster, byCluster.get(cluster.name) ?? [], now))
   const rank = ({ state, health }: ClusterRow): number =>
     2 * STATES.indexOf(state) + (health?.healthy === false ? 0 : 1)
@@ -74,7 +75,7 @@ export const makeOverview = (expected: readonly Expected[], reports: Reports, no
  * Returns the reports that count: the newest of each operation. A plan gives way to a later run that carries
  * one out, and a check that found the cluster unhealthy to a later run that found it healthy.
  */
-const standingReports = (newestFirst: readonly Told[]): readonly Told[] => {
+const standingReports = (newestFirst: readonly ReportSummary[]): readonly ReportSummary[] => {
   const seen = new Set<string>()
   let isHealthySince = false
   return newestFirst.filter(({ operation: word, health }) => {
@@ -90,13 +91,14 @@ const standingReports = (newestFirst: readonly Told[]): readonly Told[] => {
 /** Takes each fact from the newest report that tells it. */
 const judgeByReports = (
   { name, wave, problem }: Expected,
-  reports: readonly Told[],
+  reports: readonly ReportSummary[],
   now: Date,
 ): ClusterRow => {
   const standing = standingReports(reports)
-  const telling = (fact: keyof Told) => reports.find((told) => told[fact] !== undefined)
+  const telling = (fact: keyof ReportSummary) => reports.find((summaries) => summaries[fact] !== undefined)
   // What was seen before the last change is no longer true.
-  const current = (fact: keyof Told) => reports.find((told) => told[fact] !== undefined || told.changed)
+  const current = (fact: keyof ReportSummary) =>
+    reports.find((summaries) => summaries[fact] !== undefined || summaries.changed)
   const health = current('health')?.health
   const versions = current('versions')?.versions
   const size = telling('size')?.size
@@ -145,21 +147,21 @@ const judgeByReports = (
 }
 
 /** Returns the days that a report counted, less the whole days since. */
-const certificateDaysAt = (told: Told | undefined, now: Date): number | undefined =>
-  told?.certificateDays === undefined
+const certificateDaysAt = (summaries: ReportSummary | undefined, now: Date): number | undefined =>
+  summaries?.certificateDays === undefined
     ? undefined
-    : told.certificateDays - Math.max(0, Math.floor((now.getTime() - told.at) / DAY_MS))
+    : summaries.certificateDays - Math.max(0, Math.floor((now.getTime() - summaries.at) / DAY_MS))
 
 /** A `deploy` that failed may have applied any part of its plan, so the drift is then unknown. */
-const driftOf = (told: Told | undefined): ClusterRow['drift'] => {
-  if (told?.plan === undefined) return null
-  if (told.plan.kind === 'blocked') return 'refused'
-  if (told.plan.kind === 'none') return 'none'
-  if (isPlanOnly(told.operation)) return 'changes'
-  return told.failure === undefined ? 'none' : null
+const driftOf = (summaries: ReportSummary | undefined): ClusterRow['drift'] => {
+  if (summaries?.plan === undefined) return null
+  if (summaries.plan.kind === 'blocked') return 'refused'
+  if (summaries.plan.kind === 'none') return 'none'
+  if (isPlanOnly(summaries.operation)) return 'changes'
+  return summaries.failure === undefined ? 'none' : null
 }
 
-const newestBackupOf = (reports: readonly Told[]): ClusterRow['backup'] => {
+const newestBackupOf = (reports: readonly ReportSummary[]): ClusterRow['backup'] => {
   const times = reports.flatMap(({ backupAt }) => (typeof backupAt === 'number' ? backupAt : []))
   if (times.length > 0) return formatTimestamp(new Date(times.reduce((a, b) => Math.max(a, b))))
   return reports.some(({ backupAt }) => backupAt === 'none') ? 'none' : null

@@ -8,7 +8,7 @@ import { REPORT_SCHEMA } from '../report/json.js'
 import { visibleLine } from '../text.js'
 
 /** What one report tells about its cluster. Whatever it does not tell is undefined. Texts are one line. */
-export interface Told {
+export interface ReportSummary {
   readonly cluster: string
   readonly operation: OperationWord
   /** The start of its run, in milliseconds since 1970. */
@@ -38,7 +38,7 @@ export interface Unreadable {
 }
 
 export interface Reports {
-  readonly told: readonly Told[]
+  readonly summaries: readonly ReportSummary[]
   readonly unreadable: readonly Unreadable[]
 }
 
@@ -57,16 +57,16 @@ const MAX_WARNINGS = 20
  * that is what a download of no artifacts leaves. Throws Failure if there are too many files.
  */
 export const readReports = (folder: string): Reports => {
-  const told: Told[] = []
+  const summaries: ReportSummary[] = []
   const unreadable: Unreadable[] = []
   const refuse = (path: string, why: string): void =>
     void unreadable.push({ path: visibleLine(relative(folder, path) || folder), why })
   for (const path of jsonFilesBelow(folder, refuse)) {
     const report = readOneReport(path)
     if (typeof report === 'string') refuse(path, report)
-    else told.push(report)
+    else summaries.push(report)
   }
-  return { told, unreadable }
+  return { summaries, unreadable }
 }
 
 const whyUnread = (error: unknown): string =>
@@ -95,12 +95,12 @@ const jsonFilesBelow = (top: string, refuse: (path: string, why: string) => void
   return files.sort()
 }
 
-const readOneReport = (path: string): Told | string => {
+const readOneReport = (path: string): ReportSummary | string => {
   try {
     const facts = statSync(path)
     if (!facts.isFile()) return 'it is not a regular file'
     if (facts.size > MAX_REPORT_BYTES) return 'it is larger than 16 MiB, the limit for a report'
-    return parseTold(decodeUtf8OrUtf16(readFileSync(path)))
+    return parseReportSummary(decodeUtf8OrUtf16(readFileSync(path)))
   } catch (error) {
     return whyUnread(error)
   }
@@ -119,7 +119,7 @@ const asWhole = (value: unknown): number | undefined =>
 const asTime = (value: unknown): number | undefined => asWhole(Date.parse(asLine(value, 40)))
 
 /** Returns what the text of a report tells, or as a clause why it cannot be used. */
-export const parseTold = (text: string): Told | string => {
+export const parseReportSummary = (text: string): ReportSummary | string => {
   let report: Fields | undefined
   try {
     report = asRecord(JSON.parse(text.trim()))
@@ -177,7 +177,7 @@ export const parseTold = (text: string): Told | string => {
   }
 }
 
-const largestDatabase = (members: readonly Fields[]): Told['size'] =>
+const largestDatabase = (members: readonly Fields[]): ReportSummary['size'] =>
   members
     .map((row) => ({
       bytes: asWhole(row['dbSize']) ?? 0,
@@ -187,7 +187,7 @@ const largestDatabase = (members: readonly Fields[]): Told['size'] =>
     .sort((a, b) => b.bytes - a.bytes)[0]
 
 /** Returns when the run took a snapshot, or else the time of the newest whole one of its cluster. */
-const newestBackupIn = (report: Fields, at: number): Told['backupAt'] => {
+const newestBackupIn = (report: Fields, at: number): ReportSummary['backupAt'] => {
   if (asRecord(report['snapshot'])) return at
   const search = asRecord(asRecord(report['status'])?.['snapshots'])
   if (search?.['hostsRead']) return asTime(asRecord(search['newest'])?.['time']) ?? 'none'

@@ -24,7 +24,7 @@ export interface Ended {
   readonly log: readonly string[]
 }
 
-export interface Manner {
+export interface Concurrency {
   /** The most runs at one time. */
   readonly limit: number
   /** True if no further run starts once one has failed. */
@@ -35,7 +35,7 @@ export interface Manner {
 
 export interface Launcher {
   /** Runs the calls, and returns the end of each in their order; undefined if it was not started. */
-  run(calls: readonly Call[], manner: Manner): Promise<readonly (Ended | undefined)[]>
+  run(calls: readonly Call[], concurrency: Concurrency): Promise<readonly (Ended | undefined)[]>
   /** True once a signal has come. No run starts after that. */
   isCancelled(): boolean
   /** Restores the default handling of signals. */

@@ -2,7 +2,7 @@
 import type { ClockReading } from '../cluster/facts/clock.js'
 import type { ServiceFact } from '../cluster/facts/service.js'
 import type { Answer } from '../cluster/status/answers.js'
-import type { LastWords } from '../etcd/exit-reason.js'
+import type { ExitReason } from '../etcd/exit-reason.js'
 
 /** An automatic restart is reported for this long, so that an hourly check sees it. */
 export const RECENT_RESTART_MINUTES = 60
@@ -13,7 +13,7 @@ export interface ServiceSignals extends Omit<ServiceFact, 'unit'> {
   /** The units that start this one. */
   readonly pulledInBy: readonly string[]
   /** How its last process ended. Empty unless it has failed or was restarted recently. */
-  readonly lastExit: LastWords
+  readonly lastExit: ExitReason
   /** The unit's directive or environment file that gives the next start `--force-new-cluster`. */
   readonly forcesNewClusterIn?: string | undefined
 }

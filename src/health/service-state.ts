@@ -1,5 +1,5 @@
 import type { ServiceFact } from '../cluster/facts/service.js'
-import type { LastWords } from '../etcd/exit-reason.js'
+import type { ExitReason } from '../etcd/exit-reason.js'
 
 type UnitState = Omit<ServiceFact, 'unit'>
 
@@ -13,14 +13,15 @@ export const hasCrashed = ({ activeState, subState, restarts }: UnitState): bool
   subState.startsWith('auto-restart') ||
   (activeState === 'activating' && restarts > 1)
 
-export const exitClause = ({ ended, said }: LastWords): string => (said === '' ? ended : `${ended} (${said})`)
+export const exitClause = ({ ended, said }: ExitReason): string =>
+  said === '' ? ended : `${ended} (${said})`
 
 /** Explains why a member's service is not running; empty if neither systemd nor the journal has a reason. */
 export const describeServiceDown = (
   member: string,
   serviceName: string,
   state: UnitState,
-  exit?: LastWords,
+  exit?: ExitReason,
 ): string => {
   const unit = `${serviceName}.service on ${member}`
   if (state.loadState === 'not-found') return `there is no ${unit}`

@@ -52,7 +52,7 @@ export interface MemberAtAGlance {
   readonly version: string | null
   /** Bytes. */
   readonly dbSize: number | null
-  /** Bytes; 0 if the quota is switched off. */
+  /** Bytes; 0 if the quota is disabled. */
   readonly quota: number | null
   /** The time that a read through the leader took. */
   readonly latencyMs: number | null

@@ -51,7 +51,7 @@ export interface HealthProblem {
 export const problemTexts = (problems: readonly HealthProblem[]): readonly string[] =>
   problems.map(({ text }) => text)
 
-/** Something that a health check could not see, usually for lack of rights. */
+/** Something that a health check could not see, usually for lack of permissions. */
 export interface Unchecked {
   /** The `kind` of a rule, or a part of one, such as `client-port`. */
   readonly kind: string
@@ -110,7 +110,7 @@ export interface RulesVerdict {
   readonly notes?: readonly string[]
   /** What this run could not check; absent if there is nothing. */
   readonly unchecked?: readonly Unchecked[]
-  /** Proof that members hold different data; absent if none was found. */
+  /** Evidence that members hold different data; absent if none was found. */
   readonly divergence?: Divergence
   /** Members whose raft differs from the member list, now or after a restart; absent if none is known. */
   readonly atOdds?: readonly AtOdds[]

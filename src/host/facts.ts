@@ -49,6 +49,7 @@ export const readFacts = async (
   // Root does not read an adopted cluster's TLS files, which are often in a directory of etcd's user.
   const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout
   const sentMs = now()
+  // Never log this output: it contains whole units, in which users may keep secrets.
   const { code, stdout, stderr } = await site.run({
     label: 'read host facts',
     script: sh.facts,
@@ -69,7 +70,6 @@ export const readFacts = async (
     stdin: passwordLine(site),
     timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
     mostBytes: MAX_BYTES,
-    // The output contains whole units, in which users may keep secrets.
   })
   const trip = { sentMs, gotMs: now() }
   if (code !== 0) {

@@ -2,7 +2,7 @@ import { tlsFilePaths, SCRATCH } from '../cluster/places.js'
 import sh from './sh.json'
 import type { Site } from './site.js'
 
-export interface PairToJudge {
+export interface PairToCheck {
   /** Path of etcd on the host, with its etcdctl beside it. */
   readonly etcd: string
 
@@ -14,7 +14,7 @@ export interface PairToJudge {
 }
 
 /** The result of trying a pair. `said` is the output of etcd and etcdctl, and `why` is one clause. */
-export type Judged =
+export type PairCheck =
   | { readonly kind: 'accepted' }
   | { readonly kind: 'refused'; readonly said: string }
   | { readonly kind: 'untried'; readonly why: string }
@@ -27,9 +27,9 @@ export type Judged =
  */
 export const tryKeyAndCertificate = async (
   site: Site,
-  { etcd, caPem, certificatePem, privateKeyPem }: PairToJudge,
+  { etcd, caPem, certificatePem, privateKeyPem }: PairToCheck,
   scratch = `${SCRATCH}-${site.layout.serviceName}`,
-): Promise<Judged> => {
+): Promise<PairCheck> => {
   const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) =>
     Buffer.from(text),
   )

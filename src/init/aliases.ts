@@ -1,7 +1,7 @@
 /** An alias in ~/.ssh/config exists only on this machine, so a member cannot advertise it. */
 import { isLoopbackAddress } from '../cluster/addresses.js'
 import { defaultMemberName, isIpAddress, type Member } from '../cluster/member.js'
-import type { Surroundings } from './request.js'
+import type { InitEnvironment } from './request.js'
 
 /**
  * If a new member's address is an SSH alias, returns the member with the alias's `HostName` as its address,
@@ -10,7 +10,7 @@ import type { Surroundings } from './request.js'
 export const withoutSshAlias = async (
   member: Member,
   all: readonly Member[],
-  { findRoute, dialog }: Pick<Surroundings, 'findRoute' | 'dialog'>,
+  { findRoute, dialog }: Pick<InitEnvironment, 'findRoute' | 'dialog'>,
 ): Promise<Member> => {
   const { address: alias, ssh } = member
   // A HostName on loopback, or one that several hosts share, is a forwarded port instead of the host itself.

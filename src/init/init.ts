@@ -16,7 +16,7 @@ import { writeKeyNote } from './key-notes.js'
 import { logInConfirmingHostKeys } from './log-in.js'
 import { clusterNamesIn, describeInRepository } from './repository.js'
 import type { InitRequest } from './decisions.js'
-import { forLogin, parseForLook, readInitRequest, type Surroundings } from './request.js'
+import { forLogin, parseForSurvey, readInitRequest, type InitEnvironment } from './request.js'
 import { keyFiles, nextSteps, terminalSteps } from './results.js'
 import { type Survey, surveyHosts } from './survey.js'
 import { workflowFiles } from './workflows.js'
@@ -26,7 +26,7 @@ const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 } as const
 /** Runs `init` on the streams of this process, and returns the exit status. */
 export const init = async (
   commandLine: CommandLine,
-  findRoute: NonNullable<Surroundings['findRoute']>,
+  findRoute: NonNullable<InitEnvironment['findRoute']>,
 ): Promise<number> => {
   const { stdin, stdout, stderr, env } = process
   const keeper = makeSecretRegistry()
@@ -59,9 +59,9 @@ export const init = async (
  * Logs in to the hosts, inspects them, and writes all files. Returns the text that sums this up and
  * lists the next steps. Throws Failure.
  */
-const surveyAndWriteFiles = async (answers: InitRequest, around: Surroundings): Promise<string> => {
+const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment): Promise<string> => {
   const { env, dialog } = around
-  const inputs = parseForLook(forLogin(answers.given, answers.inherited), env)
+  const inputs = parseForSurvey(forLogin(answers.given, answers.inherited), env)
   dialog.print(`Inspecting ${count(inputs.desired.members.length, 'host')} (read-only).`)
   const { sessions, knownHosts, keyType, sudoPassword } = await logInConfirmingHostKeys(inputs, around)
   const request = {

@@ -11,7 +11,7 @@ import { isSudoPasswordRequired } from '../ssh/sudo-failure.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
 import { type ConnectTrouble, troublesIn } from '../ssh/trouble.js'
 import { askQuestion, type Dialog } from './dialog.js'
-import type { Surroundings } from './request.js'
+import type { InitEnvironment } from './request.js'
 
 export interface LoggedIn {
   /** One session for each member, in the order of `hosts`. */
@@ -33,7 +33,7 @@ type UnknownKey = Extract<ConnectTrouble, { kind: 'host-key' }>
  */
 export const logInConfirmingHostKeys = async (
   { desired, secrets, commands }: Inputs,
-  { env, dialog, keepSecret }: Pick<Surroundings, 'env' | 'dialog' | 'keepSecret'>,
+  { env, dialog, keepSecret }: Pick<InitEnvironment, 'env' | 'dialog' | 'keepSecret'>,
 ): Promise<LoggedIn> => {
   const { members, ssh } = desired
   const auth = {

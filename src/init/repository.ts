@@ -14,7 +14,7 @@ import { specOf, CLUSTER_NAME, DEFAULTS, inputFailure, type InputName } from '..
 import { addCluster } from './add-cluster.js'
 import { type ChangedFile, isTaken, type NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
-import { environmentForLooking } from './workflows.js'
+import { readOnlyEnvironment } from './workflows.js'
 
 /** Returns the nearest etcd-clusters.yml from `folder` up to `root`, or else the place for one in `root`. */
 export const usualConfigPath = (folder: string, root: string): string => {
@@ -76,7 +76,7 @@ export const checkNewName = (name: string, others: readonly string[]): void => {
   if (name === 'defaults') throw new Failure({ what: 'defaults is a word of the file itself', next })
   const environments = (cluster: string) => [
     cluster.toLowerCase(),
-    environmentForLooking(cluster.toLowerCase()),
+    readOnlyEnvironment(cluster.toLowerCase()),
   ]
   const other = others.find((one) => environments(one).some((its) => environments(name).includes(its)))
   if (other === undefined) return

@@ -49,7 +49,7 @@ import { askJobSettings, askWave } from './workflow-questions.js'
 import { workflowPaths } from './workflows.js'
 
 /** The machine and the terminal that `init` runs on. */
-export interface Surroundings {
+export interface InitEnvironment {
   readonly env: NodeJS.ProcessEnv
   readonly cwd: string
   readonly dialog: Dialog
@@ -76,7 +76,7 @@ export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =
  * Sets `health` and `accept-new` only so that the parser needs no CA or host keys: the login still checks the
  * host keys strictly.
  */
-export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
+export const parseForSurvey = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   parseInputs(
     {
       ...texts,
@@ -94,7 +94,7 @@ export const parseForLook = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs 
  */
 export const readInitRequest = async (
   commandLine: CommandLine,
-  around: Surroundings,
+  around: InitEnvironment,
 ): Promise<InitRequest> => {
   const { dialog, env, cwd } = around
   const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around)
@@ -130,7 +130,7 @@ export const readInitRequest = async (
     'ssh-passphrase': passphrase,
   }
   secretTexts((name) => given[name] ?? '').forEach(around.keepSecret)
-  const [first] = parseForLook(forLogin(given, inherited), env).desired.members
+  const [first] = parseForSurvey(forLogin(given, inherited), env).desired.members
   const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
     value.startsWith('@') && more.length === 0
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
@@ -148,7 +148,7 @@ export const readInitRequest = async (
   }
 }
 
-const askHosts = async (given: string | undefined, inputs: InputTexts, around: Surroundings) => {
+const askHosts = async (given: string | undefined, inputs: InputTexts, around: InitEnvironment) => {
   const convert = (answer: string) => hostsOfAnswer(answer, inputs, (path) => absolutePath(path, around))
   const answer = await askQuestion(around.dialog, {
     text: 'Addresses of the hosts, with commas, or @INVENTORY',
@@ -178,7 +178,7 @@ export const forLogin = (given: InputTexts, inherited: InputTexts): InputTexts =
 const askCluster = async (
   { flags }: CommandLine,
   given: { readonly name: string | undefined; readonly config: string | undefined },
-  around: Surroundings,
+  around: InitEnvironment,
 ) => {
   const cwd = realPath(around.cwd)
   const root = repositoryRoot(cwd) ?? cwd
@@ -206,7 +206,10 @@ const askCluster = async (
  * Returns the inputs that flags, variables and ~/.ssh/known_hosts supply, registers their secrets and prints
  * warnings. Throws Failure if one cannot be read or does not apply to `init`.
  */
-const readGivenInputs = (commandLine: CommandLine, { env, dialog, keepSecret }: Surroundings): InputTexts => {
+const readGivenInputs = (
+  commandLine: CommandLine,
+  { env, dialog, keepSecret }: InitEnvironment,
+): InputTexts => {
   const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(INIT_FLAGS, name)))
   const source = collectInputTexts({
     env,
@@ -296,7 +299,7 @@ const checkHostsAnswer = (text: string): void => {
  * Makes a path that the user has typed absolute. No shell has seen it, so it may begin with `~/`, or have the
  * quotes or backslashes that a terminal adds to a file that is dragged into it.
  */
-const absolutePath = (path: string, { env, cwd }: Surroundings): string =>
+const absolutePath = (path: string, { env, cwd }: InitEnvironment): string =>
   resolve(cwd, expandTilde(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env))
 
 const AGENT = 'agent'
@@ -307,7 +310,7 @@ const NO_KEY = 'none'
  * `named` are the keys that ~/.ssh/config has for them.
  */
 const askKeyFile = async (
-  around: Surroundings,
+  around: InitEnvironment,
   named: readonly string[] = [],
 ): Promise<string | undefined> => {
   const hasAgent = Boolean(around.env['SSH_AUTH_SOCK'])
@@ -363,7 +366,7 @@ const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
 const askPaths = async (
   { flags }: CommandLine,
   { root, cluster, ci, address }: Pick<InitRequest, 'root' | 'cluster' | 'ci'> & { readonly address: string },
-  around: Surroundings,
+  around: InitEnvironment,
 ) => {
   const { dialog, cwd, env } = around
   const usual = join(root, INIT_FLAGS.workflow.default.replace('NAME', cluster))

@@ -10,7 +10,7 @@ import type { NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import { KEY_FILE_NAMES } from './key-notes.js'
 import type { Survey } from './survey.js'
-import { environmentForLooking, secretInputs, workflowPaths } from './workflows.js'
+import { readOnlyEnvironment, secretInputs, workflowPaths } from './workflows.js'
 
 type Findings = Omit<Survey, 'plan'>
 
@@ -144,7 +144,7 @@ const storeSecretsCommands = (
   ]
   return [
     ...fill(environment, secretInputs(inputs, 'changes')),
-    ...fill(environmentForLooking(environment), secretInputs(inputs, 'looks')),
+    ...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
   ]
 }
 

@@ -21,7 +21,7 @@ import { withoutSshAlias } from './aliases.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import { inputsForMembers, otherEtcdServices } from './describe.js'
 import { askQuestion, type Dialog } from './dialog.js'
-import { forLogin, parseForLook, parseInputs, type Surroundings } from './request.js'
+import { forLogin, parseForSurvey, parseInputs, type InitEnvironment } from './request.js'
 
 /** The inputs that describe the cluster on some hosts, and what a deploy with them would do. */
 export interface Survey {
@@ -58,12 +58,12 @@ const SHAPING = [...KEPT_INPUTS, 'etcd-args', 'layout'] as const
 export const surveyHosts = async (
   { given, inherited }: Pick<InitRequest, 'given' | 'inherited'>,
   sessions: readonly HostSession[],
-  around: Surroundings,
+  around: InitEnvironment,
 ): Promise<Survey> => {
   const { env, dialog } = around
   const planWith = async (inputs: InputTexts) => {
     const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env))
-    const { desired, observed } = await lookAsDeploy(parsed, sessions, around)
+    const { desired, observed } = await observeAsDeploy(parsed, sessions, around)
     const plan = makePlan(desired, observed, { now: new Date() })
     return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' }
   }
@@ -95,7 +95,7 @@ export const surveyHosts = async (
 }
 
 /** Finds and observes the members as `plan` and `deploy` do. */
-const lookAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: Surroundings) =>
+const observeAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: InitEnvironment) =>
   newMemberFinder(
     { inputs, ci: { warning: (text) => dialog.print(`Warning: ${text}`) } },
     withEtcdLogin(sessions, inputs),
@@ -105,7 +105,7 @@ const lookAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog
  * Creates a CA, registers its key as a secret, and returns it as `ca-cert` and `ca-key`. Returns no inputs if
  * the user has given any input for a CA.
  */
-const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings): Promise<InputTexts> => {
+const caForNewCluster = async (given: InputTexts, { keepSecret }: InitEnvironment): Promise<InputTexts> => {
   if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command']) return {}
   const { certificatePem, privateKeyPem } = await createCa(new Date())
   keepSecret(privateKeyPem())
@@ -121,33 +121,33 @@ const caForNewCluster = async (given: InputTexts, { keepSecret }: Surroundings):
 const detectClusterInputs = async (
   given: InputTexts,
   sessions: readonly HostSession[],
-  around: Surroundings,
+  around: InitEnvironment,
 ): Promise<{ readonly isRunning: boolean; readonly inputs: InputTexts; readonly version?: string }> => {
   const { env, dialog } = around
   const login = {
     user: given['ssh-user'] ?? defaultOf('ssh-user'),
     port: Number(given['ssh-port'] ?? defaultOf('ssh-port')),
   }
-  const asked = parseAfterLogin(() => parseForLook(given, env)).desired
+  const asked = parseAfterLogin(() => parseForSurvey(given, env)).desired
   const request = { ports: [asked.etcd.clientPort, asked.etcd.peerPort] }
-  const look = (serviceOn: (host: number) => string | undefined) =>
+  const observe = (serviceOn: (host: number) => string | undefined) =>
     Promise.all(
       sessions.map(async (session, index) => {
         const layout = { ...asked.layout, serviceName: serviceOn(index) ?? asked.layout.serviceName }
         return (await readFacts(makeSite(session, { ...asked, layout }), request)).host
       }),
     )
-  const first = await look(() => undefined)
+  const first = await observe(() => undefined)
   const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))]
   // Some tools name the service after its member. With one on each host, there is nothing to choose.
   const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1)
   const service = given['service-name'] ?? (isNamedByHost ? undefined : await chooseService(services, dialog))
   const atService = { ...given, ...(service && { 'service-name': service }) }
-  const running = await look((index) => service ?? byHost[index]?.[0])
+  const running = await observe((index) => service ?? byHost[index]?.[0])
   const hostsInput = (members: Desired['members']): string =>
     inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? ''
-  const { desired, sites, observed } = await lookAsDeploy(
-    parseAfterLogin(() => parseForLook({ ...atService, hosts: hostsInput(asked.members) }, env)),
+  const { desired, sites, observed } = await observeAsDeploy(
+    parseAfterLogin(() => parseForSurvey({ ...atService, hosts: hostsInput(asked.members) }, env)),
     sessions,
     around,
   )

@@ -26,7 +26,7 @@ const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7
 const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.'
 
 /** The environment for read-only jobs has no required reviewers. */
-export const environmentForLooking = (environment: string): string => `${environment}-read`
+export const readOnlyEnvironment = (environment: string): string => `${environment}-read`
 
 /** Returns the paths of a cluster's workflows. They are beside the one that deploys, and named after it. */
 export const workflowPaths = (deploy: string) => {
@@ -69,7 +69,7 @@ interface JobSpec {
 }
 
 const environmentLines = ({ environment, server }: WorkflowSettings, { id }: JobSpec): readonly string[] => {
-  const name = inline(id === 'deploy' ? environment : environmentForLooking(environment))
+  const name = inline(id === 'deploy' ? environment : readOnlyEnvironment(environment))
   // A server that does not know `deployment` rejects the whole workflow.
   return id === 'deploy' || server !== 'github.com'
     ? [`environment: ${name}`]

@@ -10,7 +10,7 @@ import { looksSecret } from './looks-secret.js'
 import { didYouMean, type InputProblem } from './table.js'
 
 /** What a run says about the file that describes its cluster. */
-export interface FileWish {
+export interface ClusterFileOptions {
   /** The inputs `config`, with `~` expanded, and `cluster`. */
   readonly config: string
   readonly cluster: string
@@ -36,8 +36,8 @@ const MISNAMED = 'etcd-clusters.yaml'
  * Finds and parses the file of a run. Undefined if the run uses none. A file that is named but cannot be read
  * has that as its problem.
  */
-export const openClustersFile = (wish: FileWish): ClustersFile | undefined => {
-  const { config, cluster, hasHosts, isTerminal, env, readFile } = wish
+export const openClustersFile = (request: ClusterFileOptions): ClustersFile | undefined => {
+  const { config, cluster, hasHosts, isTerminal, env, readFile } = request
   const found = config === '' && isTerminal && (cluster !== '' || !hasHosts) ? findUpwards() : undefined
   const isWanted = config === '' && (cluster !== '' || (isTerminal && !hasHosts))
   const isMisnamed = isWanted && !existsSync(found ?? CLUSTERS_FILE) && existsSync(MISNAMED)

@@ -194,17 +194,17 @@ const readEtcdArgs = (
   const names = new Set<string>()
   const refused = new Set<string>()
   const wrong = values.flatMap((flag) => {
-    const judgement = writesUnits ? judgeFlag(version, flag, values) : undefined
+    const check = writesUnits ? judgeFlag(version, flag, values) : undefined
     // A weakness is named by the plan, for each member that will have it.
-    if (judgement?.verdict === 'warned' && weaknessOf(flag) === undefined)
-      form.warn(`etcd-args: ${judgement.flag} ${judgement.clause}`)
-    if (judgement?.verdict === 'refused') {
+    if (check?.verdict === 'warned' && weaknessOf(flag) === undefined)
+      form.warn(`etcd-args: ${check.flag} ${check.clause}`)
+    if (check?.verdict === 'refused') {
       refused.add(flag.name)
-      return [{ value: judgement.flag, rule: judgement.clause }]
+      return [{ value: check.flag, rule: check.clause }]
     }
-    if (judgement?.verdict === 'kept') {
-      const rule = `${judgement.clause}; only a cluster that runs with it already keeps it`
-      form.doubt('etcd-args', { value: judgement.flag, rule, example: EXAMPLE })
+    if (check?.verdict === 'kept') {
+      const rule = `${check.clause}; only a cluster that runs with it already keeps it`
+      form.doubt('etcd-args', { value: check.flag, rule, example: EXAMPLE })
     }
     const again = names.has(flag.name)
     names.add(flag.name)

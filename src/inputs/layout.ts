@@ -135,7 +135,7 @@ export const readInputsLeftToCluster = (
   return { leftOut }
 }
 
-export const readTlsWish = (form: Form, asked: Asked | undefined): Pick<Desired, 'tls'> => {
+export const readTlsRequest = (form: Form, asked: Asked | undefined): Pick<Desired, 'tls'> => {
   const tls = form.askOr('tls', choiceParser('tls'), '')
   if (!tls) return {}
   if (asked === undefined || asked.operation === 'deploy') return { tls }

@@ -25,7 +25,7 @@ import { checkSnapshotDownload, type WorkspaceEnvironment } from './destinations
 import { readEtcdUser } from './etcd-login.js'
 import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
 import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
-import { placeProblem, readLayout, readInputsLeftToCluster, readTlsWish, givenPlaces } from './layout.js'
+import { placeProblem, readLayout, readInputsLeftToCluster, readTlsRequest, givenPlaces } from './layout.js'
 import { listRows } from './list.js'
 import { readMembers, type SshDefaults } from './members.js'
 import {
@@ -331,7 +331,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   const { ssh, sshProxy } = readSshAccess(form, sshDefaults, sshNeeds, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
   const tlsEndpoints = operationNeeds(asked)?.endpoints === true && !viaSsh && hasHttps
-  const { declared: users, wish } = readUserInputs(form, asked)
+  const { declared: users, request } = readUserInputs(form, asked)
   const needs = { asked, tlsEndpoints, env, now, users }
   const { certificates, ...credentials } = readCertificateInputs(form, needs)
   checkCaNames(form, { asked, members, certificates, now })
@@ -345,10 +345,10 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     ...(hosts?.leaving && { leaving: hosts.leaving }),
     ...optional,
     ...readInputsLeftToCluster(form, asked),
-    ...readTlsWish(form, asked),
+    ...readTlsRequest(form, asked),
     endpoints,
     ...readEtcdUser(form),
-    ...wish,
+    ...request,
     ssh,
     release,
     layout,

@@ -266,16 +266,16 @@ const fileAndCluster = (
 ): Pick<Source, 'file' | 'cluster'> => {
   if (chosen.cluster !== undefined) return { file: chosen.file, cluster: chosen.cluster }
   if (isFleetWord(read('operation'))) return { file: undefined, cluster: undefined }
-  const wish = {
+  const request = {
     config: expandTilde(read('config'), env),
     cluster: read('cluster'),
     hasHosts: read('hosts') !== '' || read('endpoints') !== '',
     isTerminal: where === 'terminal',
   }
-  const file = where && openClustersFile({ ...wish, env, readFile })
+  const file = where && openClustersFile({ ...request, env, readFile })
   problems.push(...(file?.problems ?? []))
   if (file === undefined || file.clusters.length === 0) return { file, cluster: undefined }
-  const choice = clusterOfName(file, wish.cluster)
+  const choice = clusterOfName(file, request.cluster)
   if ('problem' in choice) problems.push(choice.problem)
   return { file, cluster: 'cluster' in choice ? choice.cluster : undefined }
 }

@@ -142,7 +142,7 @@ export interface UserInputs {
   /** The users, for every operation; undefined if they are invalid. */
   readonly declared: readonly DeclaredUser[] | undefined
   /** The fields of `Desired`, which only a deploy has. */
-  readonly wish: Pick<Desired, 'users' | 'authentication'>
+  readonly request: Pick<Desired, 'users' | 'authentication'>
 }
 
 /** Reads `users` and `authentication`, and checks that `user-passwords` and `etcd-user` agree with them. */
@@ -154,7 +154,7 @@ export const readUserInputs = (form: Form, asked: Asked | undefined): UserInputs
     // `client-certificates` takes the kind of login from `users`.
     if (why && form.isSet('users') && !form.isSet('client-certificates')) form.warnUnused('users', why)
     if (why && form.isSet('authentication')) form.warnUnused('authentication', why)
-    return { declared, wish: {} }
+    return { declared, request: {} }
   }
   const own = declared?.find(({ name }) => name === form.text('etcd-user'))
   if (own && !(own.isRoot && own.usesPassword)) {
@@ -165,7 +165,7 @@ export const readUserInputs = (form: Form, asked: Asked | undefined): UserInputs
   if (declared) checkUserPasswords(form, declared, { asked, switchesOn: authentication === true })
   return {
     declared,
-    wish: {
+    request: {
       ...(declared?.length && { users: declared }),
       ...(typeof authentication === 'boolean' && { authentication }),
     },

@@ -189,13 +189,14 @@ const listenOn = async ({ member, site, host }: SeenHost, port: number): Promise
 
 /** Time limit for metrics. A live member returns them in milliseconds. */
 const METRICS_MS = 3000
-const LOOK_EVERY_MS = 250
+const POLL_INTERVAL_MS = 250
 /** The time within which a link of newly started members comes up, or a silently lost one is noticed. */
 const PATIENCE_MS = 5000
 
 type Peers = readonly string[] | undefined
 
-export const metricsForLook = (site: Site): Promise<MemberMetrics> => readMemberMetrics(site, METRICS_MS)
+export const metricsForObservation = (site: Site): Promise<MemberMetrics> =>
+  readMemberMetrics(site, METRICS_MS)
 
 /**
  * Returns the members' reports of connected peers, plus the missing peers to which a member's journal shows
@@ -237,12 +238,12 @@ export const waitForPeerLinks = async (
   const readAll = () =>
     Promise.all(
       hosts.map(async ({ site, host }) =>
-        host.service.activeState === 'active' ? (await metricsForLook(site)).peers : undefined,
+        host.service.activeState === 'active' ? (await metricsForObservation(site)).peers : undefined,
       ),
     )
-  const look = async () =>
+  const observe = async () =>
     withOpenStreams(peerReports(hosts, cluster, unused.pop() ?? (await readAll())), siteOf)
-  const reports = await pollUntil(look, areAllLinked, { timeoutMs: patienceMs, everyMs: LOOK_EVERY_MS })
+  const reports = await pollUntil(observe, areAllLinked, { timeoutMs: patienceMs, everyMs: POLL_INTERVAL_MS })
   return reports.map((report) => report.peers)
 }
 

@@ -35,7 +35,7 @@ import {
 import { hasLayout, withAdoptedFacts, withDiscoveredFacts } from './discovered.js'
 import {
   mayBePartitioned,
-  metricsForLook,
+  metricsForObservation,
   observeLinks,
   type SeenHost,
   waitForPeerLinks,
@@ -200,7 +200,7 @@ export const observeServedCertificate = async (
  * The first pass of an observation. It takes one round trip, and is enough to tell whether the observation is
  * made in the right places.
  */
-export interface Glance {
+export interface FirstPass {
   /** It has only the facts of the hosts, and the cluster as its members report it. */
   readonly observed: Observed
   readonly recentReads: RecentReads
@@ -213,11 +213,11 @@ export interface Glance {
  * function that completes the observation. `sites` has one entry for each member of `desired`, in any order;
  * `adopted` is in the order of `hosts`. Changes nothing. Throws Failure if a host cannot be read.
  */
-export const glanceAt = async (
+export const observeFirstPass = async (
   desired: Desired,
   sites: readonly Site[],
   adopted: readonly (AdoptedHost | undefined)[] = [],
-): Promise<Glance> => {
+): Promise<FirstPass> => {
   const hosts = await Promise.all(
     stayingAndLeavingMembers(desired).map((member, index) =>
       observeHost(desired, member, sites, adopted[index]),
@@ -227,20 +227,20 @@ export const glanceAt = async (
   return {
     observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
     recentReads: keepRecentReads(hosts),
-    complete: () => completeLook(desired, hosts, seen),
+    complete: () => completeObservation(desired, hosts, seen),
   }
 }
 
 /** Observes the hosts and the cluster, and changes nothing. Throws Failure if a host cannot be read. */
 export const observe = async (desired: Desired, sites: readonly Site[]): Promise<Observed> =>
-  (await glanceAt(desired, sites)).complete()
+  (await observeFirstPass(desired, sites)).complete()
 
 /**
  * Completes an observation after its first pass: data comparison, permissions in etcd, served certificates,
  * peers, raft members, v2 keys and exit reasons. Where needed, adds facts for an upgrade, a lost quorum or a
  * partition. If a host has no data, tests connections with temporary listeners.
  */
-const completeLook = async (
+const completeObservation = async (
   desired: Desired,
   hosts: readonly Awaited<ReturnType<typeof observeHost>>[],
   { cluster: reported, silent, serving }: ClusterSeen,
@@ -342,7 +342,7 @@ const observeHost = async (
   const ports = [portOf(member.clientUrl), portOf(member.peerUrl), ...metricsPorts(etcd)]
   // These two are not awaited here: a member that does not serve may never answer, and only the facts show
   // which members serve.
-  const [handshake, metrics] = [observeServedCertificate(site, member), metricsForLook(site)]
+  const [handshake, metrics] = [observeServedCertificate(site, member), metricsForObservation(site)]
   const commands = memberCommands(member)
   const facts = withIdentity(await readFacts(site, { ports, snapshotDir, commands }))
   const seen = {

@@ -23,7 +23,7 @@ import type { Site } from '../host/site.js'
 import { NEWEST, STATUS } from './ask.js'
 
 /** A member that can be asked for its data. Both calls reject only if a session is lost or cancelled. */
-export interface Witness {
+export interface DataSource {
   readonly name: string
   status(): Promise<Answer<StatusEntry>>
   hash(revision: string, status: StatusEntry): Promise<Answer<HashKvEntry>>
@@ -38,7 +38,7 @@ const STATUS_TIMEOUT_MS = 3000
 export const memberQueriesAt = (
   { name, clientUrl }: Pick<Member, 'name' | 'clientUrl'>,
   site: Site,
-): Witness => ({
+): DataSource => ({
   name,
   status: async () =>
     STATUS.read(
@@ -57,10 +57,10 @@ export const memberQueriesAt = (
  * timeout.
  */
 export const answeringFirst = (
-  witnesses: readonly Witness[],
+  witnesses: readonly DataSource[],
   cluster: ClusterObserved | undefined,
-): readonly Witness[] => {
-  const answered = ({ name }: Witness): boolean =>
+): readonly DataSource[] => {
+  const answered = ({ name }: DataSource): boolean =>
     cluster?.statuses?.some(({ member }) => member === name) === true
   return [...witnesses.filter(answered), ...witnesses.filter((witness) => !answered(witness))]
 }
@@ -78,8 +78,8 @@ const PAUSE_MS = 500
  * Returns `same`, `differ` or `unknown`, after retries. Changes nothing.
  */
 export const compareSnapshotSource = async (
-  source: Witness,
-  others: readonly Witness[],
+  source: DataSource,
+  others: readonly DataSource[],
   { voters, pauseMs = PAUSE_MS }: { readonly voters: number; readonly pauseMs?: number },
 ): Promise<Compared> => {
   if (others.length === 0)
@@ -106,8 +106,8 @@ const [BEHIND, COMPACTED] = [/future revision/, /has been compacted/]
  * result is clear. `mayPass` is set if an unknown result may be temporary, as during a compaction.
  */
 const compareOnce = async (
-  source: Witness,
-  others: readonly Witness[],
+  source: DataSource,
+  others: readonly DataSource[],
   voters: number,
   pauseMs: number,
 ): Promise<{ readonly compared: Compared; readonly mayPass?: boolean }> => {
@@ -160,9 +160,9 @@ const compareOnce = async (
  * Yields the other voters of the source's cluster that answer, each with its status, the leader last. Appends
  * to `reasons` why each of the rest is left out.
  */
-async function* otherVotersLeaderLast(others: readonly Witness[], source: StatusEntry, reasons: string[]) {
+async function* otherVotersLeaderLast(others: readonly DataSource[], source: StatusEntry, reasons: string[]) {
   const seen = new Set([source.memberId])
-  const leaders: { readonly witness: Witness; readonly status: StatusEntry }[] = []
+  const leaders: { readonly witness: DataSource; readonly status: StatusEntry }[] = []
   for (const witness of others) {
     const answer = await witness.status()
     if (!answer.ok) {

@@ -142,7 +142,7 @@ const firstDecisionThatApplies = (asked: Desired, observed: Observed, options: O
     planOtherOperation(question) ??
     //    A host has a move of data on record: finish or undo it. Until then its member may look lost.
     answer(planUnfinishedMoves(desired, observed)) ??
-    //    Authentication is on, and no run has proven the logins: switch it off. It may lock this run out.
+    //    Authentication is enabled, and no run has verified the logins: disable it. It may lock this run out.
     answer(planUnprovenSwitch(observed)) ??
     //    Members cannot have the addresses that hosts gives them: refuse. They may seem down for that.
     answer(blockedIfAny('the members cannot have these addresses', networkFindings(desired, observed))) ??

@@ -114,7 +114,7 @@ export interface RunStep<S = Stage> extends StepPlan<S> {
   readonly members: readonly string[]
 }
 
-/** The work between two looks at the hosts. */
+/** The work between two observations of the hosts. */
 export interface StepPlan<S = Stage> {
   /** The stages in the order in which they are carried out; empty if nothing changes. */
   readonly stages: readonly S[]

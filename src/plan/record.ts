@@ -19,8 +19,8 @@ interface RecordedHost extends HostObserved {
   readonly wire?: HandshakeFact
 }
 
-/** A look at the hosts and the cluster. Two fields have the names that reports were released with. */
-type RecordedWorld = Omit<Observed, 'hosts' | 'offlineData'> & {
+/** An observation of the hosts and the cluster. Two fields have the names that reports were released with. */
+type RecordedObservation = Omit<Observed, 'hosts' | 'offlineData'> & {
   readonly hosts: readonly RecordedHost[]
   /** The members' data after a loss of quorum; absent if there is a quorum, or no cluster yet. */
   readonly remains?: readonly OfflineData[]
@@ -31,7 +31,7 @@ export interface Recorded {
   /** The runner's clock, ISO 8601. */
   readonly now: string
   readonly desired: RecordedDesired
-  readonly observed: RecordedWorld
+  readonly observed: RecordedObservation
   /** A value that may be secret was left out, so a replayed plan may differ. */
   readonly hides: boolean
 }
@@ -53,7 +53,7 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
   // Hooks are in no plan, so hiding them changes none.
   const hides =
     JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd])
-  return { now: now.toISOString(), ...shown, observed: toRecordedWorld(shown.observed), hides }
+  return { now: now.toISOString(), ...shown, observed: toRecordedObservation(shown.observed), hides }
 }
 
 /** Turns the inputs in a report's record back into a `Desired`, so that its plan can be made again. */
@@ -63,13 +63,13 @@ export const recordedInputs = ({ desired }: Pick<Recorded, 'desired'>): Desired 
 })
 
 /** Renames `handshake` to `wire` and `offlineData` to `remains`, as reports have them. */
-const toRecordedWorld = ({ hosts, offlineData, ...others }: Observed): RecordedWorld => ({
+const toRecordedObservation = ({ hosts, offlineData, ...others }: Observed): RecordedObservation => ({
   ...others,
   hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
   ...(offlineData && { remains: offlineData }),
 })
 
-export const fromRecordedWorld = ({ hosts, remains, ...others }: RecordedWorld): Observed => ({
+export const fromRecordedObservation = ({ hosts, remains, ...others }: RecordedObservation): Observed => ({
   ...others,
   hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
   ...(remains && { offlineData: remains }),

@@ -84,7 +84,7 @@ export const membersInNewLayout = (stages: readonly Stage[]): readonly string[] 
  * Returns the stages to run before the hosts are read again: all of them, or only the first if that is
  * `revert-leftovers` or `resume`. No stage may build on files that may be reverted.
  */
-export const stagesBeforeNextLook = (stages: readonly Stage[]): readonly Stage[] =>
+export const stagesBeforeReplan = (stages: readonly Stage[]): readonly Stage[] =>
   stages[0]?.kind === 'revert-leftovers' || stages[0]?.kind === 'resume' ? stages.slice(0, 1) : stages
 
 export const replacesCa = (stages: readonly Stage[]): boolean =>

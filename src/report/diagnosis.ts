@@ -10,7 +10,7 @@ import {
 } from '../cluster/status/diagnosis.js'
 import { describeCompaction, describePrefix } from '../health/causes.js'
 import { shortMs, withCommas } from '../health/wording.js'
-import { count, type Toned } from '../text.js'
+import { count, type StyledText } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { TABLE_WIDTH } from './columns.js'
 import { block, escapeMarkdown, list, type Piece, table } from './markdown.js'
@@ -161,14 +161,14 @@ export const diagnosisSection = ({ diagnosis }: Outcome): readonly Piece[] => {
   ]
 }
 
-type Lines = readonly (readonly Toned[])[]
+type Lines = readonly (readonly StyledText[])[]
 
 const gridLines = (grid: Grid, isNumber: (column: number) => boolean): Lines => {
   const widths = grid[0]!.map((_, at) => Math.max(...grid.map((row) => row[at]!.length)))
   const padded = (cell: string, at: number): string =>
     isNumber(at) ? cell.padStart(widths[at]!) : cell.padEnd(widths[at]!)
   return [
-    ...grid.map((row, index): readonly Toned[] => [
+    ...grid.map((row, index): readonly StyledText[] => [
       { text: row.map(padded).join('  ').trimEnd(), ...(index === 0 && { tone: 'strong' }) },
     ]),
     [],

@@ -17,7 +17,7 @@ import {
   type StepPlan,
   subjectName,
 } from '../plan/plan.js'
-import { fromRecordedWorld, type Recorded, recordedInputs } from '../plan/record.js'
+import { fromRecordedObservation, type Recorded, recordedInputs } from '../plan/record.js'
 import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
 import { planDigest } from '../plan/steps/digest.js'
 import { withHostNotices } from '../plan/warnings/host-notices.js'
@@ -161,7 +161,7 @@ export interface ReportDocument {
   readonly warnings: readonly string[]
   /** The members' status before anything was changed. */
   readonly before: RunResults['before'] | null
-  /** The last look of a roll. */
+  /** The last observation of a rolling restart. */
   readonly lastSeen: RunResults['lastSeen'] | null
   readonly roll: RunResults['roll'] | null
   readonly defragmented: RunResults['defragmented'] | null
@@ -262,7 +262,7 @@ export const replay = (text: string): Replayed => {
 
 const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
   const { now, hides } = recorded
-  const [asked, observed] = [recordedInputs(recorded), fromRecordedWorld(recorded.observed)]
+  const [asked, observed] = [recordedInputs(recorded), fromRecordedObservation(recorded.observed)]
   const made = planRun(asked, observed, { now: new Date(now) })
   const shown = shownPlan(withHostNotices(made.plan, observed.hosts))
   const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })

@@ -76,7 +76,7 @@ export interface RunResults {
   readonly changed: boolean
   /** The status of each responding member before any change; absent if none was queried. */
   readonly before?: readonly MemberStatus[] | undefined
-  /** The members at the last look of a roll, for runs that end without a verdict. */
+  /** The members at the last observation of a rolling restart, for runs that end without a verdict. */
   readonly lastSeen?: readonly MemberSeen[] | undefined
   /** The progress of the roll, if there was one. */
   readonly roll?: RollProgress | undefined

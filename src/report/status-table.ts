@@ -8,7 +8,7 @@ import {
   RENEWAL_DUE_DAYS,
 } from '../health/status.js'
 import { uncheckedItems } from '../health/verdict.js'
-import { count, type Toned } from '../text.js'
+import { count, type StyledText } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { TABLE_WIDTH } from './columns.js'
 import type { Outcome } from './outcome.js'
@@ -18,7 +18,7 @@ export const statusAtAGlance = ({ verdict, readings }: Outcome): ClusterStatus |
   verdict && readings && clusterStatus(verdict, readings)
 
 /** Renders the table and the lines below it, each line in its pieces. None if the run has no status. */
-export const statusLines = (outcome: Outcome): readonly (readonly Toned[])[] => {
+export const statusLines = (outcome: Outcome): readonly (readonly StyledText[])[] => {
   const status = statusAtAGlance(outcome)
   if (status === undefined) return []
   // `health` has logged these with its verdict.
@@ -37,17 +37,17 @@ export const statusLines = (outcome: Outcome): readonly (readonly Toned[])[] => 
   ]
 }
 
-const UNKNOWN: Toned = { text: '?', tone: 'faint' }
+const UNKNOWN: StyledText = { text: '?', tone: 'faint' }
 /** Stands where a member that is down has nothing to show. */
-const NOTHING: Toned = { text: '-', tone: 'faint' }
+const NOTHING: StyledText = { text: '-', tone: 'faint' }
 
 interface StatusColumn {
   readonly title: string
   readonly isNumber?: true
-  readonly cell: (member: MemberAtAGlance) => Toned
+  readonly cell: (member: MemberAtAGlance) => StyledText
 }
 
-const HEALTH_CELLS: Readonly<Record<NonNullable<MemberAtAGlance['health']>, Toned>> = {
+const HEALTH_CELLS: Readonly<Record<NonNullable<MemberAtAGlance['health']>, StyledText>> = {
   ok: { text: 'ok', tone: 'good' },
   learner: { text: 'joining', tone: 'warning' },
   alarm: { text: 'alarm', tone: 'bad' },
@@ -55,7 +55,7 @@ const HEALTH_CELLS: Readonly<Record<NonNullable<MemberAtAGlance['health']>, Tone
   down: { text: 'down', tone: 'bad' },
 }
 
-const untold = ({ health }: MemberAtAGlance): Toned => (health === 'down' ? NOTHING : UNKNOWN)
+const untold = ({ health }: MemberAtAGlance): StyledText => (health === 'down' ? NOTHING : UNKNOWN)
 
 const COLUMNS: readonly StatusColumn[] = [
   { title: 'MEMBER', cell: ({ name }) => ({ text: name }) },
@@ -71,20 +71,20 @@ const COLUMNS: readonly StatusColumn[] = [
   { title: 'CERT', isNumber: true, cell: (one) => certificateCell(one) },
 ]
 
-const sizeCell = (member: MemberAtAGlance): Toned => {
+const sizeCell = (member: MemberAtAGlance): StyledText => {
   const { dbSize, quota } = member
   if (dbSize === null) return untold(member)
   const text = `${shortSize(dbSize)} / ${quota === null ? '?' : quota === 0 ? 'none' : shortSize(quota)}`
   return quota && isNearQuota(dbSize, quota) ? { text, tone: dbSize < quota ? 'warning' : 'bad' } : { text }
 }
 
-const latencyCell = ({ latencyMs: ms, isLatencyUpperBound, health }: MemberAtAGlance): Toned => {
+const latencyCell = ({ latencyMs: ms, isLatencyUpperBound, health }: MemberAtAGlance): StyledText => {
   if (ms === null) return health === null || health === 'ok' ? UNKNOWN : NOTHING
   const text = ms >= 999.5 ? `${(ms / 1000).toFixed(1)} s` : `${ms.toFixed(ms < 99.95 ? 1 : 0)} ms`
   return { text: isLatencyUpperBound ? `<${text}` : text }
 }
 
-const certificateCell = ({ hasCertificate, certificateDaysLeft: days }: MemberAtAGlance): Toned => {
+const certificateCell = ({ hasCertificate, certificateDaysLeft: days }: MemberAtAGlance): StyledText => {
   if (hasCertificate === false) return { text: 'no TLS', tone: 'warning' }
   if (days === null) return UNKNOWN
   if (days < 0) return { text: 'expired', tone: 'bad' }
@@ -95,8 +95,8 @@ const certificateCell = ({ hasCertificate, certificateDaysLeft: days }: MemberAt
  * Renders the heading and a row for each member. If that is too wide, the columns move closer, and then a
  * name that is too long gets a line of its own.
  */
-const memberLines = (members: readonly MemberAtAGlance[]): readonly (readonly Toned[])[] => {
-  const heading = COLUMNS.map(({ title }): Toned => ({ text: title, tone: 'strong' }))
+const memberLines = (members: readonly MemberAtAGlance[]): readonly (readonly StyledText[])[] => {
+  const heading = COLUMNS.map(({ title }): StyledText => ({ text: title, tone: 'strong' }))
   const rows = [heading, ...members.map((member) => COLUMNS.map(({ cell }) => cell(member)))]
   const [longestName = 0, ...widths] = COLUMNS.map((_, at) =>
     Math.max(...rows.map((row) => row[at]!.text.length)),
@@ -119,7 +119,10 @@ const memberLines = (members: readonly MemberAtAGlance[]): readonly (readonly To
 const LABEL_WIDTH = 'Newest snapshot  '.length
 
 /** Renders a text beside its label, wrapped at blanks. */
-export const labelled = (label: string, { text, ...look }: Toned): readonly (readonly Toned[])[] => {
+export const labelled = (
+  label: string,
+  { text, ...style }: StyledText,
+): readonly (readonly StyledText[])[] => {
   const lines: string[] = []
   for (const word of text.split(' ')) {
     const last = lines.at(-1)
@@ -129,14 +132,14 @@ export const labelled = (label: string, { text, ...look }: Toned): readonly (rea
   }
   return lines.map((line, at) => [
     { text: (at === 0 ? label : '').padEnd(LABEL_WIDTH), tone: 'strong' },
-    { text: line, ...look },
+    { text: line, ...style },
   ])
 }
 
-const footnotes = (label: string, texts: readonly string[]): readonly (readonly Toned[])[] =>
+const footnotes = (label: string, texts: readonly string[]): readonly (readonly StyledText[])[] =>
   texts.flatMap((text, at) => labelled(at === 0 ? label : '', { text, tone: 'faint' }))
 
-const snapshotCell = ({ snapshots, clusterId }: ClusterStatus, now: string): Toned => {
+const snapshotCell = ({ snapshots, clusterId }: ClusterStatus, now: string): StyledText => {
   if (snapshots === null || snapshots.hostsRead === 0) return UNKNOWN
   const { newest, dir, hosts, hostsRead } = snapshots
   const unread = hostsRead < hosts ? `; ${count(hosts - hostsRead, 'host')} could not be read` : ''

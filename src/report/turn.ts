@@ -22,7 +22,7 @@ export interface EndedTurn {
 }
 
 /** Looks up the phases of a turn, and formats their times. */
-interface Course {
+interface TurnTimeline {
   /** Returns the first span of a phase; undefined if the turn did not get there. */
   readonly span: (phase: RollPhase) => PhaseSpan | undefined
   /** Formats a time of day: "at 02:18:31 UTC". */
@@ -34,37 +34,37 @@ interface Course {
  * 1.8 s); longest write gap 321 ms". Returns undefined if the turn ended before the member was touched.
  */
 export const turnLine = (turn: EndedTurn): string | undefined => {
-  const course: Course = {
+  const timeline: TurnTimeline = {
     span: (phase) => turn.spans.find((span) => span.phase === phase),
     at: (ms) => `at ${formatTimeOfDay(new Date(turn.clockZero + ms))}`,
   }
-  const events = [...changeClauses(turn, course), ...revertClauses(course)]
+  const events = [...changeClauses(turn, timeline), ...revertClauses(timeline)]
   if (events.length === 0) return undefined
   const gap = turn.gapMs === undefined ? '' : `; longest write gap ${formatDuration(turn.gapMs)}`
   return `${turn.member}: ${events.join(', ')}${gap}`
 }
 
 /** Returns what was done to the member. A step counts as done only if the phase after it was reached. */
-const changeClauses = (turn: EndedTurn, course: Course): readonly string[] => {
-  const { span, at } = course
+const changeClauses = (turn: EndedTurn, timeline: TurnTimeline): readonly string[] => {
+  const { span, at } = timeline
   const [restart, defragment, remove, move] = (['restart', 'defragment', 'remove', 'move'] as const).map(span)
-  if (turn.isRenewal) return renewalClauses(course)
+  if (turn.isRenewal) return renewalClauses(timeline)
   if (restart) {
     const what = !span('join') ? 'asked to restart' : turn.wasDown ? 'was down, restarted' : 'stopped'
     const unconfirmed = span('confirm')?.ok === false ? ['not confirmed'] : []
-    return [`${what} ${at(restart.from)}`, ...recoveryClauses(course, restart), ...unconfirmed]
+    return [`${what} ${at(restart.from)}`, ...recoveryClauses(timeline, restart), ...unconfirmed]
   }
   const reboot = span('reboot')
   if (reboot) {
     const asked = `its host was asked to reboot ${at(reboot.from)}`
     if (!reboot.ok) return [asked, 'not seen back']
-    return [asked, `back ${at(reboot.to)} with a new boot ID`, ...recoveryClauses(course, reboot)]
+    return [asked, `back ${at(reboot.to)} with a new boot ID`, ...recoveryClauses(timeline, reboot)]
   }
   if (defragment) {
     const { sizes } = turn
     return [
       `began to defragment ${at(defragment.from)}`,
-      ...recoveryClauses(course, defragment),
+      ...recoveryClauses(timeline, defragment),
       ...(sizes
         ? [`its database went from ${inMebibytes(sizes.before)} to ${inMebibytes(sizes.after)}`]
         : []),
@@ -74,20 +74,20 @@ const changeClauses = (turn: EndedTurn, course: Course): readonly string[] => {
     return [`removed from the member list ${at(remove.to)} (ID ${turn.leaves})`]
   if (move && span('gate after'))
     return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${since(move, move.to)}`]
-  return joinClauses(course)
+  return joinClauses(timeline)
 }
 
 const since = ({ from }: PhaseSpan, ms: number): string => `(after ${formatDuration(ms - from)})`
 
 /** Says when a member that `outage` took out of service was first seen healthy, and if that did not last. */
-const recoveryClauses = ({ span, at }: Course, outage: PhaseSpan): readonly string[] => {
+const recoveryClauses = ({ span, at }: TurnTimeline, outage: PhaseSpan): readonly string[] => {
   const soak = span('soak')
   if (soak === undefined) return ['not seen healthy']
   const healthy = `healthy again ${at(soak.from)} ${since(outage, soak.from)}`
   return soak.verdict?.ok === false ? [healthy, 'but not for long'] : [healthy]
 }
 
-const renewalClauses = ({ span, at }: Course): readonly string[] => {
+const renewalClauses = ({ span, at }: TurnTimeline): readonly string[] => {
   const [swap, confirm] = [span('swap'), span('confirm')]
   if (swap === undefined || span('prove') === undefined) return []
   return [
@@ -96,14 +96,14 @@ const renewalClauses = ({ span, at }: Course): readonly string[] => {
   ]
 }
 
-const joinClauses = ({ span, at }: Course): readonly string[] => {
+const joinClauses = ({ span, at }: TurnTimeline): readonly string[] => {
   const [add, voting] = [span('add'), span('join')]
   if (!add?.ok) return []
   const vote = voting ? `became a voter ${at(voting.from)} ${since(add, voting.from)}` : 'no vote yet'
   return [`joined as a learner ${at(add.to)}`, vote]
 }
 
-const revertClauses = ({ span, at }: Course): readonly string[] => {
+const revertClauses = ({ span, at }: TurnTimeline): readonly string[] => {
   const revert = span('revert')
   if (revert === undefined) return []
   // Only a revert that has worked is followed by a health check.

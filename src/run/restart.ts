@@ -14,7 +14,7 @@ import { decideNextStep } from './deploy/deploy.js'
 import { finalChecks } from './deploy/final-checks.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import type { ServiceLock } from './locate/sites.js'
-import { type Look, withCluster } from './look.js'
+import { type Observation, withCluster } from './observation.js'
 import { type Run, runFor } from './run.js'
 import { withLocks } from './sessions.js'
 
@@ -28,7 +28,7 @@ const ownBootId = (): Promise<string> =>
 /** Completes an observation with the facts that only these operations need. Throws Failure. */
 const withBootFacts = async (
   operation: RestartOperation,
-  { run, sites, observed }: Omit<Look, 'cleanupSites'>,
+  { run, sites, observed }: Omit<Observation, 'cleanupSites'>,
 ): Promise<Observed> => {
   const own = await ownBootId()
   const boots = sites.map(async (site) => {
@@ -43,7 +43,7 @@ const withBootFacts = async (
  * Returns the locks of the other etcds on the hosts. A run on their cluster must not take a member down while
  * a reboot takes another.
  */
-const locksOfOtherEtcds = ({ run, sites, observed }: Look): readonly ServiceLock[] =>
+const locksOfOtherEtcds = ({ run, sites, observed }: Observation): readonly ServiceLock[] =>
   sites.flatMap((session) =>
     otherEtcdUnits(hostOf(observed, { name: session.member }))
       .map((unit) => ({ session, serviceName: unit.slice(0, -'.service'.length) }))
@@ -56,8 +56,8 @@ const locksOfOtherEtcds = ({ run, sites, observed }: Look): readonly ServiceLock
 export const restartOrReboot =
   (operation: RestartOperation) =>
   (asked: Run): Promise<void> =>
-    withCluster(asked, async (look) => {
-      const seen = await look()
+    withCluster(asked, async (observe) => {
+      const seen = await observe()
       const { sites, cleanupSites } = seen
       const { observed, plan, target } = await asked.part('Plan', async () => {
         const observed = await withBootFacts(operation, seen)
@@ -68,7 +68,7 @@ export const restartOrReboot =
       const end = finalChecks(run, { plan, observed, sites })
       const hosts = { observed, sites, cleanupSites, undone: [], untouched: describeStateBeforeStep() }
       const find = newMemberFinder(asked, sites)
-      const lookAgain = async () => {
+      const observeAgain = async () => {
         const { desired, ...found } = await find()
         return {
           desired,
@@ -81,7 +81,7 @@ export const restartOrReboot =
         operation,
         locks: run.locks,
         caller: { run: run.place.runUrl, actor: run.place.actor },
-        lookAgain,
+        observeAgain,
       }
       const further = membersIn(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : []
       await withLocks(run, further, () => carryOut(operation, plan.stages, context))

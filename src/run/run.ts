@@ -58,7 +58,7 @@ export interface Run {
 }
 
 /** The part of a run that finding the members needs. */
-export type Looking = Pick<Run, 'inputs'> & { readonly ci: Pick<Ci, 'warning'> }
+export type DiscoveryContext = Pick<Run, 'inputs'> & { readonly ci: Pick<Ci, 'warning'> }
 
 export interface NewRun {
   readonly ci: Ci
@@ -119,7 +119,7 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
  * Returns the same run with another `Desired` in its inputs, such as the target of a step. Both share their
  * progress.
  */
-export const runFor = <R extends Looking>(run: R, desired: Desired): R => ({
+export const runFor = <R extends DiscoveryContext>(run: R, desired: Desired): R => ({
   ...run,
   inputs: { ...run.inputs, desired },
 })

@@ -71,7 +71,7 @@ const dialThrough =
   }
 
 /** Cloud images wait ten seconds after refusing a login, so this limit is longer. */
-const PROOF_MS = 15_000
+const VERIFY_MS = 15_000
 
 const LABEL = 'check whether the login runs commands'
 
@@ -114,7 +114,7 @@ const askUserId = (context: ExecContext, first?: FirstCommand): Promise<Exchange
     script:
       `${context.sudo ? FIND_RECORDED : ''}id=$(id -u); echo "$id$recorded"` +
       (first ? '; [ "$id" != 0 ] || exec timeout -k 1 2 sh -c "$@"' : ''),
-    timeoutMs: PROOF_MS,
+    timeoutMs: VERIFY_MS,
     ...(first && { args: [first.script, 'sh', ...(first.args ?? [])] }),
   })
 

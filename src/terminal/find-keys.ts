@@ -53,7 +53,7 @@ interface Search extends Omit<KeyFinder, 'passphrase'> {
   readonly texts: Partial<Record<InputName, string>>
   readonly from: Partial<Record<InputName, string>>
   /** The parts of the line. */
-  readonly told: string[]
+  readonly sources: string[]
   readonly warnings: string[]
 }
 
@@ -78,7 +78,7 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
     address: addresses[0] ?? 'ADDRESS',
     texts: {},
     from: {},
-    told: [],
+    sources: [],
     warnings,
   }
   const keyring = await findLogins(search)
@@ -93,7 +93,7 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
       warnings: [...source.warnings, ...warnings],
     },
     keyring,
-    line: search.told.length > 0 ? `Using ${search.told.join('; ')}.` : '',
+    line: search.sources.length > 0 ? `Using ${search.sources.join('; ')}.` : '',
     caKeyLack,
   }
 }
@@ -111,7 +111,7 @@ const findCertificates = (search: Search, source: Source): string | undefined =>
     search.from[input] = withTilde(file.path, env)
     // A file with a name of the user's choice does not show what it contains.
     if (basename(file.path) === KEY_FILE_NAMES[input]) taken.push(file.path)
-    else search.told.push(`${input} from ${withTilde(file.path, env)}`)
+    else search.sources.push(`${input} from ${withTilde(file.path, env)}`)
   }
   const candidates = (input: KeptInput) => (isSaid(input) ? [] : readKept(notes, input))
   const known = (input: InputName): string => texts[input] ?? said(input)
@@ -140,7 +140,7 @@ const findCertificates = (search: Search, source: Source): string | undefined =>
   if (said('users') !== '') take('user-passwords', candidates('user-passwords')[0])
   for (const folder of new Set(taken.map(dirname))) {
     const names = taken.filter((path) => dirname(path) === folder).map((path) => basename(path))
-    search.told.push(`${names.join(', ')} in ${withTilde(folder, env)}`)
+    search.sources.push(`${names.join(', ')} in ${withTilde(folder, env)}`)
   }
   const usual = { hosts: [], folder: join(keyNotesFolder(env), search.address), files: {} }
   const lookedIn = (input: KeptInput): string =>
@@ -188,15 +188,15 @@ const findLogins = async (search: Search): Promise<Keyring | undefined> => {
   return keyring
 }
 
-const tellRoute = ({ told }: Search, { stops, texts }: Route): void => {
+const tellRoute = ({ sources }: Search, { stops, texts }: Route): void => {
   const changed = [
     ...(texts.hosts ? ['logins'] : []),
     ...(texts['ssh-jump'] ? [`jump host ${texts['ssh-jump'].replaceAll('\n', ', ')}`] : []),
     ...(texts['ssh-proxy-command'] ? ['ProxyCommand'] : []),
   ]
-  if (changed.length > 0) told.push(`${changed.join(' and ')} of ${SSH_CONFIG}`)
+  if (changed.length > 0) sources.push(`${changed.join(' and ')} of ${SSH_CONFIG}`)
   const ignored = [...new Set(stops.flatMap((stop) => stop.ignored))]
-  if (ignored.length > 0) told.push(`ignoring in ${SSH_CONFIG}: ${ignored.join(', ')}`)
+  if (ignored.length > 0) sources.push(`ignoring in ${SSH_CONFIG}: ${ignored.join(', ')}`)
 }
 
 /**
@@ -228,7 +228,7 @@ const findSshKeys = async (search: Search, stops: readonly Stop[]): Promise<Keyr
     ),
   )
   const places = [...new Set(found.flatMap((one) => one.places))]
-  if (places.length > 0) search.told.push(`SSH keys from ${places.join(', ')}`)
+  if (places.length > 0) search.sources.push(`SSH keys from ${places.join(', ')}`)
   search.warnings.push(...new Set(found.flatMap(({ unusable }) => unusable)))
   const ofInit =
     kept.length > 0
@@ -275,7 +275,7 @@ const findHostKeys = (search: Search, stops: readonly Stop[]): void => {
   search.texts['ssh-known-hosts'] = [given, ...lines].filter((text) => text !== '').join('\n')
   if (looked.size > 0 && !isSaid('ssh-known-hosts'))
     search.from['ssh-known-hosts'] = `looked for in ${[...looked].join(', ')}`
-  if (used.size > 0) search.told.push(`host keys of ${[...used].join(', ')}`)
+  if (used.size > 0) search.sources.push(`host keys of ${[...used].join(', ')}`)
 }
 
 /** The `@revoked` lines of one known_hosts file count against the keys of all files. */

@@ -1,7 +1,7 @@
 import { pause } from './abort.js'
 
 /** How long and how often to poll, in milliseconds. */
-export interface Patience<T> {
+export interface PollOptions<T> {
   /** No further observation begins once an observation has ended later than this. */
   readonly timeoutMs: number
   /** The pause between two observations. */
@@ -12,17 +12,17 @@ export interface Patience<T> {
 }
 
 /**
- * Calls `look` until `isDone` accepts its result or the time is up, and returns the last result either way.
+ * Calls `observe` until `isDone` accepts its result or the time is up, and returns the last result either way.
  * Calls it at least once. An abort during a pause rejects with the signal's reason.
  */
 export const pollUntil = async <T>(
-  look: () => Promise<T>,
+  observe: () => Promise<T>,
   isDone: (result: T) => boolean | Promise<boolean>,
-  { timeoutMs, everyMs, signal, onWaiting }: Patience<T>,
+  { timeoutMs, everyMs, signal, onWaiting }: PollOptions<T>,
 ): Promise<T> => {
   const end = performance.now() + timeoutMs
   for (;;) {
-    const result = await look()
+    const result = await observe()
     if ((await isDone(result)) || performance.now() >= end) return result
     onWaiting?.(result)
     await pause(everyMs, signal)
@@ -36,12 +36,12 @@ export const pollUntil = async <T>(
 export const pollEach = <I>(
   items: readonly I[],
   isDone: (item: I) => Promise<boolean>,
-  patience: Patience<readonly I[]>,
+  pollOptions: PollOptions<readonly I[]>,
 ): Promise<readonly I[]> => {
   let left = items
-  const look = async (): Promise<readonly I[]> => {
+  const observe = async (): Promise<readonly I[]> => {
     const done = await Promise.all(left.map(isDone))
     return (left = left.filter((_, index) => !done[index]))
   }
-  return pollUntil(look, ({ length }) => length === 0, patience)
+  return pollUntil(observe, ({ length }) => length === 0, pollOptions)
 }

@@ -193,9 +193,9 @@ const testForm = (name: FormName): void => {
 const USUAL: readonly FormName[] = ['kubespray', 'static-pod']
 
 for (const name of FORM_NAMES.filter((form) => !(form in GUIDE_FORMS)))
-  describe(`law 16, in the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))
+  describe(`minimal inputs, in the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))
 
-test('law 16, in a cluster of this action with its own places, ports, names and user', async () => {
+test('minimal inputs, in a cluster of this action with its own places, ports, names and user', async () => {
   await blankHosts(lab, HOSTS)
   expect(await refusal('health')).toContain('no systemd service or container')
   const inputs = {

@@ -1,6 +1,6 @@
 /** @module-tag long */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { brokenLaws } from '../../laws/outside.js'
+import { brokenInvariants } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { fill } from '../support/fill.js'
 import { VERSION } from '../support/lab.js'
@@ -38,7 +38,7 @@ test('600 MiB of which half is unused are written anew under load, the leader la
   const { result, free, restarted } = watched
   passed(result)
   const after = await sizes()
-  expect(brokenLaws(watched)).toEqual([])
+  expect(brokenInvariants(watched)).toEqual([])
   expect([free.failed, restarted]).toEqual([[], []])
   for (const size of after) expect(size).toBeLessThan(0.6 * DATABASE_MIB * MIB)
   expect(result.report).toMatchObject({ defragmented: [{}, {}, { member: leader }] })

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import { brokenLaws, brokenSafety } from '../../laws/outside.js'
+import { brokenInvariants, brokenSafety } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
@@ -88,7 +88,7 @@ describe('databases with unused room', () => {
     })
     const { result, free, restarted } = watched
     passed(result)
-    expect(brokenLaws(watched)).toEqual([])
+    expect(brokenInvariants(watched)).toEqual([])
     expect(free.failed).toEqual([])
     expect(restarted).toEqual([])
     for (const size of await sizes()) expect(size).toBeLessThan(20 * MIB)

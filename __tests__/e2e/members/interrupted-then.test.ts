@@ -8,7 +8,7 @@ import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
-describe('law 22: another wish after an interrupted run', () => {
+describe('unfinished work first: another wish after an interrupted run', () => {
   let cluster: AtWork
   const [OLD, NEW] = ['/var/lib/etcd', '/var/lib/etcd-b']
 
@@ -120,7 +120,7 @@ describe('law 22: another wish after an interrupted run', () => {
   })
 })
 
-describe('law 25: the advice for a cluster that is renamed in part', () => {
+describe('actionable advice: the advice for a cluster that is renamed in part', () => {
   let cluster: AtWork
 
   shareUntilFailure(async () => {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { type Fate, type Gates, openGates } from '../../../lab/gate.js'
 import { run, start } from '../../../lab/runner.js'
-import { brokenSafety } from '../../laws/outside.js'
+import { brokenSafety } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'

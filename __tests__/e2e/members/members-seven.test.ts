@@ -1,7 +1,7 @@
 /** @module-tag long */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
-import { brokenSafety } from '../../laws/outside.js'
+import { brokenSafety } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { e2eLab, VERSION } from '../support/lab.js'
 import { attend } from '../support/roll-watch.js'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { membersIn } from '../../../src/plan/stage.js'
-import { brokenSafety } from '../../laws/outside.js'
+import { brokenSafety } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'

@@ -4,7 +4,7 @@ import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { passed } from '../support/shape.js'
 
-test('law 25: a new service-name with a new port is refused, and the advice leads to both', async () => {
+test('actionable advice: a new service-name with a new port is refused, and the advice leads to both', async () => {
   const cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
   onTestFinished(() => cluster.leave())
   passed(await cluster.go(VERSION, { 'peer-port': '2480' }))

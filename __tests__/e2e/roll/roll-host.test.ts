@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import type { RollWorld } from '../../../src/engine/port.js'
+import type { ClusterDriver } from '../../../src/engine/port.js'
 import { exitReasonInJournal } from '../../../src/etcd/exit-reason.js'
 import { stageNext } from '../../../src/host/roll.js'
 import { lastStartJournal } from '../../../src/host/service.js'
@@ -17,7 +17,7 @@ const HOSTS = [1, 2, 3]
 let members: ThreeMembers
 let lab: Lab
 let sessions: HostSession[]
-let world: RollWorld
+let world: ClusterDriver
 
 const use = (now: HostSession[]): void => {
   sessions = now
@@ -30,7 +30,7 @@ const stage = (host: number): Promise<void> =>
     release: { version: VERSION, sha256: members.sha256 },
   })
 const versions = async (): Promise<readonly (string | undefined)[]> =>
-  (await world.look()).members.map(({ ready, status }) => (ready ? status?.version : undefined))
+  (await world.observe()).members.map(({ ready, status }) => (ready ? status?.version : undefined))
 /** Looks until the members serve these versions; fails after the time, with what was seen last. */
 const untilServing = async (wanted: readonly (string | undefined)[], withinMs: number): Promise<void> => {
   let seen = await versions()
@@ -71,7 +71,7 @@ describe('a member in the middle of a change', () => {
   })
 
   test('is seen as it is', async () => {
-    const view = await world.look()
+    const view = await world.observe()
     expect(view.members.map((member) => member.name)).toEqual(HOSTS.map(name))
     for (const member of view.members) {
       expect(member).toMatchObject({
@@ -95,13 +95,13 @@ describe('a member in the middle of a change', () => {
     expect(new Set(hashes.map(({ hash }) => hash)).size).toBe(1)
     expect(hashes[0]?.hash).toMatch(/^[1-9]\d+$/)
 
-    const view = await world.look()
+    const view = await world.observe()
     const leader = view.members.find(({ status }) => status?.leader === status?.memberId)!
     const other = view.members.find((member) => member !== leader)!
     const heir = ({ name, status }: typeof leader) => ({ name, id: status!.memberId })
     await world.moveLeader(leader.name, heir(other))
     await world.moveLeader(leader.name, heir(other))
-    const after = await world.look()
+    const after = await world.observe()
     expect(after.members.map(({ status }) => status?.leader)).toEqual(HOSTS.map(() => other.status?.memberId))
     await expect(world.moveLeader(leader.name, heir(leader))).rejects.toThrow(/cannot transfer leadership to/)
   })
@@ -129,11 +129,11 @@ describe('a member in the middle of a change', () => {
     await lab.on(1, `pkill -KILL -f 'sshd: root@[n]otty'; true`)
     use(await members.connect(HOSTS))
     await untilServing([VERSION, OLD, OLD], 5000)
-    expect((await world.look()).members[0]?.armed).toBe(true)
+    expect((await world.observe()).members[0]?.armed).toBe(true)
     await sleep(2500)
     await untilServing([OLD, OLD, OLD], 10_000)
     expect(await watching).toBe('')
-    expect((await world.look()).members[0]?.armed).toBe(false)
+    expect((await world.observe()).members[0]?.armed).toBe(false)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await dataBefore(1)).toBe(wal)
     expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain('was not confirmed')
@@ -215,13 +215,13 @@ describe('a member in the middle of a change', () => {
     await world.restart(name(2))
     await untilServing([first, VERSION, OLD], 10_000)
     await world.revert(name(2))
-    const after = (await world.look()).members[1]
+    const after = (await world.observe()).members[1]
     expect(['activating', 'active']).toContain(after?.activeState)
     expect([undefined, OLD]).toContain(after?.status?.version)
     await untilServing([first, OLD, OLD], 10_000)
-    const { mainPid } = (await world.look()).members[1]!
+    const { mainPid } = (await world.observe()).members[1]!
     await world.revert(name(2))
-    expect((await world.look()).members[1]?.mainPid).toBe(mainPid)
+    expect((await world.observe()).members[1]?.mainPid).toBe(mainPid)
 
     await stage(2)
     await world.arm(name(2), 2)
@@ -236,11 +236,11 @@ describe('a member in the middle of a change', () => {
 
   test('is not restarted where it never saw the change', async () => {
     await stage(3)
-    const { mainPid } = (await world.look()).members[2]!
+    const { mainPid } = (await world.observe()).members[2]!
     await world.arm(name(3), 60)
     await world.swap(name(3))
     await world.revert(name(3))
-    expect((await world.look()).members[2]?.mainPid).toBe(mainPid)
+    expect((await world.observe()).members[2]?.mainPid).toBe(mainPid)
     expect(await lab.on(3, 'readlink /opt/kube/bin/etcd')).toContain(OLD)
   })
 
@@ -252,7 +252,7 @@ describe('a member in the middle of a change', () => {
     await lab.command('kill', '3')
     const down = [first, OLD, undefined]
     await untilServing(down, 10_000)
-    expect((await world.look()).listed).toHaveLength(3)
+    expect((await world.observe()).listed).toHaveLength(3)
     await lab.command('boot', '3')
     use([session(1), session(2), ...(await members.connect([3]))])
     await untilServing([first, OLD, OLD], 15_000)

@@ -1,9 +1,9 @@
 import { readFile, stat } from 'node:fs/promises'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
-import { sshWorld } from '../../../src/apply/world.js'
+import { sshDriver } from '../../../src/apply/ssh-driver.js'
 import type { Desired } from '../../../src/cluster/desired.js'
-import type { RollWorld } from '../../../src/engine/port.js'
+import type { ClusterDriver } from '../../../src/engine/port.js'
 import { uploadArchive } from '../../../src/host/release.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { openAll } from '../../../src/ssh/session.js'
@@ -21,7 +21,7 @@ export interface ThreeMembers {
   /** SHA-256 of the archive of VERSION. */
   readonly sha256: string
   connect(hosts: readonly number[]): Promise<HostSession[]>
-  worldOver(sessions: readonly HostSession[]): RollWorld
+  worldOver(sessions: readonly HostSession[]): ClusterDriver
 }
 
 /** Deploys a cluster onto three fresh hosts with the action, and sends them a newer release that nothing uses yet. */
@@ -53,7 +53,7 @@ export const threeMembers = async (): Promise<ThreeMembers> => {
     sha256,
     connect,
     worldOver: (over) =>
-      sshWorld({
+      sshDriver({
         members: desired.members,
         sites: over.map((session) => siteOf(session, desired.layout)),
         requestMs: 7000,

@@ -1,7 +1,7 @@
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
-import { brokenSafety } from '../../laws/outside.js'
+import { brokenSafety } from '../../invariants/outside.js'
 import { outsideClient } from './cluster-at-work.js'
 import { disturbed, killing, recorded } from './kill-at.js'
 import { resetHosts, VERSION } from './lab.js'

@@ -2,13 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Gates, openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
-import { brokenSafety } from '../../laws/outside.js'
-import { resetHosts, VERSION } from './lab.js'
+import { brokenSafety } from '../../invariants/outside.js'
 import { outsideClient } from './cluster-at-work.js'
 import { type Disturbance, disturbed, killing, recorded } from './kill-at.js'
+import { resetHosts, VERSION } from './lab.js'
 import { etcdctl } from './roll-faults.js'
 import { changes, type KillPoint, type Recorded } from './roll-kill-points.js'
-import { attend, type Patience } from './roll-watch.js'
+import { attend, type PollOptions } from './roll-watch.js'
 import { makeToolCache, passed } from './shape.js'
 
 /** The two states between which the victims are rolled: release and flag differ, so that a roll has all its parts. */
@@ -69,7 +69,7 @@ export interface Victims {
 export const makeVictims = async (
   lab: Lab,
   hosts: readonly number[],
-  patience: Partial<Patience> = {},
+  patience: Partial<PollOptions> = {},
 ): Promise<Victims> => {
   await resetHosts(lab, hosts)
   const { options, remove } = await makeToolCache()

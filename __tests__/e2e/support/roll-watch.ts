@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
-import { brokenLaws, type Outside, type Seen } from '../../laws/outside.js'
+import { brokenInvariants, type Outside, type Seen } from '../../invariants/outside.js'
 import type { AtWork } from './cluster-at-work.js'
 import { startSampler } from './sampler.js'
 import { shownLog } from './shape.js'
@@ -14,7 +14,7 @@ export interface Watched extends Seen {
 let watches = 0
 
 /** For work that restarts nothing: who is only slow is waited for, and who refuses is still seen at once. */
-export interface Patience {
+export interface PollOptions {
   /** How long one answer of a member is waited for. */
   readonly answerMs: number
   /** How long the writer that fails over tries one write. */
@@ -27,7 +27,7 @@ export interface Patience {
 export const attend = async <T>(
   { addresses, client }: Pick<AtWork, 'addresses' | 'client'>,
   work: () => Promise<T>,
-  { answerMs, patienceMs, calm = 1 }: Partial<Patience> = {},
+  { answerMs, patienceMs, calm = 1 }: Partial<PollOptions> = {},
 ): Promise<Outside & { readonly result: T }> => {
   const root = `writers/${++watches}/`
   const free = startWriter({
@@ -65,7 +65,7 @@ export const attend = async <T>(
 export const watch = async (
   cluster: AtWork,
   work: () => Promise<RunResult>,
-  patience?: Partial<Patience>,
+  patience?: Partial<PollOptions>,
 ): Promise<Watched> => {
   const [leader, startsBefore] = await Promise.all([cluster.leaderNow(), cluster.starts()])
   const attended = await attend(cluster, work, patience)
@@ -81,5 +81,5 @@ export const watch = async (
 
 /** What has to hold of every roll that went well, seen from outside. `what` names the roll if it does not. */
 export const expectUndisturbed = (what: string, watched: Watched): void => {
-  expect(brokenLaws(watched), `${what}\n${shownLog(watched.result)}`).toEqual([])
+  expect(brokenInvariants(watched), `${what}\n${shownLog(watched.result)}`).toEqual([])
 }

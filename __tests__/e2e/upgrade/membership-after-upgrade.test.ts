@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { brokenSafety, type Outside } from '../../laws/outside.js'
+import { brokenSafety, type Outside } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { e2eLab, newestIn, VERSION } from '../support/lab.js'
 import { base64, memberGateway } from '../support/member-gateway.js'

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { type Asking, type Fate, type Gates, openGates } from '../../../lab/gate.js'
 import { start, type StartedRun } from '../../../lab/runner.js'
-import { brokenSafety } from '../../laws/outside.js'
+import { brokenSafety } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { LATEST, missingIn, OLD } from '../support/lab.js'
 import { attend } from '../support/roll-watch.js'

@@ -15,7 +15,7 @@ export const DIAGNOSIS: readonly Parser[] = [
     samples: [
       `start\nalarm 1\nlease 60\nrow 7 -1 0 4 0 ${btoa('/a/b')}\ncompacted 3\nrow 5 90 12 18 2 ${btoa('..:registry/pods/a/b')}\n`,
     ],
-    law: (text) => {
+    invariant: (text) => {
       const shown = printableKey(Buffer.from(text).toString('latin1'))
       return differs('a key as it is shown', visible(shown).replace(/[\n\t]/g, ''), shown)
     },

@@ -31,7 +31,7 @@ import { showsDamagedData, parseSnapshotStatus, parseV2Check } from '../../../sr
 import { STRING_CHECKS } from '../../../src/etcd/validation/strings.js'
 import { rejectedArgs } from '../../../src/etcd/validation/validate.js'
 import { parseDuration } from '../../../src/time/format.js'
-import { RECORDED_ENDS } from '../../etcd/last-words.fixture.js'
+import { RECORDED_ENDS } from '../../etcd/exit-reason.fixture.js'
 import { RECORDED } from '../../etcd/recorded.fixture.js'
 import { differs, type Parser } from '../parser.js'
 
@@ -74,7 +74,7 @@ export const ETCD: readonly Parser[] = [
       ['{"a":', '{"a":', ''],
       ['', '1.', ''],
     ],
-    law: (text) => {
+    invariant: (text) => {
       const plain = parsed(() => JSON.parse(text) as unknown)
       if (plain === undefined) return undefined
       const exact = parsed(() => parseExactJson(text, 'x'))
@@ -144,7 +144,7 @@ export const ETCD: readonly Parser[] = [
       ['2026-1 h etcd[1]: ', ' ', 'x'],
       ['2026-', 'x ', ''],
     ],
-    law: (text) =>
+    invariant: (text) =>
       isClause(exitReasonInJournal(text).lastWarning ?? exitReasonInJournal(text).said) ??
       isClause(exitReasonInJournal(text).ended.slice(0, 300)),
   },
@@ -162,7 +162,7 @@ export const ETCD: readonly Parser[] = [
     read: whyKeyPairRejected,
     samples: [X509, X509.replaceAll('\\"', '\\\\\\"'), 'remote error: tls: bad certificate'],
     attacks: [['x509: ', '\\"', '']],
-    law: (text) => isClause(whyKeyPairRejected(text)),
+    invariant: (text) => isClause(whyKeyPairRejected(text)),
   },
   {
     name: 'parseGoDuration, parseDuration',

@@ -172,7 +172,7 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
       ['', '--discovery ', ''],
       ['', 'a=', ''],
     ],
-    law: (text) =>
+    invariant: (text) =>
       redactUnitLines([`Environment=${text.replaceAll('\n', ' ')}hunter22`]).some((line) =>
         line.includes('hunter22'),
       )

@@ -69,7 +69,7 @@ export const FILES: readonly Parser[] = [
       ['', 'A=1\n', ''],
       ['#', '\\\n', ''],
     ],
-    law: (text) =>
+    invariant: (text) =>
       environmentFile.read(text, '/f').some(({ name }) => name.includes('\n'))
         ? 'a name of two lines'
         : undefined,
@@ -141,7 +141,7 @@ export const FILES: readonly Parser[] = [
       ['[', ']\t', 'x'],
       ['', 'a \\\n', ''],
     ],
-    law: (text) =>
+    invariant: (text) =>
       parseUnit(text).some(({ key }) => key === '' || /\s/.test(key)) ? 'a key that is none' : undefined,
   },
   {
@@ -158,7 +158,7 @@ export const FILES: readonly Parser[] = [
     read: (text) => [quoteArgument(text), quoteProgram(text)],
     samples: ['--initial-cluster=a=https://10.0.0.1:2380', 'a b "c" \\d $e %f \t'],
     // A program is an absolute path, and no argument holds a NUL.
-    law: (text) => {
+    invariant: (text) => {
       const argv = ['/bin/etcd', ...text.split('\0').map((word) => `-${word}`)]
       const [program = '', ...rest] = argv
       const line = [quoteProgram(program), ...rest.map(quoteArgument)].join(' ')

@@ -180,7 +180,7 @@ export const HOST: readonly Parser[] = [
     samples: ['[Service]\nEnvironment=A=b\nSetCredential=x:y\n'],
     attacks: [['Environment=', ' ', '']],
     most: 256 * 1024,
-    law: (text) => {
+    invariant: (text) => {
       const secret = `Environment=X=${text.replaceAll('\n', '')}hunter22`
       return diffLines('', secret).some((line) => line.includes('hunter22')) ? 'a value is shown' : undefined
     },
@@ -195,13 +195,13 @@ export const HOST: readonly Parser[] = [
       begunToken(desired, [{ bootstrapMarker: text, hasMemberData: false }]),
     ],
     samples: [MARKER],
-    law: (text) => (sameMarker(text, text) ? undefined : 'no marker is its own'),
+    invariant: (text) => (sameMarker(text, text) ? undefined : 'no marker is its own'),
   },
   {
     name: 'publicUrl',
     read: publicUrl,
     samples: ['https://user:pass@mirror.example.com/etcd'],
-    law: (text) => {
+    invariant: (text) => {
       const word = text.replace(/[/@\s]/g, '')
       return differs('without the user', publicUrl(`https://${word}:pw@host/x`), 'https://host/x')
     },

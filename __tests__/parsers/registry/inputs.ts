@@ -39,7 +39,7 @@ import { differs, type Parser } from '../parser.js'
 
 /** What a value is when it is read again, as somebody who copies it from a message does. */
 const again =
-  (parse: InputParser<string>): NonNullable<Parser['law']> =>
+  (parse: InputParser<string>): NonNullable<Parser['invariant']> =>
   (text) => {
     const parsed = parse(text)
     return parsed.ok ? differs('read again', parse(parsed.value), parsed) : undefined
@@ -63,8 +63,8 @@ export const INPUTS: readonly Parser[] = [
   input({ parseAddress }, ['192.168.1.1', '[fd00::1]:2380', 'etcd-1.example.com', '0x7f.1']),
   input({ parseMemberAddress }, ['10.0.0.1', 'fe80::1', '[::1]:22', 'a@b']),
   input({ parseBoolean }, ['true', 'False', 'constructor']),
-  input({ parseClusterId }, ['0xcdf818194e3a8c32', '00ab'], { law: again(parseClusterId) }),
-  input({ parseSha256 }, [`sha256:${'aB'.repeat(32)}`], { law: again(parseSha256) }),
+  input({ parseClusterId }, ['0xcdf818194e3a8c32', '00ab'], { invariant: again(parseClusterId) }),
+  input({ parseSha256 }, [`sha256:${'aB'.repeat(32)}`], { invariant: again(parseSha256) }),
   input({ parseDefragThreshold }, ['40%', '40% 100MiB', '7 % 1 GiB']),
   input({ durationUpTo: durationUpTo(3_600_000, '60s') }, ['1h30m', '250ms', '1.5s', '99d']),
   input({ parseEtcdFlag }, ['--heartbeat-interval=200', '--a b', '-x --y']),
@@ -100,22 +100,22 @@ export const INPUTS: readonly Parser[] = [
     { parseClusterToken, parseMemberName, parseServiceName, parseServiceUser },
     ['etcd.service', 'systemd-x', 'etcd-10.0.0.1', 'token:1', 'nobody'],
     {
-      law: (text) => again(parseServiceName)(text.replace(/(\.service)+$/, '')),
+      invariant: (text) => again(parseServiceName)(text.replace(/(\.service)+$/, '')),
     },
   ),
   input({ parseDirectory }, ['/var/lib/etcd/', '/a/../b', '/%n'], {
     attacks: [['/', '/', 'x']],
-    law: again(parseDirectory),
+    invariant: again(parseDirectory),
   }),
   input(
     { parseAgeRecipient },
     ['age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p', 'ssh-ed25519 AAAA', 'age1qqqq'],
-    { law: again(parseAgeRecipient) },
+    { invariant: again(parseAgeRecipient) },
   ),
   input({ parsePrefixes }, ['/a/, /b/ # c', '- "/a,b/"\n[acme]', '["/a/", "/b/"]']),
-  input({ parseSan }, ['*.example.com', '10.0.0.1', 'fd00::1'], { law: again(parseSan) }),
+  input({ parseSan }, ['*.example.com', '10.0.0.1', 'fd00::1'], { invariant: again(parseSan) }),
   input({ parseSubject }, ['C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd', 'CN=a\\,b\\\\'], {
-    law: (text) => {
+    invariant: (text) => {
       const parsed = parseSubject(text)
       if (!parsed.ok) return undefined
       const written = parsed.value.map((pair) => pair.join('=').replace(/[\\,]/g, '\\$&')).join(',')
@@ -126,11 +126,11 @@ export const INPUTS: readonly Parser[] = [
     attacks: [['[', ']:', '']],
   }),
   input({ parseBaseUrl, parseEndpoint }, ['https://mirror.example.com/etcd//', 'https://10.0.0.1:443/'], {
-    law: (text) => again(parseEndpoint)(text),
+    invariant: (text) => again(parseEndpoint)(text),
     attacks: [['https://a', '/', '?']],
   }),
   input({ parseVersionInput }, ['3.6.14', 'v3.4.0', '3.6.0-rc.0'], {
-    law: again(parseVersionInput),
+    invariant: again(parseVersionInput),
   }),
   {
     name: 'openForm',

@@ -8,7 +8,7 @@ const convert = (text: string) => convertInventory(text, () => '')
 
 const read = (text: string): unknown => [isAnsibleInventory(text), convert(text)]
 
-const law = (text: string): string | undefined => {
+const invariant = (text: string): string | undefined => {
   const result = convert(text)
   // Only the lists of groups quote the inventory, and a mutation can turn any word into a group's name.
   const messages = [...result.faults, ...result.warnings].filter(
@@ -26,7 +26,7 @@ export const INVENTORY: readonly Parser[] = [
   {
     name: 'isAnsibleInventory, convertInventory, parseInventory, parseIniInventory',
     read,
-    law,
+    invariant,
     samples: ['quoting.ini', 'ranges.ini', 'precedence.ini'].map(fixtureText),
     attacks: [
       ['[etcd]\n', 'a x=1\n', ''],
@@ -38,7 +38,7 @@ export const INVENTORY: readonly Parser[] = [
   {
     name: 'parseYamlInventory',
     read,
-    law,
+    invariant,
     samples: ['nested', 'flow.json'].map(fixtureText),
     attacks: [['etcd:\n hosts:\n', '  a:\n', '']],
     most: 64 * 1024,

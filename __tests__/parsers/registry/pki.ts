@@ -46,7 +46,7 @@ export const PKI: readonly Parser[] = [
     read: (text) => [readPem(text)],
     samples: PEM,
     attacks: AGAINST_PEM,
-    law: (text) => {
+    invariant: (text) => {
       if (text === '') return undefined
       const [block] = readPem(writePem('CERTIFICATE', octetsOf(text)))
       return differs('read back', block?.der.toString('latin1'), octetsOf(text).toString('latin1'))
@@ -124,7 +124,7 @@ export const PKI: readonly Parser[] = [
     attacks: AGAINST_PEM,
     most: 128 * 1024,
     share: 0.2,
-    law: (text) => differs('cleaned twice', cleanPem(cleanPem(text)), cleanPem(text)),
+    invariant: (text) => differs('cleaned twice', cleanPem(cleanPem(text)), cleanPem(text)),
   },
   {
     name: 'holdsPem, holdsPrivateKey, looksSecret',

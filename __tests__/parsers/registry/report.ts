@@ -2,7 +2,7 @@ import { formatDotenv, GITLAB, SHELL } from '../../../src/ci/files.js'
 import { Failure } from '../../../src/failure.js'
 import { checkClusters } from '../../../src/fleet/check.js'
 import { makeOverview, overviewPage } from '../../../src/fleet/overview.js'
-import { parseTold } from '../../../src/fleet/reports.js'
+import { parseReportSummary } from '../../../src/fleet/reports.js'
 import { parseClustersFile } from '../../../src/inputs/clusters-file.js'
 import { failureDetails } from '../../../src/report/annotations.js'
 import { layOutError } from '../../../src/report/error-layout.js'
@@ -70,7 +70,7 @@ export const REPORT: readonly Parser[] = [
       ['', ' ', ':'],
       ['', '##', ''],
     ],
-    law: (text) => {
+    invariant: (text) => {
       const [shown, line, harmless] = [visible(text), visibleLine(text), inert(text)]
       if ([shown, line, harmless].some((one) => STEERS.test(one))) return 'a character that steers is left'
       if (line.includes('\n') || [...line].length > 303) return 'no line'
@@ -87,7 +87,7 @@ export const REPORT: readonly Parser[] = [
       ['', 'aaaaaaaa', ''],
       ['', 'MIIEvQIB', 'ADANBgkq'],
     ],
-    law: (text) => {
+    invariant: (text) => {
       const data = { [text]: [text, 1, null, { a: `${text}${PASSWORD}${text}` }], b: SECRET }
       const shown = redactAll(data, { redact, redactName: redact })
       const said = [redact(text), shown[text], shown.b].flat(3).filter((one) => typeof one === 'string')
@@ -112,7 +112,7 @@ export const REPORT: readonly Parser[] = [
       ['', '`', ''],
       ['', 'www', '.'],
     ],
-    law: (text) => {
+    invariant: (text) => {
       const { before, rows, after } = codeBlock('', text.split('\n'))
       const fence = after[0] ?? ''
       if (before[0] !== fence || rows.some((row) => /[\n\r\u2028\u2029]/.test(row) || row.includes(fence)))
@@ -127,7 +127,7 @@ export const REPORT: readonly Parser[] = [
     read: (text) => failureDetails({ member: 'etcd-1', serviceName: 'etcd', status: text, journal: text }),
     samples: FOREIGN,
     attacks: [['', '\u001b[', 'm']],
-    law: (text) => {
+    invariant: (text) => {
       const lines = failureDetails({ member: 'etcd-1', serviceName: 'etcd', status: text, journal: text })
       return lines.some((line) => STEERS.test(line) || line.includes('\n') || obeyed(line))
         ? 'a line that steers'
@@ -159,7 +159,7 @@ export const REPORT: readonly Parser[] = [
       ['', ' ', 'a'],
       ['systemctl ', 'a ', ''],
     ],
-    law: (text) => {
+    invariant: (text) => {
       // A colon that wrapping moves to the start of a line gets escaped.
       const visibleCharacters = (one: string): string => inert(one).replace(/\W/g, '').replaceAll('U003A', '')
       return obeyed(wrap(text))
@@ -183,12 +183,14 @@ export const REPORT: readonly Parser[] = [
     share: 0.05,
   },
   {
-    name: 'parseTold, readReports',
+    name: 'parseReportSummary, readReports',
     read: (text) => {
       const told = [text, JSON.stringify({ ...SMALL_REPORT, failure: text, warnings: [text] })]
-        .map(parseTold)
+        .map(parseReportSummary)
         .filter((one) => typeof one !== 'string')
-      return overviewPage(makeOverview([{ name: 'a', wave: 1 }], { told, unreadable: [] }, new Date(0)))
+      return overviewPage(
+        makeOverview([{ name: 'a', wave: 1 }], { summaries: told, unreadable: [] }, new Date(0)),
+      )
     },
     samples: [JSON.stringify(SMALL_REPORT), ...FOREIGN],
     share: 0.2,
@@ -203,7 +205,7 @@ export const REPORT: readonly Parser[] = [
     name: 'dotenv',
     read: (text) => [SHELL, GITLAB].map((form) => formatDotenv(new Map([['plan', text]]), form)),
     samples: ["it's $(x)\n=\u0000", '{"a":1}'],
-    law: (text) =>
+    invariant: (text) =>
       formatDotenv(new Map([['plan', text]]), SHELL).text.split('\n').length === 2
         ? undefined
         : 'more than one line',

@@ -126,7 +126,7 @@ export const SSH: readonly Parser[] = [
       ['', '*a', ` ssh-ed25519 ${BLOB.toString('base64')}`],
       ['', `${knownHostsLine('a', 22, BLOB)}\n`, ''],
     ],
-    law: (text) => {
+    invariant: (text) => {
       const host = text.replace(/[^a-z0-9.-]/g, '') || 'a'
       const { entries } = parseKnownHosts(knownHostsLine(host, 2222, BLOB))
       return differs('a line of ours', checkHostKey(entries, host, 2222, BLOB), { kind: 'known' })
@@ -142,7 +142,7 @@ export const SSH: readonly Parser[] = [
       ['', '*a', 'b'],
       ['', 'a', 'c'],
     ],
-    law: (text) => {
+    invariant: (text) => {
       const plain = text.replace(/[*?]/g, '')
       return globMatches(plain, plain) && globMatches('*', text) ? undefined : 'a name does not match itself'
     },
@@ -193,7 +193,7 @@ export const SSH: readonly Parser[] = [
       ['', framed('a'), ''],
       ['', mark.halves[0], ''],
     ],
-    law: (text) => {
+    invariant: (text) => {
       if (text.includes(mark.text)) return undefined
       const bytes = Buffer.from(`noise ${framed(text)} more`)
       const whole = textsIn(bytes, bytes.length)
@@ -216,7 +216,7 @@ export const SSH: readonly Parser[] = [
     ],
     refuses: true,
     samples: ["it's; $(x) `y` \\ !", '--', '\n'],
-    law: (text) =>
+    invariant: (text) =>
       differs('unpacked', unpackShellWords(packShellWords(text)), Buffer.from(text).toString('utf8')) ??
       badPiece(text),
     share: 0.6,

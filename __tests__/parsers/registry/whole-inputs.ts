@@ -34,7 +34,7 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     name: 'parseList, however its lines end',
     read: (text) => parseList(text, parseSan),
     samples: ['---\n- a.example.com\n- "b", # c\n', '```\n["a",\n"b"]\n```', 'sep=;\nName;\na;b\n;c\n// d'],
-    law: (text) => {
+    invariant: (text) => {
       const plain = parseList(text, parseSan)
       return (
         differs('on Windows', parseList(text.replace(/\r?\n/g, '\r\n'), parseSan), plain) ??
@@ -49,7 +49,7 @@ export const WHOLE_INPUTS: readonly Parser[] = [
     samples: [
       "x-a: &a [--pre-vote]\ndefaults: &d { version: 3.6 }\nclusters:\n  a:\n    <<: *d\n    wave: 2\n    hosts:\n      - 10.0.0.1\n    etcd-args: [*a, '--a=b']\n    ca-cert: '@a/ca.pem'\n",
     ],
-    law: (text) =>
+    invariant: (text) =>
       differs(
         'on Windows',
         parseClustersFile('f', text.replace(/\r\n?|\n/g, '\r\n')),

@@ -148,7 +148,7 @@ describe('a restart after an edit', () => {
     ['--snapshot-count', three({ line: `${LINE} --snapshot-count=7`, started: LINE })],
     ['ETCD_MAX_WALS', three({ added: 'ETCD_MAX_WALS=9' })],
     ['/etc/kv.yml', configured('max-wals: 9')],
-  ])('law 25: applies %s, as the refusal of a deploy advises', (edit, hosts) => {
+  ])('actionable advice: applies %s, as the refusal of a deploy advises', (edit, hosts) => {
     expect(findingsOf(planFor(hosts, UPGRADE))[0]?.next).toContain('operation: restart')
     expect(readyOf(restartOf(hosts).plan).notes?.toSorted()).toEqual(
       members.map(({ name }) => mentioning(name, edit)),
@@ -166,7 +166,7 @@ describe('a restart after an edit', () => {
     expect(refused.map(({ problem }) => problem)).toEqual(members.map(() => mentioning(words)))
   })
 
-  test('law 21: checks the config file that it applied, unless a hook may have written another', () => {
+  test('verified success: checks the config file that it applied, unless a hook may have written another', () => {
     const { inputs, observed, plan } = restartOf(configured())
     const checked = (beforeMember: string) =>
       adoptedFilesAfterStep(

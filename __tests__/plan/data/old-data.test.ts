@@ -49,7 +49,7 @@ describe('the copy that a restore takes', () => {
   })
 })
 
-describe('law 5: remove-old-data', () => {
+describe('data preservation: remove-old-data', () => {
   const seen = running('3.5.30', '3.5.30', '3.5.30')
   const [old, recent] = [copy('a', 1), copy('a', 8)]
   const listing = { found: [old, recent], services: { a: 'etcd' }, unread: [], now: '2026-12-09T03:00:00Z' }

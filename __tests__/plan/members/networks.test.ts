@@ -15,7 +15,7 @@ import { compareWithShown } from '../../../src/plan/steps/compare.js'
 import {
   fillUnsetInputs,
   guessUnsetInputs,
-  needsAnotherLook,
+  needsAnotherPass,
 } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { planJson } from '../../../src/report/json.js'
 import { makeSite } from '../../../src/run/locate/sites.js'
@@ -59,7 +59,7 @@ describe('a line of hosts', () => {
     }))
     const kept = fillUnsetInputs(omitted, w.world(hosts))
     expect(kept.members.map((member) => wantedUnit(kept, member))).toEqual(units)
-    expect(needsAnotherLook(guessUnsetInputs(omitted, units), kept)).toBe(false)
+    expect(needsAnotherPass(guessUnsetInputs(omitted, units), kept)).toBe(false)
   })
 
   it.each([

@@ -28,7 +28,7 @@ import {
 } from './interrupted.js'
 import { rows, stopped, worldOf } from './worlds.js'
 
-describe('law 22: what a run has left is finished first, whatever is asked next', () => {
+describe('unfinished work first: what a run has left is finished first, whatever is asked next', () => {
   it('promotes a learner in the folder that it has, and moves it with the others', () => {
     const plan = readyOf(planFor(inFolder(NEW), POINTS['learner runs']))
     expect(outline(plan)).toBe('join 3, relocate 123')
@@ -120,7 +120,7 @@ describe('a host that has left', () => {
   })
 })
 
-describe('law 25: a lost disk while the members do not trust the new CA', () => {
+describe('actionable advice: a lost disk while the members do not trust the new CA', () => {
   const lost = worldOf(rows, w.bareHost)
 
   it('is refused with two ways, and both lead on', async () => {

@@ -155,7 +155,7 @@ describe('allow-downgrade', () => {
   })
 })
 
-describe('law 22: after a downgrade was interrupted', () => {
+describe('unfinished work first: after a downgrade was interrupted', () => {
   it.each<[point: string, world: Observed, same: string, earlier: string, omitted: string]>([
     ['before the enable', noted(all(V36)), WHOLE_WAY, CANCELLED, CANCELLED],
     [

@@ -68,10 +68,10 @@ describe('who has a turn, when the first member leads', () => {
     ['all if a note is from the future', ALWAYS, { 1: noted({ ageMs: -HOUR_MS }) }, [two, three, one]],
   ])('%s', (_, desired, boots, turns) => expect(turnsOf(planFor(desired, boots))).toEqual(turns))
 
-  it('law 6: nothing is planned if no host asks, whatever an old note says', () =>
+  it('idempotence: nothing is planned if no host asks, whatever an old note says', () =>
     expect(stagesOf(planFor(NEEDED, { 0: noted({ ageMs: 720 * HOUR_MS, isOpen: true }) }))).toEqual([]))
 
-  it('law 22: the last turn is finished, although no member is left', () => {
+  it('unfinished work first: the last turn is finished, although no member is left', () => {
     const plan = planFor(ALWAYS, { 0: noted({ isOpen: true }), 1: noted(), 2: noted() })
     expect(stagesOf(plan).map(({ kind, items }) => [kind, items.length])).toEqual([
       ['finish-turns', 1],
@@ -80,7 +80,7 @@ describe('who has a turn, when the first member leads', () => {
     ])
   })
 
-  it('law 21: a host that cannot tell is named', () =>
+  it('verified success: a host that cannot tell is named', () =>
     expect(planFor(NEEDED, { 1: CANNOT_TELL })).toMatchObject({
       summary: mentioning('nothing to change', two, 'cannot tell'),
       warnings: [mentioning(two, 'no kernel in /boot', 'reboot-when')],
@@ -135,7 +135,7 @@ it('the plan of a reboot says what else goes down', () => {
   `)
 })
 
-describe('law 24: a service beside etcd', () => {
+describe('service continuity: a service beside etcd', () => {
   const unit = 'patroni.service'
   const byHand = { 1: { ...NEEDS, services: [{ unit, start: 'manual' }] } } as const
   const left = (state: string, ageMs = HOUR_MS) => ({
@@ -227,10 +227,13 @@ describe('settings that were edited by hand', () => {
     ['a flag', adding('--max-wals=9')],
     ['its unit', service({ needsReload: true })],
     ['its program', installed('3.6.15')],
-  ])('law 21: a member that an unfinished run has restarted has another turn if %s is newer', (_, change) => {
-    expect(turnsOf(planFor(RESTART, { 1: noted() }, edited(change)))).toEqual([two, three, one])
-    expect(turnsOf(planFor(ALWAYS, { 1: noted() }, edited(change)))).toEqual([three, one])
-  })
+  ])(
+    'verified success: a member that an unfinished run has restarted has another turn if %s is newer',
+    (_, change) => {
+      expect(turnsOf(planFor(RESTART, { 1: noted() }, edited(change)))).toEqual([two, three, one])
+      expect(turnsOf(planFor(ALWAYS, { 1: noted() }, edited(change)))).toEqual([three, one])
+    },
+  )
 })
 
 const DORMANT = {
@@ -349,14 +352,14 @@ describe('refusals', () => {
     ]))
 
   it.each([{ unconfirmed: true }, { unprovenSwitch: cluster.clusterId }])(
-    'law 25: what a deploy has left advises a deploy: %o',
+    'actionable advice: what a deploy has left advises a deploy: %o',
     (left) =>
       expect(findingsFor(ALWAYS, () => left)).toMatchObject([
         { advice: { set: { operation: 'deploy' }, isFirst: true } },
       ]),
   )
 
-  it('law 25: a peer URL half-way to TLS is not blamed on hosts alone', () => {
+  it('actionable advice: a peer URL half-way to TLS is not blamed on hosts alone', () => {
     const members = cluster.members.map((row) =>
       row.name === two ? { ...row, peerUrls: ['http://10.0.0.2:2380'] } : row,
     )

@@ -11,7 +11,7 @@ import {
 } from '../../../src/plan/other-etcds/neighbours.js'
 import {
   fillUnsetInputs,
-  needsAnotherLook,
+  needsAnotherPass,
   withSettledInputs,
   guessUnsetInputs,
 } from '../../../src/plan/unset-inputs/kept-inputs.js'
@@ -70,12 +70,12 @@ describe('inputs that are left out', () => {
     expectKept(hosts, {}, texts)
     expectKept(hosts.with(2, w.bareHost(w.members[2]!)), {}, texts)
     const given = asked(texts)
-    expect(needsAnotherLook(given, fillUnsetInputs(given, w.world(hosts)))).toBe(false)
+    expect(needsAnotherPass(given, fillUnsetInputs(given, w.world(hosts)))).toBe(false)
     const guess = guessUnsetInputs(
       asked(),
       hosts.map(({ service }) => service.unit!.text),
     )
-    expect(needsAnotherLook(guess, fillUnsetInputs(asked(), w.world(hosts)))).toBe(false)
+    expect(needsAnotherPass(guess, fillUnsetInputs(asked(), w.world(hosts)))).toBe(false)
   })
 
   it.each([

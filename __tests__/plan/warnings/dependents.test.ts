@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { type Stage, stagesBeforeNextLook } from '../../../src/plan/stage.js'
+import { type Stage, stagesBeforeReplan } from '../../../src/plan/stage.js'
 import {
   dependentEffects,
   idleDependentWarnings,
@@ -86,7 +86,7 @@ describe('units that depend on etcd', () => {
 
   it('are started first if an earlier run has stopped them', () => {
     const { stages, clientEffects } = shown(changed({ 1: service({ notedDependents: ['patroni.service'] }) }))
-    expect(stagesBeforeNextLook(stages)).toMatchObject([{ kind: 'resume', items: [{ member: w.names[1] }] }])
+    expect(stagesBeforeReplan(stages)).toMatchObject([{ kind: 'resume', items: [{ member: w.names[1] }] }])
     expect(clientEffects).toEqual([expect.stringContaining('patroni.service, which an earlier run stopped')])
   })
 })

@@ -100,7 +100,7 @@ const putOldClusterBack = async (context: ApplyContext, hosts: readonly Host[]):
   )
 }
 
-const LOOK_EVERY_MS = 200
+const POLL_INTERVAL_MS = 200
 
 /**
  * Waits, up to a time limit, until each restarted member of the old cluster serves or has exited. A member
@@ -116,7 +116,7 @@ const letOldMembersServe = async (context: ApplyContext, started: readonly Host[
   }
   await pollEach(started, isSettled, {
     timeoutMs: timeToJoin(context),
-    everyMs: LOOK_EVERY_MS,
+    everyMs: POLL_INTERVAL_MS,
     signal: context.signal,
     onWaiting: (waiting) => context.live.set(`waiting for ${namesOfHosts(waiting)} to serve`),
   })

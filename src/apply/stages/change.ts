@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
-import { type Prove, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
+import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
 import { finishEarlier, rollEngine } from '../../engine/roll.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { errorClause, Failure, errorSentence } from '../../failure.js'
@@ -32,7 +32,7 @@ import { stageNewLayout } from './new-layout.js'
 
 export { takePlannedSnapshots } from './snapshot.js'
 
-export interface ProofOverSsh {
+export interface VerificationOverSsh {
   readonly desired: Pick<Desired, 'members'>
   readonly sites: readonly Site[]
   /** Returns the pairs that this run gives a member, or undefined if the member keeps its own. */
@@ -54,7 +54,7 @@ const PATH = '/version'
  * the check only logs.
  */
 export const newCertificateCheck =
-  (proof: ProofOverSsh): Prove =>
+  (proof: VerificationOverSsh): VerifyCertificate =>
   async (name, { beside, serves }) => {
     const { sites, pairsOf } = proof
     const member = memberNamed(proof, name)
@@ -100,7 +100,7 @@ export const newCertificateCheck =
     }
   }
 
-const memberNamed = ({ desired }: ProofOverSsh, name: string): Member => {
+const memberNamed = ({ desired }: VerificationOverSsh, name: string): Member => {
   const member = desired.members.find((candidate) => candidate.name === name)
   if (!member) throw new Error(`there is no member ${name}`)
   return member

@@ -132,12 +132,12 @@ const awaitEndByLeader = async (
   members: readonly SavingMember[],
   isWhole: boolean,
 ): Promise<boolean> => {
-  const look = () =>
+  const observe = () =>
     Promise.all(
       members.map(({ site }) => readMemberRows(site, 'quick').then(isDowngradeEnabledIn, () => undefined)),
     )
-  const patience = { ...patienceWithEtcd(context), everyMs: 500 }
-  const seen = await pollUntil(look, (all) => all.includes(false) || !isWhole, patience)
+  const pollOptions = { ...patienceWithEtcd(context), everyMs: 500 }
+  const seen = await pollUntil(observe, (all) => all.includes(false) || !isWhole, pollOptions)
   if (seen.includes(false) || !isWhole) return seen.includes(false)
   if (!seen.includes(true)) {
     context.warn("could not check that etcd has ended the downgrade: no member's database could be read")
@@ -145,7 +145,7 @@ const awaitEndByLeader = async (
   }
   throw new Failure({
     what: 'a downgrade of the cluster is still enabled',
-    why: `the leader has not ended it within ${formatDuration(patience.timeoutMs)}`,
+    why: `the leader has not ended it within ${formatDuration(pollOptions.timeoutMs)}`,
     state: 'the cluster keeps serving, but accepts no new members',
     next: 'run downgrade cancel with an etcdctl of 3.6, then run again',
   })

@@ -64,7 +64,7 @@ async function* readPutBatches(
   yield batch
 }
 
-type Fate = 'written' | 'changed' | 'expired' | 'tooLarge'
+type WriteResult = 'written' | 'changed' | 'expired' | 'tooLarge'
 
 /**
  * Puts keys in one conditional transaction, and returns `written`, or why it wrote nothing: a key has
@@ -73,7 +73,7 @@ type Fate = 'written' | 'changed' | 'expired' | 'tooLarge'
 const tryPutTransaction = async (
   { etcdctl, where }: KeyStore,
   puts: readonly GuardedPut[],
-): Promise<Fate> => {
+): Promise<WriteResult> => {
   const bytes = puts.reduce((sum, put) => sum + estimatePutBytes(put), 0)
   const flags = bytes > CLIENT_BYTES ? [`--max-request-bytes=${2 * bytes}`] : []
   const result = await etcdctl(['txn', ...flags], putTransaction(puts))
@@ -94,10 +94,10 @@ const tryPutTransaction = async (
 const writeKeyBatch = async (
   cluster: KeyStore,
   puts: readonly GuardedPut[],
-  record: (fate: Fate, puts: readonly GuardedPut[]) => void,
+  record: (outcome: WriteResult, puts: readonly GuardedPut[]) => void,
 ): Promise<void> => {
-  const fate = await tryPutTransaction(cluster, puts)
-  if (fate === 'written' || puts.length <= 1) return record(fate, puts)
+  const outcome = await tryPutTransaction(cluster, puts)
+  if (outcome === 'written' || puts.length <= 1) return record(outcome, puts)
   const half = Math.ceil(puts.length / 2)
   await writeKeyBatch(cluster, puts.slice(0, half), record)
   await writeKeyBatch(cluster, puts.slice(half), record)
@@ -112,15 +112,15 @@ export const writeKeys = async (items: readonly KeysToWrite[], context: KeysCont
   const prefixes = new Set(items.map(({ prefix }) => prefix))
   const planned = surveys.filter(({ prefix }) => prefixes.has(prefix))
   const total = planned.reduce((sum, { writes }) => sum + writes.size, 0)
-  const fates: Record<Fate, KeySample> = {
+  const fates: Record<WriteResult, KeySample> = {
     written: NO_KEYS,
     changed: NO_KEYS,
     expired: NO_KEYS,
     tooLarge: NO_KEYS,
   }
   const progress = (): string => `${fates.written.count} of ${count(total, 'key')} restored`
-  const record = (fate: Fate, puts: readonly GuardedPut[]): void => {
-    for (const { key } of puts) fates[fate] = sampleWithKey(fates[fate], key)
+  const record = (outcome: WriteResult, puts: readonly GuardedPut[]): void => {
+    for (const { key } of puts) fates[outcome] = sampleWithKey(fates[outcome], key)
     onWritten(fates.written.count)
     context.live.set(progress())
   }

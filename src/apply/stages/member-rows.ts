@@ -5,7 +5,7 @@ import { memberRowsOn } from '../../observe/raft-members.js'
 import type { StageItems } from '../../plan/stage.js'
 import { pollEach } from '../../time/poll.js'
 import { type ApplyContext, type HostContext, hostsOfItems, namesOfHosts } from '../context.js'
-import { memberListEditor } from '../world.js'
+import { memberListEditor } from '../ssh-driver.js'
 
 /** Time limit for an update to reach the database. etcd commits ten times a second, if the disk keeps up. */
 const WRITE_TIMEOUT_MS = 30_000

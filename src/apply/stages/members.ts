@@ -23,7 +23,7 @@ import { listedAt } from '../../plan/state/member-list.js'
 import { memberOfRow, peerUrlsAfterMove } from '../../plan/state/moved-members.js'
 import {
   type ApplyContext,
-  type Bystanders,
+  type WatchedMembers,
   type HostContext,
   hostsOfItems,
   logDuration,
@@ -32,8 +32,8 @@ import {
 } from '../context.js'
 import { setUpMember } from '../member-setup.js'
 import { waitUntilActive } from '../serving.js'
+import { memberListEditor } from '../ssh-driver.js'
 import { memberTask } from '../tasks.js'
-import { memberListEditor } from '../world.js'
 import { prepareHosts } from './bootstrap.js'
 import { saveRaftSnapshots } from './save-snapshots.js'
 
@@ -71,7 +71,7 @@ export const removeRunningMembers = async (
 
 interface RemovalScope {
   readonly staying: readonly Member[]
-  readonly bystanders: Bystanders
+  readonly bystanders: WatchedMembers
 }
 
 const removeFromMemberList = async (

@@ -40,7 +40,7 @@ export interface RestartContext extends VerifyingContext {
   /** The run, for the hosts' journals. */
   readonly caller: Omit<AuditEntry, 'what'>
   /** Finds the members again, and reads all that a plan reads. Throws Failure. */
-  readonly lookAgain: () => Promise<{ readonly desired: Desired; readonly observed: Observed }>
+  readonly observeAgain: () => Promise<{ readonly desired: Desired; readonly observed: Observed }>
 }
 
 type Turn = StageItems['reboot']
@@ -64,7 +64,7 @@ const isDueAfterHook = async (
   { member, ifNeeded, edits = [] }: Turn,
 ): Promise<boolean> => {
   if (context.desired.roll.beforeMember === '') return true
-  const { desired, observed } = await context.lookAgain()
+  const { desired, observed } = await context.observeAgain()
   const facts = bootFactsOf(observed, member)
   if (ifNeeded && facts.need?.answer === 'unknown') context.warn(unknownNeedWarning(facts))
   else if (ifNeeded)

@@ -327,8 +327,8 @@ const waitAndReportDowntime = async (
   const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify'
   if (first.site.layout.adopted && !notifies) {
     const serves = async (): Promise<boolean> => (await servingHosts(context, [first])).length > 0
-    const patience = { timeoutMs: context.desired.health.timeoutMs, everyMs: 100, signal: context.signal }
-    if (!(await pollUntil(serves, Boolean, patience))) return
+    const pollOptions = { timeoutMs: context.desired.health.timeoutMs, everyMs: 100, signal: context.signal }
+    if (!(await pollUntil(serves, Boolean, pollOptions))) return
     firstActiveAt = performance.now()
   }
   const ms = Math.ceil(firstActiveAt - stoppedAt)

@@ -32,7 +32,7 @@ import { readStatusOn } from '../snapshot.js'
  */
 
 /** Time between two observations, in milliseconds. */
-const LOOK_EVERY_MS = 250
+const POLL_INTERVAL_MS = 250
 /**
  * The shortest time limit for a wait. etcd updates the cluster version only every 4 s
  * (server/etcdserver/server.go, monitorVersionInterval).
@@ -115,7 +115,7 @@ interface WaitCondition {
 /** Returns how long and how often to poll for something that etcd does in its own time. */
 export const patienceWithEtcd = ({ desired: { health }, signal }: ApplyContext) => ({
   timeoutMs: Math.max(health.timeoutMs, MIN_TIMEOUT_MS),
-  everyMs: LOOK_EVERY_MS,
+  everyMs: POLL_INTERVAL_MS,
   signal,
 })
 
@@ -126,7 +126,7 @@ export const waitForEachMember = async (
   { what, doing, check }: WaitCondition,
 ): Promise<void> => {
   const { live, signal } = context
-  const patience = patienceWithEtcd(context)
+  const pollOptions = patienceWithEtcd(context)
   const reasons = new Map<SavingMember, string | undefined>()
   const isDone = async (saver: SavingMember): Promise<boolean> => {
     signal.throwIfAborted()
@@ -135,13 +135,13 @@ export const waitForEachMember = async (
   const namesOf = (some: readonly SavingMember[]): string => some.map(({ name }) => name).join(', ')
   const onWaiting = (waiting: readonly SavingMember[]): void =>
     live.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY)
-  const late = await pollEach(savers, isDone, { ...patience, onWaiting })
+  const late = await pollEach(savers, isDone, { ...pollOptions, onWaiting })
   live.clear(PROGRESS_KEY)
   const why = late[0] && reasons.get(late[0])
   if (why === undefined) return
   throw raftSnapshotFailure({
     where: namesOf(late),
-    why: `${why}, after ${formatDuration(patience.timeoutMs)}`,
+    why: `${why}, after ${formatDuration(pollOptions.timeoutMs)}`,
     next: adviceOnAuthenticationError(why) ?? 'check the journals of all members, then run again',
     member: late[0]?.name,
   }).withFacts(what === undefined ? {} : { what })
@@ -168,14 +168,14 @@ export const cancelDowngrade = async (
     if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined)) return undefined
     return answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled'
   }
-  const patience = {
+  const pollOptions = {
     timeoutMs: mustHurry(signal) ? AFTER_CANCEL_MS : health.timeoutMs,
-    everyMs: LOOK_EVERY_MS,
+    everyMs: POLL_INTERVAL_MS,
   }
   const why = await pollUntil(
     () => cancel().catch(errorClause),
     (reason) => reason === undefined,
-    patience,
+    pollOptions,
   )
   if (why === undefined) return
   throw new Failure({

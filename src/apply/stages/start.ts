@@ -13,7 +13,7 @@ import { readSucceeded } from '../ask-member.js'
 import { type ApplyContext, type HostContext, itemsWithHosts, namesOfHosts } from '../context.js'
 import { newStartQueue, timeToJoin } from '../start-in-turn.js'
 
-const LOOK_EVERY_MS = 200
+const POLL_INTERVAL_MS = 200
 const ANSWER_MS = 3000
 
 const KEEP_RUNNING = 'the members that were started keep running'
@@ -81,7 +81,7 @@ const waitUntilServing = async (
     quorum: starting.length,
     waiting: 0,
   }
-  const look = async () => {
+  const observe = async () => {
     const members = await Promise.all(starting.map((host) => readStartState(host, refused.get(host))))
     const ended = members.filter(({ is }) => is === 'ended')
     if (before + members.length - ended.length < quorum)
@@ -91,11 +91,11 @@ const waitUntilServing = async (
     return { running, serving: isReady ? await servingHosts(context, running) : undefined }
   }
   const last = await pollUntil(
-    look,
+    observe,
     ({ running, serving }) => running.length > 0 && serving?.length === running.length,
     {
       timeoutMs: timeToJoin(context),
-      everyMs: LOOK_EVERY_MS,
+      everyMs: POLL_INTERVAL_MS,
       signal,
       onWaiting: ({ running, serving }) =>
         live.set(`waiting for ${namesOfHosts(running.filter((host) => !serving?.includes(host)))} to serve`),

@@ -107,7 +107,7 @@ const SECONDS_FOR_USER = 5
 const timerSeconds = ({ desired, credentials }: UsersContext): number =>
   Math.ceil(desired.health.timeoutMs / 1000) + SECONDS_FOR_USER * credentials.length
 
-/** Disables authentication, or enables it under a timer, which `proveLogins` ends. */
+/** Disables authentication, or enables it under a timer, which `verifyLogins` ends. */
 export const switchAuthentication = async (
   items: readonly AuthenticationSwitch[],
   context: UsersContext,
@@ -234,7 +234,7 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
  * undoes the change. Authentication that was enabled before stays enabled: disabling it would open the
  * cluster to everybody.
  */
-export const proveLogins = async (items: readonly Item[], context: UsersContext): Promise<void> => {
+export const verifyLogins = async (items: readonly Item[], context: UsersContext): Promise<void> => {
   const { plan, observed, hosts } = context
   const hostsIn = (names: readonly string[]) => hosts.filter(({ member }) => names.includes(member.name))
   const [timer] = hostsIn(membersIn(plan.stages, 'authentication'))

@@ -12,7 +12,7 @@ export interface DestroyedFact {
 }
 
 export interface HostHistory {
-  /** The ID of the cluster in which a run switched authentication on, and has not proven the logins. */
+  /** The ID of the cluster in which a run enabled authentication, and has not verified the logins. */
   readonly unprovenSwitch?: string
   /** A run changed users while authentication was on, and has not seen their logins work. */
   readonly unprovenUsers?: true

@@ -71,7 +71,7 @@ export interface RestoreTraces {
 export const isRestoreUnfinished = (record: RestoreRecord | undefined): boolean =>
   record?.phase === 'begun' || record?.phase === 'committed'
 
-/** What a look shows of the record of an unfinished restore. It leaves out the cluster token. */
+/** What an observation shows of the record of an unfinished restore. It leaves out the cluster token. */
 export type UnfinishedRestore = Pick<
   RestoreRecord,
   'phase' | 'clusterId' | 'oldClusterId' | 'members' | 'suffix' | 'wasRunning'

@@ -73,7 +73,7 @@ export interface RollProgress {
   readonly untouched: readonly string[]
 }
 
-/** A member as the last look of a roll showed it. */
+/** A member as the last observation of a rolling restart showed it. */
 export interface MemberSeen {
   readonly member: string
   /** X.Y.Z that it serves; empty if it did not answer. */

@@ -5,11 +5,11 @@
 import { groupBy } from '../group-by.js'
 import type { StatusEntry } from './answers.js'
 
-/** Proof that members hold different data. It does not show which of them is right. */
+/** Evidence that members hold different data. It does not show which of them is right. */
 export interface Divergence {
   /**
-   * The kind of proof. `hashes`: HashKV differs at one revision. `revisions`: a member has applied as much as
-   * another one, but is at an older revision. `log`: a member has applied log entries that the leader does
+   * The kind of evidence. `hashes`: HashKV differs at one revision. `revisions`: a member has applied as much
+   * as another one, but is at an older revision. `log`: a member has applied log entries that the leader does
    * not have.
    */
   readonly shownBy: 'hashes' | 'revisions' | 'log'

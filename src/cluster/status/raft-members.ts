@@ -62,7 +62,7 @@ export const sameRaftMembers = (a: RaftMembers, b: RaftMembers): boolean =>
 
 const idSetKey = (ids: readonly string[]): string => [...ids].sort().join()
 
-/** A member whose raft is at odds with the member list, now or after its next restart. */
+/** A member whose raft configuration differs from the member list, now or after its next restart. */
 export interface AtOdds {
   /** Name of the member. */
   readonly member: string

@@ -50,7 +50,7 @@ import {
   renderDropIn,
 } from './text.js'
 
-export interface DropInWish extends DropInRequests {
+export interface DropInSpec extends DropInRequests {
   /** The path of `NAME.service.d`. */
   readonly folder: string
   /** The release that the member runs, and the one that it must run. */
@@ -94,16 +94,16 @@ export interface DropInPlan {
  * the record in the existing drop-in. Leaves out SNAPSHOT_COUNT, the temporary `--snapshot-count` of an
  * upgrade.
  */
-const mergeWithRecordedRequests = ({ units }: ForeignStart, wish: DropInWish): RecordedRequests => {
+const mergeWithRecordedRequests = ({ units }: ForeignStart, spec: DropInSpec): RecordedRequests => {
   const recorded = readDropIn(units.find(isOurOverrideFile)?.text ?? '')
-  const args = wish.args?.filter((flag) => flag !== SNAPSHOT_COUNT) ?? []
+  const args = spec.args?.filter((flag) => flag !== SNAPSHOT_COUNT) ?? []
   return {
-    program: wish.program ?? recorded.program,
+    program: spec.program ?? recorded.program,
     args: args.length > 0 ? args : recorded.args,
-    peers: wish.peers ?? recorded.peers,
-    tls: mergeTlsRequests(recorded.tls, wish.tls),
-    metricsUrls: wish.metricsUrls ?? recorded.metricsUrls,
-    localHttpListener: wish.localHttpListener ?? recorded.localHttpListener,
+    peers: spec.peers ?? recorded.peers,
+    tls: mergeTlsRequests(recorded.tls, spec.tls),
+    metricsUrls: spec.metricsUrls ?? recorded.metricsUrls,
+    localHttpListener: spec.localHttpListener ?? recorded.localHttpListener,
     translated: recorded.translated,
   }
 }
@@ -122,16 +122,16 @@ const settingAsFlag = ({ name, value = '' }: Setting): EtcdFlag => ({ name, valu
  * runs with the requested settings. Flags that the release has dropped, or does not have yet, are translated;
  * one that cannot be, or a listener that cannot be applied, is a finding.
  */
-const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, wish: DropInWish): Edits => {
+const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests, spec: DropInSpec): Edits => {
   const { args = [], peers = [], metricsUrls, localHttpListener } = requests
   const known = theirs.filter(({ value }) => value !== undefined).map(settingAsFlag)
   const tls = tlsEdits([...known, ...peers], requests.tls, localHttpListener)
-  const listener = listenerEdits([...known, ...tls], localHttpListener, wish.orElse)
+  const listener = listenerEdits([...known, ...tls], localHttpListener, spec.orElse)
   const asked = [
     ...args,
     ...peers,
     ...tls,
-    ...(wish.args?.includes(SNAPSHOT_COUNT) ? [SNAPSHOT_COUNT] : []),
+    ...(spec.args?.includes(SNAPSHOT_COUNT) ? [SNAPSHOT_COUNT] : []),
     ...(metricsUrls === undefined ? [] : [{ name: 'listen-metrics-urls', value: metricsUrls }]),
     ...listener.set,
   ]
@@ -145,12 +145,12 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
   ]
   // A setting that the running release ignores stays ignored, unless a drop-in has translated it.
   const isUnknownBy = (test: typeof isDropped, flag: Setting, isObeyed: boolean): boolean =>
-    test(wish.version, settingAsFlag(flag)) &&
-    (isObeyed || requests.translated.includes(flag.name) || !test(wish.runs, settingAsFlag(flag)))
+    test(spec.version, settingAsFlag(flag)) &&
+    (isObeyed || requests.translated.includes(flag.name) || !test(spec.runs, settingAsFlag(flag)))
   const tooNew = all.filter((flag) => isUnknownBy(isTooNew, flag, false))
   const dropped = [...all.filter((flag) => isUnknownBy(isDropped, flag, flag.from === 'flag')), ...tooNew]
   const translate = (flag: Setting) =>
-    (tooNew.includes(flag) ? translateBack : translateFlag)(wish.version, flag)
+    (tooNew.includes(flag) ? translateBack : translateFlag)(spec.version, flag)
   const staying = all.filter((flag) => !dropped.includes(flag)).map(settingAsFlag)
   for (const { name } of dropped) set.delete(name)
   for (const successor of dropped.flatMap((flag) => translate(flag) ?? [])) {
@@ -167,7 +167,7 @@ const dropInFlagEdits = (theirs: readonly Setting[], requests: RecordedRequests,
     removed: [...twins, ...dropped].map(({ name }) => name),
     findings: [
       ...listener.findings,
-      ...lost.map((flag) => droppedSettingFinding(flag, wish, tooNew.includes(flag))),
+      ...lost.map((flag) => droppedSettingFinding(flag, spec, tooNew.includes(flag))),
     ],
   }
 }
@@ -186,7 +186,7 @@ const isRequestedUnderOtherName = (flag: EtcdFlag, asked: readonly EtcdFlag[]): 
 
 const droppedSettingFinding = (
   { name, source }: Setting,
-  { runs, version }: DropInWish,
+  { runs, version }: DropInSpec,
   isNew: boolean,
 ): Obstacle => ({
   kind: 'setting-dropped',
@@ -205,7 +205,7 @@ const moveEditsToConfigCopy = (
   start: ForeignStart,
   theirs: ForeignSettings,
   edits: Edits,
-  { version, folder, orElse = '' }: DropInWish,
+  { version, folder, orElse = '' }: DropInSpec,
 ) => {
   if (theirs.config === undefined) return { onLine: edits }
   const { path, text } = theirs.config
@@ -238,7 +238,7 @@ const execStartFindings = (
   start: ForeignStart,
   { line }: ForeignSettings,
   { removed }: Edits,
-  { orElse = '' }: DropInWish,
+  { orElse = '' }: DropInSpec,
 ): Obstacle[] => {
   if (line.program === '') {
     const problem = `ExecStart= in ${line.path} starts etcd through a script, or a shell that does more than set variables, which a drop-in cannot change`
@@ -259,7 +259,7 @@ const execStartFindings = (
     }))
 }
 
-const dropInUnknownFlagFindings = ({ set }: Edits, { version }: DropInWish): readonly Obstacle[] =>
+const dropInUnknownFlagFindings = ({ set }: Edits, { version }: DropInSpec): readonly Obstacle[] =>
   set.flatMap((flag) => {
     const why = whyFlagUnknown(version, flag)
     return why === undefined
@@ -350,12 +350,12 @@ const withDropInFiles = ({ units, configs = [] }: ForeignStart, folder: string, 
  * changes and any findings against it. The result has files to write only if something changes and there is
  * no finding.
  */
-export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan => {
+export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan => {
   const now = foreignSettings(start)
-  const theirs = foreignSettings(start, withDropInFiles(start, wish.folder))
-  const requests = mergeWithRecordedRequests(start, wish)
-  const asked = dropInFlagEdits(theirs.all, requests, wish)
-  const edits = { ...asked, set: [...asked.set, ...configDefaultsFor(asked.set, { theirs, now }, wish)] }
+  const theirs = foreignSettings(start, withDropInFiles(start, spec.folder))
+  const requests = mergeWithRecordedRequests(start, spec)
+  const asked = dropInFlagEdits(theirs.all, requests, spec)
+  const edits = { ...asked, set: [...asked.set, ...configDefaultsFor(asked.set, { theirs, now }, spec)] }
   const program = requests.program ?? theirs.program
   const unchanged = {
     findings: [],
@@ -372,21 +372,21 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
   const isAsAsked = edits.set.every(isSet) && edits.removed.length + edits.findings.length === 0
   if (isAsAsked && program === now.program && !start.units.some(isOurOverrideFile)) return unchanged
 
-  const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, wish)
+  const { onLine, config } = moveEditsToConfigCopy(start, theirs, edits, spec)
   const obstacles = [
-    ...execStartFindings(start, theirs, onLine, wish),
-    ...dropInUnknownFlagFindings(edits, wish),
+    ...execStartFindings(start, theirs, onLine, spec),
+    ...dropInUnknownFlagFindings(edits, spec),
     ...onLine.findings,
   ]
   if (obstacles.length > 0) return { ...unchanged, findings: obstacles }
   const dropIn = renderDropIn(start, theirs, { ...requests, translated: edits.removed }, onLine)
   const files = config === undefined ? { dropIn } : { dropIn, config }
-  const next = foreignSettings(start, withDropInFiles(start, wish.folder, files))
-  const forPeers = (wish.peers ?? []).map(({ name }) => name)
+  const next = foreignSettings(start, withDropInFiles(start, spec.folder, files))
+  const forPeers = (spec.peers ?? []).map(({ name }) => name)
   const changed = settingChanges(now, next, forPeers)
   const isForTls = (name: string): boolean =>
-    wish.tls !== undefined &&
-    (wish.tls.flags.some((flag) => flag.name === name) || keepsAddresses(name, now.known, next.known))
+    spec.tls !== undefined &&
+    (spec.tls.flags.some((flag) => flag.name === name) || keepsAddresses(name, now.known, next.known))
   const names = changed.map(({ name }) => name).filter((name) => !forPeers.includes(name))
   // Without its copy the member cannot start, so every setting seems new.
   const isCopyLost = now.config !== undefined && now.config.text === undefined
@@ -397,10 +397,10 @@ export const planDropIn = (start: ForeignStart, wish: DropInWish): DropInPlan =>
           names.filter((name) => !isForTls(name)),
           theirs,
         ),
-        ...certificateNameFindings(wish.args ?? [], now.known, next.known),
+        ...certificateNameFindings(spec.args ?? [], now.known, next.known),
         ...rejectedSettingFindings(
-          { version: wish.version, settings: next },
-          { version: wish.runs, settings: start.argv && now },
+          { version: spec.version, settings: next },
+          { version: spec.runs, settings: start.argv && now },
         ),
       ]
   const changes = [

@@ -127,7 +127,7 @@ const isBeforeMinor = (version: string, minor: string): boolean => {
 }
 
 /** The objection to a flag, and whether it stops the run (see FlagRule). */
-export interface FlagJudgement {
+export interface FlagCheck {
   readonly verdict: FlagRule['verdict']
   /** `--flag`, with its value if the objection depends on the value. */
   readonly flag: string
@@ -144,30 +144,27 @@ export const judgeFlag = (
   version: string,
   flag: EtcdFlag,
   allFlags: readonly EtcdFlag[] = [],
-): FlagJudgement | undefined => {
+): FlagCheck | undefined => {
   const owner = FLAG_CATALOGUE.get(flag.name)?.owner
-  const judgement = (verdict: FlagRule['verdict'], clause: string): FlagJudgement => ({
+  const check = (verdict: FlagRule['verdict'], clause: string): FlagCheck => ({
     verdict,
     clause,
     flag: `--${flag.name}`,
   })
-  if (owner !== undefined) return judgement('refused', describeOwningInputs(owner))
+  if (owner !== undefined) return check('refused', describeOwningInputs(owner))
   const rules = matchingRules(flag, allFlags)
   const worst = rules.find(({ verdict }) => verdict === 'refused') ?? rules[0]
-  if (worst?.verdict === 'refused') return judgementFromRule(worst, flag)
+  if (worst?.verdict === 'refused') return checkFromRule(worst, flag)
   const absent = version === '' ? undefined : whyFlagUnknown(version, flag)
-  if (absent !== undefined) return judgement('refused', absent)
-  if (worst !== undefined) return judgementFromRule(worst, flag)
+  if (absent !== undefined) return check('refused', absent)
+  if (worst !== undefined) return checkFromRule(worst, flag)
   const later = removalFor(flag)
   return later === undefined || !acceptsReplacement(version, later.instead)
     ? undefined
-    : judgement('warned', `was removed in ${later.since}: use ${later.instead} instead`)
+    : check('warned', `was removed in ${later.since}: use ${later.instead} instead`)
 }
 
-const judgementFromRule = (
-  { verdict, clause, appliesTo }: FlagRule,
-  { name, value }: EtcdFlag,
-): FlagJudgement => ({
+const checkFromRule = ({ verdict, clause, appliesTo }: FlagRule, { name, value }: EtcdFlag): FlagCheck => ({
   verdict,
   clause,
   flag: appliesTo === undefined ? `--${name}` : `--${name}=${value}`,

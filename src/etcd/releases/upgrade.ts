@@ -36,7 +36,7 @@ export interface UpgradeQuestion {
   readonly allowDowngrade?: boolean | undefined
 }
 
-export type UpgradeJudgement =
+export type UpgradeCheck =
   | {
       readonly ok: true
       /** The upgrade goes to a higher minor. Once the last member runs it, none can be reverted. */
@@ -58,7 +58,7 @@ export type UpgradeJudgement =
       readonly advice?: AdvisedRun
     }
 
-type UpgradeRefusal = Extract<UpgradeJudgement, { readonly ok: false }>
+type UpgradeRefusal = Extract<UpgradeCheck, { readonly ok: false }>
 
 /**
  * Evaluates a downgrade of members that all run a later minor than `to`: one minor at a time, never to 3.4 or
@@ -68,7 +68,7 @@ type UpgradeRefusal = Extract<UpgradeJudgement, { readonly ok: false }>
 const judgeDowngrade = (
   { to, allowDowngrade }: UpgradeQuestion,
   members: readonly MemberVersion[],
-): UpgradeJudgement => {
+): UpgradeCheck => {
   const target = minorOf(to)
   const minors = [...new Set(members.map(({ version }) => minorOf(version)))].sort()
   const from = minors.join(', ')
@@ -148,7 +148,7 @@ const isNewerRelease = (a: string, b: string): boolean =>
 const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 0, minor: 0, patch: 0 }
 
 /** The effect of v2 data on an upgrade from 3.5 to 3.6: a refusal with advice, or notes for the plan. */
-export type V2Judgement =
+export type V2Check =
   { readonly refusal: string; readonly next: string } | { readonly notes: readonly string[] }
 
 /**
@@ -167,7 +167,7 @@ export const hasV2DataInStore = ({ kind, reason }: V2Fact): boolean =>
 export const judgeV2 = (
   facts: readonly V2Fact[],
   members: readonly { readonly member: string; readonly version: string }[],
-): V2Judgement => {
+): V2Check => {
   const found = facts.filter(({ kind }) => kind === 'found')
   if (found.length > 0) {
     return {
@@ -216,7 +216,7 @@ const memberNames = (facts: readonly { readonly member: string }[]): string =>
  * cluster's flags. An interrupted upgrade may continue. It may also be rolled back while one member runs the
  * old minor, because etcd has not raised the cluster version yet (server/etcdserver/version/monitor.go).
  */
-export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
+export const judgeUpgrade = (question: UpgradeQuestion): UpgradeCheck => {
   const { to, flags } = question
   const known = question.from.filter(({ version }) => parseVersion(version) !== undefined)
   const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version))
@@ -242,14 +242,14 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
   if (bad?.refused === true) {
     return refuseWithPath(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, BEST_PATCH[minorOf(to)] ?? to))
   }
-  const judgement =
+  const check =
     minorOf(oldest.version) === minorOf(to)
       ? judgePatch(known, to)
       : compareReleases(oldest.version, to) > 0
         ? judgeDowngrade(question, known)
         : judgeMinorUpgrade(question, known, oldest.version)
-  if (!judgement.ok || bad === undefined) return judgement
-  return { ...judgement, notes: [...judgement.notes, `etcd ${to} ${bad.why}`] }
+  if (!check.ok || bad === undefined) return check
+  return { ...check, notes: [...check.notes, `etcd ${to} ${bad.why}`] }
 }
 
 /**
@@ -258,7 +258,7 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeJudgement => {
  * the cluster is still at that minor: it may have got that release too early, which the storage version of
  * the other members shows.
  */
-const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeJudgement => {
+const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeCheck => {
   const ahead = known.filter(({ version }) => minorOf(version) !== minorOf(to))
   const isHeld = known.some((member) => !ahead.includes(member) && member.storageVersion !== undefined)
   const unready = ahead.find(({ storageVersion = '' }) => compareMinors(storageVersion, to) > 0)
@@ -299,7 +299,7 @@ const judgeMinorUpgrade = (
   { to, facts = {} }: UpgradeQuestion,
   known: readonly MemberVersion[],
   oldest: string,
-): UpgradeJudgement => {
+): UpgradeCheck => {
   const hop = HOPS.find(({ from }) => from === minorOf(oldest))
   const path = pathBetween(oldest, to)
   if (hop === undefined) {
@@ -362,7 +362,7 @@ const refuseUpgrade = (reason: string, next: string): UpgradeRefusal => ({
   next,
 })
 
-const refuseWithPath = (reason: string, path: readonly string[]): UpgradeJudgement => ({
+const refuseWithPath = (reason: string, path: readonly string[]): UpgradeCheck => ({
   ok: false,
   reason,
   path,

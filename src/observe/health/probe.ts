@@ -241,7 +241,7 @@ const alarmsFromStatuses = (rows: readonly EndpointAnswers[]): Answer<readonly A
 
 export interface WaitHealthy {
   /** Queries the cluster and evaluates its health once. */
-  readonly look: () => Promise<HealthVerdict>
+  readonly observe: () => Promise<HealthVerdict>
   /** Time limit for becoming healthy. The last check may end after it. */
   readonly timeoutMs: number
   /** The pause after the first check. It doubles after each further one, up to eight times as long. */
@@ -259,7 +259,7 @@ export interface WaitHealthy {
  * with the signal's reason.
  */
 export const waitHealthy = async ({
-  look,
+  observe,
   timeoutMs,
   everyMs,
   onWaiting,
@@ -275,7 +275,7 @@ export const waitHealthy = async ({
   const end = performance.now() + timeoutMs
   for (let checks = 1; ; checks++) {
     signal?.throwIfAborted()
-    const verdict = await untilAborted(look(), signal)
+    const verdict = await untilAborted(observe(), signal)
     if (verdict.healthy || (await isHopeless?.(verdict))) return verdict
     const leftMs = end - performance.now()
     if (leftMs <= 0 && checks >= checksToRuleOutElection(verdict)) return verdict

@@ -1,6 +1,6 @@
 import { type Desired, describeCluster } from '../../cluster/desired.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
-import type { UpgradeJudgement } from '../../etcd/releases/upgrade.js'
+import type { UpgradeCheck } from '../../etcd/releases/upgrade.js'
 import { overrideChanges } from '../adopted/differences.js'
 import { blockedIfAny } from '../blocked.js'
 import { caNotes, caSummary, caWarnings } from '../certificates/ca-summary.js'
@@ -49,7 +49,7 @@ import { membershipDifferences } from '../state/member-list.js'
 import type { Moved } from '../state/moved-members.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { memberChange } from './member.js'
-import { judgeReadiness, judgeQuorum, type QuorumJudgement, type Readiness } from './quorum.js'
+import { judgeReadiness, judgeQuorum, type QuorumCheck, type Readiness } from './quorum.js'
 import { summariseChange } from './summary.js'
 
 /**
@@ -127,13 +127,13 @@ interface Assessment {
   readonly rolling: readonly MemberChange[]
   readonly trust: Trust
   readonly raftSnapshots: Omit<WhileSnapshotsWait, 'changes'>
-  readonly voters: QuorumJudgement
+  readonly voters: QuorumCheck
   /** There is no quorum, and new certificates or tools may bring it back. */
   readonly repairsQuorum: boolean
   readonly snapshotOn: MemberChange | undefined
   readonly readiness: Readiness
   /** Undefined if no member is restarted. */
-  readonly release: UpgradeJudgement | undefined
+  readonly release: UpgradeCheck | undefined
   /** Advice for a `version` that is older than what all members run; undefined if it is not. */
   readonly staleAdvice: string | undefined
   readonly deadLinks: readonly Finding[]

@@ -76,7 +76,7 @@ const adviceToBringBack = (desired: Desired, { member, host: { service, process 
     ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
     : `bring the members back first (systemctl start ${layoutOf(desired, member).serviceName})`
 
-export interface QuorumJudgement {
+export interface QuorumCheck {
   readonly quorum: QuorumPlan
   /** True if the members that are up form a quorum. */
   readonly held: boolean
@@ -94,7 +94,7 @@ export const judgeQuorum = (
   observed: Observed,
   changes: readonly MemberChange[],
   rolling: readonly MemberChange[],
-): QuorumJudgement => {
+): QuorumCheck => {
   const { members, roll, health } = desired
   const { cluster, hosts, silent = [] } = observed
   const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? members.length

@@ -41,7 +41,7 @@ export interface OtherEtcdFacts {
 /**
  * Returns the advice for an etcd that was discovered on a member's host, as one clause. No advice stops a
  * running etcd, moves its files, or removes a member, because the reader may be wrong about what it is
- * (`advice-law.test.ts` checks that).
+ * (`safe-advice.test.ts` checks that).
  */
 export const adviceOnOtherEtcd = (desired: Desired, facts: OtherEtcdFacts): string =>
   ADVICE[facts.situation](desired, facts)

@@ -184,7 +184,7 @@ const missingUnitOrBinaryFindings = (
 ]
 
 /** Members to start, or why none may be started. */
-type Judgement =
+type StartDecision =
   | {
       readonly kind: 'start'
       readonly clusterId: string
@@ -247,7 +247,7 @@ export const startedByDeploy = (desired: Desired, observed: Observed, now: Date)
  * Decides which stopped members are started before anything else, or returns a blocked plan if that is
  * unsafe. Returns undefined if none must or can be started first.
  */
-const decideStart = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+const decideStart = (desired: Desired, observed: Observed, now: Date): StartDecision | undefined => {
   if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed)) return undefined
   const standing = findSurvivors(desired, observed)
   return standing === undefined
@@ -325,7 +325,7 @@ const decideStartWithoutQuorum = (
   observed: Observed,
   standing: Survivors,
   now: Date,
-): Judgement | undefined => {
+): StartDecision | undefined => {
   const isAnyStopped = standing.holders.some(({ member }) =>
     observed.hosts.some((host) => host.member === member && hasNoProcess(host)),
   )
@@ -362,7 +362,7 @@ const decideStartBeforeReplacement = (
   desired: Desired,
   observed: Observed,
   now: Date,
-): Judgement | undefined => {
+): StartDecision | undefined => {
   const { cluster, hosts } = observed
   const change = cluster && membershipChange(desired, observed)
   if (change === undefined || change.findings.length > 0) return undefined
@@ -387,7 +387,11 @@ const blocksRestarts = (desired: Desired, observed: Observed): boolean =>
  * Those are other tools' stopped members, and all while a full database blocks restarts: its defragmentation
  * needs them. Otherwise one that has failed is left to the rolling restart, because it may need other files.
  */
-const decideStartWithoutRoll = (desired: Desired, observed: Observed, now: Date): Judgement | undefined => {
+const decideStartWithoutRoll = (
+  desired: Desired,
+  observed: Observed,
+  now: Date,
+): StartDecision | undefined => {
   const { cluster, hosts } = observed
   if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
     return undefined

@@ -5,7 +5,7 @@ import { sameMembers } from '../../cluster/status/raft-members.js'
 import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluster/version.js'
 import { whyFlagUnknown } from '../../etcd/flags/check-flag.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
-import { judgeUpgrade, type UpgradeJudgement, hasV2DataInStore } from '../../etcd/releases/upgrade.js'
+import { judgeUpgrade, type UpgradeCheck, hasV2DataInStore } from '../../etcd/releases/upgrade.js'
 import { snapshotTool } from '../../etcd/storage/data.js'
 import { caSummary } from '../certificates/ca-summary.js'
 import { describeRestartOfAll, type MemberChange } from '../changes.js'
@@ -51,7 +51,7 @@ export const releaseFinding = ({
   reason,
   next,
   advice,
-}: Extract<UpgradeJudgement, { readonly ok: false }>): Finding => ({
+}: Extract<UpgradeCheck, { readonly ok: false }>): Finding => ({
   kind: 'release-unreachable',
   about: aboutInput('version'),
   problem: reason,
@@ -140,14 +140,14 @@ const upgradeHopFindings = (
   waypoint: Desired,
   { authentication, v2 = [] }: UpgradeFacts = {},
 ): readonly Finding[] => {
-  const judgement = judgeUpgrade({
+  const check = judgeUpgrade({
     from: waypoint.members.map(({ name }) => ({ member: name, version: before.release.version })),
     to: waypoint.release.version,
     flags: [],
     // v2 data that is only in the log is gone by then, because each step writes a new raft snapshot.
     facts: { ...(authentication !== undefined && { authentication }), v2: v2.filter(hasV2DataInStore) },
   })
-  return judgement.ok ? [] : [releaseFinding(judgement)]
+  return check.ok ? [] : [releaseFinding(check)]
 }
 
 /**

@@ -92,7 +92,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, surveyed: 
     }))
   })
   const leftOut = leasedKeyNotes(surveys)
-  const isLeftOutByWish = desired.restore?.leases === 'revoke'
+  const isLeftOutOnRequest = desired.restore?.leases === 'revoke'
   const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0)
   const skipsVerdict = !doAllMembersServe(desired, observed)
   // If the name has a cluster ID, the choice of the snapshot has already warned.
@@ -108,7 +108,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, surveyed: 
         : `restore ${count(total, 'key')} from ${snapshot.name} into ${clusterNamed(clusterId)}, without a restart`,
     units: [],
     clusterId,
-    notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutByWish ? leftOut : [])],
+    notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leftOut : [])],
     warnings: [
       ...when(
         isForeign,
@@ -117,7 +117,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, surveyed: 
       ...when(skipsVerdict, 'not every member answers, so the run ends without a health check'),
       ...noKeys.map(({ problem }) => problem),
       ...when(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
-      ...(isLeftOutByWish ? [] : leftOut),
+      ...(isLeftOutOnRequest ? [] : leftOut),
     ],
   }
   return withUnfinishedRestore(plan, observed)

@@ -108,7 +108,7 @@ export const preflightFindings = (
 }
 
 /** A snapshot that a scratch member has read, and what is known of the old cluster since. */
-export interface ProvenSnapshot {
+export interface VerifiedSnapshot {
   readonly snapshot: ChosenSnapshot
   readonly contents: SnapshotContents
   readonly clients: Clients
@@ -122,7 +122,7 @@ export interface ProvenSnapshot {
 }
 
 /** Plans a restore that has passed `preflightFindings`. What `proven` shows may still block it. */
-export const planRestore = (situation: RestoreSituation, proven: ProvenSnapshot, now: Date): Plan => {
+export const planRestore = (situation: RestoreSituation, proven: VerifiedSnapshot, now: Date): Plan => {
   const { desired } = situation
   const { snapshot, contents } = proven
   const hosts = planRestoredHosts(situation, now)
@@ -203,7 +203,7 @@ const snapshotQuotaFindings = (
 /** Returns a clause if a snapshot without keys would replace a cluster that has keys, or may have. */
 const describeLossToEmptySnapshot = (
   situation: RestoreSituation,
-  { snapshot, contents, goneKeys }: ProvenSnapshot,
+  { snapshot, contents, goneKeys }: VerifiedSnapshot,
 ): string | undefined =>
   contents.keys > 0 || goneKeys === 0 || hostsWithMember(situation).length === 0
     ? undefined
@@ -213,7 +213,7 @@ const describeLossToEmptySnapshot = (
  * Reports a snapshot without keys that `latest` or a time has chosen, if the cluster has keys or may have. A
  * backup may have run after the keys were deleted, so only a named snapshot may empty a cluster.
  */
-const emptySnapshotFindings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly Finding[] => {
+const emptySnapshotFindings = (situation: RestoreSituation, proven: VerifiedSnapshot): readonly Finding[] => {
   const problem =
     ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, proven)
   const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty'
@@ -222,7 +222,7 @@ const emptySnapshotFindings = (situation: RestoreSituation, proven: ProvenSnapsh
 
 const lossNotes = (
   situation: RestoreSituation,
-  { snapshot, contents: { revision, keys }, loss }: ProvenSnapshot,
+  { snapshot, contents: { revision, keys }, loss }: VerifiedSnapshot,
   now: Date,
 ): readonly string[] => {
   const minutes = Math.max(0, Math.round((now.getTime() - Date.parse(snapshot.time)) / 60_000))
@@ -268,7 +268,7 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
   ]
 }
 
-const restoreWarnings = (situation: RestoreSituation, proven: ProvenSnapshot): readonly string[] => {
+const restoreWarnings = (situation: RestoreSituation, proven: VerifiedSnapshot): readonly string[] => {
   const { snapshot, contents } = proven
   const { members, release } = situation.desired
   const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => hasPeerAddress(row, peerUrl)))
@@ -318,7 +318,7 @@ export type SharedRecord = Omit<RestoreRecord, 'phase' | 'suffix' | 'wasRunning'
 /** Returns the record that all hosts keep of a new restore, still without the digest of its plan. */
 export const newRestoreRecord = (
   situation: RestoreSituation,
-  { snapshot, contents }: ProvenSnapshot,
+  { snapshot, contents }: VerifiedSnapshot,
   token: string,
 ): SharedRecord => {
   const { members, release } = situation.desired

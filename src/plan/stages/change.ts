@@ -241,7 +241,7 @@ export const prune: StageRecord<'prune'> = {
   },
 }
 
-/** Every change ends with the verdict, except one that only restores the quorum. */
+/** The health check at the end of a step. A step that another observation follows may skip it. */
 export const verify: StageRecord<'verify'> = {
   kind: 'verify',
   description: 'Checks that every endpoint is healthy and that all members agree.',

@@ -34,7 +34,7 @@ export interface RestoreFacts {
   readonly opening: readonly string[]
 }
 
-/** The facts from which every stage is planned: the target, the observed world, and their differences. */
+/** The facts from which every stage is planned: the target, the observed state, and their differences. */
 export interface PlannedWork {
   readonly desired: Desired
   /** The releases that follow on the upgrade path. */
@@ -64,7 +64,7 @@ export interface PlannedWork {
   readonly upgrade: UpgradePlan | undefined
   /** The data must be prepared for an older minor before the restarts. */
   readonly enablesDowngrade?: boolean
-  /** The step ends without the health verdict, because another look at the hosts follows. */
+  /** The step ends without the health verdict, because another observation follows. */
   readonly skipsVerdict: boolean
 }
 

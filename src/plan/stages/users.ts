@@ -2,7 +2,7 @@ import type { Grant, Permission } from '../../cluster/auth/users.js'
 import type { Item } from '../stage.js'
 import type { StageRecord } from './record.js'
 
-/** What is done to one user, through `member`. Rights are given before others are taken away. */
+/** What is done to one user, through `member`. Permissions are granted before others are revoked. */
 export interface UserChange extends Item {
   readonly user: string
   /**

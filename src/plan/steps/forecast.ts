@@ -38,13 +38,13 @@ export interface StepWork extends Pick<ReadyPlan, 'stages' | 'units'> {
 }
 
 /** An observed state in which a cluster answers. No other state can be forecast. */
-type Answering = Observed & { readonly cluster: ClusterObserved }
+type ReachableCluster = Observed & { readonly cluster: ClusterObserved }
 
 /**
  * Returns what an observation of the hosts and the cluster will show once a step has succeeded. The function
  * is pure.
  */
-export const observedAfter = (observed: Answering, step: StepWork): Observed => {
+export const observedAfter = (observed: ReachableCluster, step: StepWork): Observed => {
   const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed
   const members = memberListAfter(observed, step)
   const hosts = observed.hosts.map((host) => {
@@ -100,7 +100,7 @@ const servingAfter = ({ stages }: StepWork): readonly string[] =>
   membersIn(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates')
 
 const memberListAfter = (
-  { cluster, hosts }: Answering,
+  { cluster, hosts }: ReachableCluster,
   { stages, target }: StepWork,
 ): readonly MemberListed[] => {
   const removed = stages.flatMap((stage) =>

@@ -99,7 +99,7 @@ export const withNames = (asked: Desired, names: readonly string[]): Desired =>
  * Checks whether the hosts must be read again, because `next` has another layout, other members or other
  * metrics ports than `lookedWith`.
  */
-export const needsAnotherLook = (lookedWith: Desired, next: Desired): boolean => {
+export const needsAnotherPass = (lookedWith: Desired, next: Desired): boolean => {
   const scope = (desired: Desired): string =>
     JSON.stringify([
       Object.entries(desired.layout).sort(),

@@ -54,8 +54,8 @@ const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Findi
   // A unit on a host without data belongs to no cluster.
   const members = hosts.filter((host) => host.hasMemberData && serviceSettings(host) !== undefined)
   return etcd.args.flatMap((flag) => {
-    const judgement = judgeFlag('', flag, etcd.args)
-    if (judgement?.verdict !== 'kept') return []
+    const check = judgeFlag('', flag, etcd.args)
+    if (check?.verdict !== 'kept') return []
     const without = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member)
     if (members.length > 0 && without.length === 0) return []
     const why =
@@ -66,7 +66,7 @@ const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Findi
       {
         kind: 'flag-unsafe',
         about: aboutInput('etcd-args'),
-        problem: `${judgement.flag} ${judgement.clause}`,
+        problem: `${check.flag} ${check.clause}`,
         next: `leave it out: ${why}`,
       },
     ]

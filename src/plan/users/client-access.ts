@@ -3,23 +3,26 @@ import { ROOT } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { when } from '../findings.js'
 import type { Finding } from '../plan.js'
+import { type ClusterAuth, ownNames } from './client-auth.js'
 import { judgeLentNames } from './lent-name.js'
-import { type Entrance, ownNames } from './way-in.js'
 
 /** Reports clients that would get more access than their user has, and certificates that have no user. */
 export const checkClientAccess = (
   desired: Desired,
-  entrance: Entrance,
+  auth: ClusterAuth,
 ): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
-  const { findings, warnings } = judgeLentNames(desired, entrance)
-  return { findings, warnings: [...warnings, ...missingUserWarnings(desired, entrance)] }
+  const { findings, warnings } = judgeLentNames(desired, auth)
+  return { findings, warnings: [...warnings, ...missingUserWarnings(desired, auth)] }
 }
 
-const missingUserWarnings = (desired: Desired, { doors, seen, endsOn }: Entrance): readonly string[] => {
+const missingUserWarnings = (
+  desired: Desired,
+  { authConfigs, seen, endsOn }: ClusterAuth,
+): readonly string[] => {
   const { users = [], certificates } = desired
-  const known = [ROOT, ...ownNames(desired, doors), ...users.map(({ name }) => name), ...seen.names]
+  const known = [ROOT, ...ownNames(desired, authConfigs), ...users.map(({ name }) => name), ...seen.names]
   const missing = (certificates.clients ?? []).filter(({ name }) => endsOn && !known.includes(name))
-  const readsNames = doors.some((door) => door.readsNames)
+  const readsNames = authConfigs.some((authConfig) => authConfig.readsNames)
   const byCertificate = missing.filter(({ usesPassword }) => readsNames && !usesPassword)
   const byPassword = missing.filter((client) => !byCertificate.includes(client))
   const problem = (clients: typeof missing): string =>

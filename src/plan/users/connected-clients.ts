@@ -1,8 +1,8 @@
 /** How a change of users affects the clients that are already connected. */
 import type { Desired } from '../../cluster/desired.js'
 import { when } from '../findings.js'
+import type { ClusterAuth } from './client-auth.js'
 import { losesReadAccess } from './difference.js'
-import type { Entrance } from './way-in.js'
 
 const CLOSE_WATCHES = 'to close them, run the operation restart after this deploy'
 
@@ -10,7 +10,10 @@ const CLOSE_WATCHES = 'to close them, run the operation restart after this deplo
  * Warns of watches that outlive their permission. etcd checks it only when a watch is created
  * (server/etcdserver/api/v3rpc/watch.go, isWatchPermitted).
  */
-export const openWatchWarnings = ({ users = [] }: Desired, { seen, endsOn }: Entrance): readonly string[] => {
+export const openWatchWarnings = (
+  { users = [] }: Desired,
+  { seen, endsOn }: ClusterAuth,
+): readonly string[] => {
   if (!endsOn) return []
   if (!seen.isOn)
     return [
@@ -27,8 +30,8 @@ export const openWatchWarnings = ({ users = [] }: Desired, { seen, endsOn }: Ent
  * Describes the effect on JWT tokens. Each holds the revision of the auth store, which every change raises
  * (server/auth/store.go, isOpPermitted).
  */
-export const jwtEffects = ({ doors, seen, endsOn, changes }: Entrance): readonly string[] =>
+export const jwtEffects = ({ authConfigs, seen, endsOn, changes }: ClusterAuth): readonly string[] =>
   when(
-    seen.isOn && endsOn && changes.length > 0 && doors.some(({ usesJwt }) => usesJwt),
+    seen.isOn && endsOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt),
     'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"',
   )

@@ -8,11 +8,11 @@ import { ROOT, showName } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding } from '../plan.js'
-import { type Entrance, ownNames } from './way-in.js'
+import { type ClusterAuth, ownNames } from './client-auth.js'
 
 const remedyForLentNames = (
   { users = [], etcdUser }: Desired,
-  { seen }: Entrance,
+  { seen }: ClusterAuth,
   lent: readonly string[],
 ): string => {
   const names = lent.map(showName).join(', ')
@@ -45,16 +45,16 @@ const remedyForLentNames = (
  */
 export const judgeLentNames = (
   desired: Desired,
-  entrance: Entrance,
+  auth: ClusterAuth,
 ): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
-  const { doors, seen, endsOn, changes } = entrance
+  const { authConfigs, seen, endsOn, changes } = auth
   const { users = [], certificates } = desired
   const isUser = (name: string): boolean =>
-    ownNames(desired, doors).includes(name) ||
+    ownNames(desired, authConfigs).includes(name) ||
     users.some((user) => user.name === name) ||
     seen.users.some((user) => user.name === name && user.roles.length > 0)
-  const lending = doors.filter(({ servedName }) => endsOn && isUser(servedName))
-  const plainAt = lending.flatMap((door) => door.plainAt)
+  const lending = authConfigs.filter(({ servedName }) => endsOn && isUser(servedName))
+  const plainAt = lending.flatMap((authConfig) => authConfig.plainAt)
   // A user with the role root gains nothing, and is the way to `etcd-user` while authentication is on.
   const limited = users.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot).map(({ name }) => name)
   const hasRoot = (name: string): boolean =>
@@ -72,7 +72,7 @@ export const judgeLentNames = (
   if (lending.length === 0 || who.length === 0) return { findings: [], warnings: [] }
   const lent = [...new Set(lending.map(({ servedName }) => servedName))]
   const problem = `whoever ${who.join(', or ')}, can act as the members' user ${lent.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
-  const next = remedyForLentNames(desired, entrance, lent)
+  const next = remedyForLentNames(desired, auth, lent)
   if (seen.isOn && issued.length > 0) {
     const names = issued.map(({ name }) => name).join(', ')
     const finding = {

@@ -26,9 +26,15 @@ import { stagesFor } from '../stages/planners.js'
 import type { UsersWork } from '../stages/users.js'
 import { observedAfter } from '../steps/forecast.js'
 import { checkClientAccess } from './client-access.js'
+import {
+  type ClientAuthConfig,
+  authConfigsOf,
+  lockOutFindings,
+  neededUsers,
+  ownNames,
+} from './client-auth.js'
 import { jwtEffects, openWatchWarnings } from './connected-clients.js'
 import { userChange } from './difference.js'
-import { type Door, doorsOf, lockOutFindings, neededUsers, ownNames } from './way-in.js'
 
 /**
  * Plans to disable authentication if an earlier run enabled it and did not verify the logins, whatever the
@@ -115,14 +121,14 @@ const FIRST_SOUND_RELEASE = '3.5.6'
 const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPlan => {
   const seen = observed.users
   if (seen === undefined) return refusalOfUnreadUsers(observed)
-  const doors = doorsOf(desired, observed)
+  const authConfigs = authConfigsOf(desired, observed)
   const endsOn = desired.authentication ?? seen.isOn
-  const work = usersWorkOf(desired, observed, { seen, doors })
+  const work = usersWorkOf(desired, observed, { seen, authConfigs })
   const { changes, switches } = work
   const { version } = desired.release
   const hasWork = changes.length + switches.length > 0
-  const entrance = { doors, seen, endsOn, changes }
-  const access = checkClientAccess(desired, entrance)
+  const auth = { authConfigs, seen, endsOn, changes }
+  const access = checkClientAccess(desired, auth)
   const findings = [
     ...(hasWork ? containerFindings(observed) : []),
     ...when(hasWork && (endsOn || changes.length > 0) && isDowngrade([FIRST_SOUND_RELEASE], version), {
@@ -132,7 +138,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
       next: `set version to ${FIRST_SOUND_RELEASE} or later; the same run then sets up the users`,
     }),
     ...missingProgramFindings(observed, work),
-    ...lockOutFindings(desired, entrance),
+    ...lockOutFindings(desired, auth),
     ...access.findings,
   ]
   if (findings.length > 0) {
@@ -145,7 +151,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const stages = stagesFor({ ...NO_WORK, desired, observed, usersWork: work, skipsVerdict: false }).filter(
     ({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind),
   )
-  const remarks = remarksOnUsers(desired, { seen, doors })
+  const remarks = remarksOnUsers(desired, { seen, authConfigs })
   return {
     stages: hasWork || work.logins.length > 0 ? stages : [],
     summary: summariseUsersWork(work),
@@ -153,9 +159,9 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
     warnings: [
       ...access.warnings,
       ...remarks.warnings,
-      ...(observed.cluster ? openWatchWarnings(desired, entrance) : []),
+      ...(observed.cluster ? openWatchWarnings(desired, auth) : []),
     ],
-    clientEffects: [...remarks.clientEffects, ...jwtEffects(entrance)],
+    clientEffects: [...remarks.clientEffects, ...jwtEffects(auth)],
   }
 }
 
@@ -195,19 +201,19 @@ const refusalOfUnreadUsers = (observed: Observed): BlockedPlan => {
 
 interface UsersNow {
   readonly seen: UsersSeen
-  readonly doors: readonly Door[]
+  readonly authConfigs: readonly ClientAuthConfig[]
 }
 
 /** All changes go through the first member, which also gets the timer. */
 const usersWorkOf = (
   desired: Desired,
   { hosts }: Observed,
-  { seen, doors }: UsersNow,
+  { seen, authConfigs }: UsersNow,
 ): Required<Omit<UsersWork, 'unproven'>> => {
   const { users = [], authentication: endsOn = seen.isOn, etcdUser, members } = desired
   const member = members[0]!.name
   const switchesOn = endsOn && !seen.isOn
-  const changes = [...(switchesOn ? neededUsers(desired, doors) : []), ...users].flatMap((user) => {
+  const changes = [...(switchesOn ? neededUsers(desired, authConfigs) : []), ...users].flatMap((user) => {
     const change = userChange(user, { seen, switchesOn, etcdUser })
     return change ? { member, ...change } : []
   })
@@ -242,11 +248,11 @@ const summariseUsersWork = ({ changes = [], switches = [] }: UsersWork): string 
 
 const remarksOnUsers = (
   desired: Desired,
-  { seen, doors }: UsersNow,
+  { seen, authConfigs }: UsersNow,
 ): Pick<UsersPlan, 'notes' | 'warnings' | 'clientEffects'> => {
   const { users = [], authentication: endsOn = seen.isOn } = desired
   const switchesOn = endsOn && !seen.isOn
-  const known = [ROOT, ...ownNames(desired, doors), ...users.map(({ name }) => name)]
+  const known = [ROOT, ...ownNames(desired, authConfigs), ...users.map(({ name }) => name)]
   const others = seen.names.filter((name) => !known.includes(name))
   const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
   const uncompared = withPassword.filter((name) => seen.names.includes(name))
@@ -272,13 +278,13 @@ const remarksOnUsers = (
         'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared',
       ),
       ...when(
-        switchesOn && doors.some(({ readsNames }) => readsNames),
+        switchesOn && authConfigs.some(({ readsNames }) => readsNames),
         'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first',
       ),
       // etcd takes a certificate without a CN for an unknown user, and its Go client logs in again only if it
       // is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
       ...when(
-        switchesOn && withPassword.length > 0 && doors.some(({ readsNames }) => readsNames),
+        switchesOn && withPassword.length > 0 && authConfigs.some(({ readsNames }) => readsNames),
         'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first',
       ),
       ...when(

@@ -73,7 +73,7 @@ const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => 
  */
 const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
   if (verdict !== undefined && verdict.endpoints.length > 0) return verdict.endpoints.map(rowFromVerdict)
-  if (lastSeen !== undefined) return lastSeen.map(rowFromLastLook)
+  if (lastSeen !== undefined) return lastSeen.map(rowFromLastView)
   return before.map(({ member, version, isLeader }) => ({
     name: member,
     version,
@@ -104,7 +104,7 @@ const readLatencyCell = (seen: EndpointHealth): string => {
   return `${latencyOverhead(latencyMethod) ? '≤ ' : ''}${latencyMs.toFixed(1)} ms`
 }
 
-const rowFromLastLook = ({ member, version, isLeader, ready, state }: MemberSeen): MemberRow => ({
+const rowFromLastView = ({ member, version, isLeader, ready, state }: MemberSeen): MemberRow => ({
   name: member,
   version,
   health: ready

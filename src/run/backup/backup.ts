@@ -10,7 +10,7 @@ import { listedAt } from '../../plan/state/member-list.js'
 import { createApplyContext } from '../context/context.js'
 import { decideNextStep } from '../deploy/deploy.js'
 import { findOldData, withGivenDirectories } from '../locate/old-data.js'
-import { lookAtHosts } from '../look.js'
+import { observeHosts } from '../observation.js'
 import { type Run, runFor } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
 import { backupFromRunner } from './from-runner.js'
@@ -26,7 +26,7 @@ const decideBackup = async (asked: Run, run: Run, sites: readonly Site[]) => {
   const reached = members.filter(({ name }) => sites.some(({ member }) => member === name))
   // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
-  const seen = await lookAtHosts(runFor(run, { ...desired, members: reached, snapshot: always }), sites)
+  const seen = await observeHosts(runFor(run, { ...desired, members: reached, snapshot: always }), sites)
   return run.part('Plan', async () => {
     const [compared, listing, oldData] = await Promise.all([
       withSourceCompared(run, sites, seen),

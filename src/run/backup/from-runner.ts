@@ -20,7 +20,7 @@ import { requireRunnerSpace, storeOnRunner } from '../../host/snapshot.js'
 import { askEndpoint, NEWEST, probeRootAccess, runAndParse, STATUS } from '../../observe/ask.js'
 import { compareData } from '../../observe/data.js'
 import { comparableMembers, dataQueries, probeHealth } from '../../observe/health/probe.js'
-import { compareSnapshotSource, type Witness } from '../../observe/snapshot-source.js'
+import { compareSnapshotSource, type DataSource } from '../../observe/snapshot-source.js'
 import {
   type BackupAtEndpoints,
   endpointsWithData,
@@ -46,7 +46,7 @@ export const backupFromRunner = (run: Run): Promise<void> =>
     const { mode, snapshot } = run.inputs.desired
     const readSnapshot = await findSnapshotReader(run)
     const seen = await run.part('Inspect the endpoints', () =>
-      untilAborted(lookAtEndpoints(run, tools.etcdctl), run.signal),
+      untilAborted(observeEndpoints(run, tools.etcdctl), run.signal),
     )
     const observed = { hosts: [], links: [], cluster: seen.cluster }
     await showPlan(run, observed, planBackupFromEndpoints(seen, snapshot.download))
@@ -61,7 +61,10 @@ export const backupFromRunner = (run: Run): Promise<void> =>
   })
 
 /** Asks the endpoints for their state, tests the client's role, and compares the data of the source. */
-const lookAtEndpoints = async ({ inputs: { desired } }: Run, run: RunEtcdctl): Promise<BackupAtEndpoints> => {
+const observeEndpoints = async (
+  { inputs: { desired } }: Run,
+  run: RunEtcdctl,
+): Promise<BackupAtEndpoints> => {
   const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] }
   const answers = await probeHealth(probe)
   const first = seenAtEndpoints(answers, desired.health.expectClusterId)
@@ -77,8 +80,8 @@ const lookAtEndpoints = async ({ inputs: { desired } }: Run, run: RunEtcdctl): P
   if (source === undefined) return seen
   const others = endpointsWithData(seen).filter(({ memberId }) => memberId !== source.memberId)
   const compared = await compareSnapshotSource(
-    witnessAt(run, source),
-    others.map((other) => witnessAt(run, other)),
+    dataSourceAt(run, source),
+    others.map((other) => dataSourceAt(run, other)),
     { voters: countVoters(seen.cluster) },
   )
   if (compared.kind !== 'differ') return { ...seen, source: compared }
@@ -87,7 +90,7 @@ const lookAtEndpoints = async ({ inputs: { desired } }: Run, run: RunEtcdctl): P
   return { ...seen, cluster, ...(members && { source: { kind: 'same', members } }) }
 }
 
-const witnessAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): Witness => ({
+const dataSourceAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): DataSource => ({
   name,
   status: () => askEndpoint({ run, access: { endpoint } }, STATUS),
   hash: (revision, { dbSize }) =>
@@ -161,7 +164,7 @@ const streamSnapshot = async (
     'cannot save a snapshot',
     runAndParse(etcdctl, save, (result) => toAnswer(result, String)),
   )
-  const witness = witnessAt(etcdctl, source)
+  const witness = dataSourceAt(etcdctl, source)
   const after = await valueOf(NOT_COMPARED, witness.status())
   if (after.memberId !== source.memberId)
     throw fail(

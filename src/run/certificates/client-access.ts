@@ -12,35 +12,39 @@ import { memberSites } from '../../observe/gateway.js'
 import { type AskCalls, askOnHost, queryAccounts, queryIsEnabled } from '../../observe/users.js'
 import { when } from '../../plan/findings.js'
 import { checkClientAccess } from '../../plan/users/client-access.js'
-import { type Door, doorOfRunningMember, type Entrance } from '../../plan/users/way-in.js'
+import {
+  type ClientAuthConfig,
+  authConfigOfRunningMember,
+  type ClusterAuth,
+} from '../../plan/users/client-auth.js'
 import { issueClientCertificates } from '../context/materials.js'
 import type { Run } from '../run.js'
 import type { RunnerTools } from '../runner-tools.js'
 
 /** The authentication of a cluster, or why it cannot be read. Undefined if it is disabled or not needed. */
-export type ClientAccess = Entrance | { readonly unread: string } | undefined
+export type ClientAccess = ClusterAuth | { readonly unread: string } | undefined
 
 const readClientAccess = async (
   { certificates: { clients = [] } }: Desired,
   ask: AskCalls,
-  readDoors: () => Promise<readonly Door[]>,
+  readAuthConfigs: () => Promise<readonly ClientAuthConfig[]>,
 ): Promise<ClientAccess> => {
   try {
     if (clients.length === 0 || !(await queryIsEnabled(ask))) return undefined
-    const doors = await readDoors()
-    const names = [...doors.map(({ servedName }) => servedName), ...clients.map(({ name }) => name)]
+    const authConfigs = await readAuthConfigs()
+    const names = [...authConfigs.map(({ servedName }) => servedName), ...clients.map(({ name }) => name)]
     const accounts = await queryAccounts(ask, [...new Set(names)].filter(Boolean))
     const seen = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
-    return { doors, seen, endsOn: true, changes: [] }
+    return { authConfigs, seen, endsOn: true, changes: [] }
   } catch (error) {
     return { unread: errorClause(error) }
   }
 }
 
-const readDoor = async (site: Site): Promise<Door> => {
+const readAuthConfig = async (site: Site): Promise<ClientAuthConfig> => {
   const facts = await readRunningFacts(site)
   const name = commonNameOf(site.discovery?.pems.certificate ?? facts.pems.certificate)
-  return doorOfRunningMember(site.member, name, knownSettings(facts, site.discovery?.config))
+  return authConfigOfRunningMember(site.member, name, knownSettings(facts, site.discovery?.config))
 }
 
 /**
@@ -54,7 +58,7 @@ export const startClientAccess = (
   const [first] = memberSites(desired, sites.filter(canQuery))
   const read = async (): Promise<ClientAccess> =>
     first
-      ? readClientAccess(desired, askOnHost(first), () => Promise.all(sites.map(readDoor)))
+      ? readClientAccess(desired, askOnHost(first), () => Promise.all(sites.map(readAuthConfig)))
       : { unread: 'no host has etcdctl' }
   const early = read()
   return () => early.then((access) => (access && 'unread' in access ? read() : access))
@@ -75,7 +79,7 @@ export const clientAccessFromRunner = (
     )
   return readClientAccess(desired, ask, async () =>
     (await served).map(({ certificate }, at) =>
-      doorOfRunningMember(desired.endpoints[at]!, commonNameOf(certificate)),
+      authConfigOfRunningMember(desired.endpoints[at]!, commonNameOf(certificate)),
     ),
   )
 }

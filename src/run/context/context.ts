@@ -1,6 +1,6 @@
 import type { Canary } from '../../apply/canary.js'
 import type { ApplyContext, StageContext } from '../../apply/context.js'
-import { sshWorld } from '../../apply/world.js'
+import { sshDriver } from '../../apply/ssh-driver.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -213,7 +213,7 @@ export const runEngine = async <T>(
   // which connects for each call.
   let renewedMember = ''
   try {
-    const world = sshWorld({
+    const driver = sshDriver({
       members: desired.members,
       gone,
       places,
@@ -229,12 +229,12 @@ export const runEngine = async <T>(
     })
     const swap = (member: string): Promise<void> => {
       renewedMember = task.act === 'renew' ? member : ''
-      return world.swap(member)
+      return driver.swap(member)
     }
     return await engine(
       { ...task, undone },
       rollPolicy(run),
-      { ...world, swap },
+      { ...driver, swap },
       run.signal,
       rules,
       recorder.listener,

@@ -19,7 +19,7 @@ import { firstStep, planRun, type PlanFor } from '../../plan/make-plan.js'
 import { allStages, type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/plan.js'
 import { recordFacts } from '../../plan/record.js'
 import { staleVersionAdvice } from '../../plan/release/upgrade.js'
-import { membersIn, stagesBeforeNextLook, type Stage } from '../../plan/stage.js'
+import { membersIn, stagesBeforeReplan, type Stage } from '../../plan/stage.js'
 import { certifiedIn } from '../../plan/stages/planners.js'
 import { runsWithoutCa } from '../../plan/state/adopted.js'
 import { hostOf } from '../../plan/state/hosts.js'
@@ -38,7 +38,7 @@ import { createApplyContext } from '../context/context.js'
 import { issueClientCertificates, makeMaterials, signAhead } from '../context/materials.js'
 import { withFailureExplained } from '../ending/why-it-failed.js'
 import { sitesForStep } from '../locate/sites.js'
-import { type Look, withCluster } from '../look.js'
+import { type Observation, withCluster } from '../observation.js'
 import { type Run, runFor } from '../run.js'
 import { logConnectedClients } from './connected-clients.js'
 import { credentialsFor, triesCertificates } from './credentials.js'
@@ -94,7 +94,7 @@ export const decideNextStep = (run: Run, observed: Observed, done?: Decision): D
     throw blockedFailure(plan, describeStateBeforeStep(done?.plan))
   }
   const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
-  const leftovers = stagesBeforeNextLook(plan.stages)
+  const leftovers = stagesBeforeReplan(plan.stages)
   if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
     // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
     for (const { title, reason } of stageLines(leftovers)) run.ci.info(`${title}: ${reason}`)
@@ -199,21 +199,21 @@ const checkReleases = async (
   )
 }
 
-const MAX_LOOKS = 4
-const LOOK_AGAIN_MS = 2000
+const MAX_OBSERVATIONS = 4
+const RETRY_MS = 2000
 
-const lookUntilSettled = async (look: () => Promise<Look>): Promise<Look> => {
-  let last = await look()
+const observeUntilSettled = async (observe: () => Promise<Observation>): Promise<Observation> => {
+  let last = await observe()
   const { ci, signal, startedAt: now } = last.run
-  await repeatLookWhileBlocked(
+  await retryWhileBlocked(
     last.observed,
     (seen) => planRun(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked',
     async () => {
       ci.info(
         'the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again',
       )
-      await pause(LOOK_AGAIN_MS, signal)
-      last = await look()
+      await pause(RETRY_MS, signal)
+      last = await observe()
       return last.observed
     },
   )
@@ -224,16 +224,16 @@ const lookUntilSettled = async (look: () => Promise<Look>): Promise<Look> => {
  * Repeats an observation a few times while it is blocked and an earlier run's change is unconfirmed. A member
  * that is restarting, or being rolled back, appears broken for a moment. Returns the last observation.
  */
-export const repeatLookWhileBlocked = async (
+export const retryWhileBlocked = async (
   seen: Observed,
   isBlocked: (observed: Observed) => boolean,
   again: () => Promise<Observed>,
 ): Promise<Observed> => {
   let observed = seen
   for (
-    let looks = 1;
-    looks < MAX_LOOKS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed);
-    looks++
+    let attempts = 1;
+    attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed);
+    attempts++
   ) {
     observed = await again()
   }
@@ -271,9 +271,9 @@ export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
  * the operation would refuse, or end with an unhealthy cluster.
  */
 export const showDeployPlan = (asked: Run): Promise<void> =>
-  withCluster(asked, async (look) => void (await showPlanOfLook(await look())))
+  withCluster(asked, async (observe) => void (await showPlanOf(await observe())))
 
-const showPlanOfLook = async ({ run, sites, observed }: Look): Promise<Decision> => {
+const showPlanOf = async ({ run, sites, observed }: Observation): Promise<Decision> => {
   requireCaInputs(run, observed)
   const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed))
   requireCaInputs(run, observed, allStages(decided.plan))
@@ -294,15 +294,15 @@ const showPlanOfLook = async ({ run, sites, observed }: Look): Promise<Decision>
  */
 export const planOrFinishDeploy = async (planning: Run, begin: () => Run): Promise<boolean> => {
   let isFinished = false
-  await withCluster(planning, async (look) => {
-    const seen = await look()
-    const { plan, target } = await showPlanOfLook(seen)
+  await withCluster(planning, async (observe) => {
+    const seen = await observe()
+    const { plan, target } = await showPlanOf(seen)
     const hasRemains = seen.observed.hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData)
     if (plan.stages.length > 0 || !target.isFinal || hasRemains) return
     const run = runFor(begin(), { ...seen.run.inputs.desired, mode: 'do' })
     run.progress.before = planning.progress.before
-    const sameLook = (): Promise<Look> => Promise.resolve({ ...seen, run })
-    await withFailureExplained(run, seen.sites, () => deploy(run, (_, work) => work(sameLook)))
+    const sameObservation = (): Promise<Observation> => Promise.resolve({ ...seen, run })
+    await withFailureExplained(run, seen.sites, () => deploy(run, (_, work) => work(sameObservation)))
     isFinished = true
   })
   return isFinished
@@ -313,17 +313,17 @@ export const planOrFinishDeploy = async (planning: Run, begin: () => Run): Promi
  * check and any client certificates. Each round observes the hosts, plans the next step, compares it with the
  * plan that was shown, and carries it out. Throws Failure.
  */
-export const deploy = (asked: Run, withLooks = withCluster): Promise<void> =>
-  withLooks(asked, async (look) => {
+export const deploy = (asked: Run, withObserver = withCluster): Promise<void> =>
+  withObserver(asked, async (observe) => {
     const mustProgress = progressGuard()
     const undone: string[] = []
     for (let done: Decision | undefined; ;) {
-      const { run, observed, timeReads, ...seen } = await lookUntilSettled(look)
+      const { run, observed, timeReads, ...seen } = await observeUntilSettled(observe)
       requireCaInputs(run, observed)
       const earlyProbe = await readWhilePlanning(run, seen.sites, observed, seen.recentReads)
       const title = done === undefined ? 'Plan' : 'Plan the rest'
       const decided = await run.part(title, () => decideAndLogClients(run, seen.sites, observed, done))
-      const stages = stagesBeforeNextLook(decided.plan.stages)
+      const stages = stagesBeforeReplan(decided.plan.stages)
       const step = { target: decided.target, stages, observed }
       const [sites, cleanupSites] = [sitesForStep(seen.sites, step), sitesForStep(seen.cleanupSites, step)]
       const onlyLeftovers = stages.length < decided.plan.stages.length

@@ -4,7 +4,7 @@
 import { groupBy } from '../../cluster/group-by.js'
 import { hasPeerUrl, quorumOf } from '../../cluster/member.js'
 import { logDirectory, unitName } from '../../cluster/places.js'
-import { exitReasonInJournal, type LastWords } from '../../etcd/exit-reason.js'
+import { exitReasonInJournal, type ExitReason } from '../../etcd/exit-reason.js'
 import { redactWords } from '../../etcd/settings/hidden.js'
 import { Failure, type FailureFacts } from '../../failure.js'
 import { raisedAlarms } from '../../health/advice.js'
@@ -210,7 +210,7 @@ const showService = async (run: Run, site: Site, lastStart = ''): Promise<void> 
 /**
  * Shows the service status and the journal of the member's last start. Returns whether and why etcd exited.
  */
-export const showLastStart = async (run: Run, site: Site): Promise<LastWords> => {
+export const showLastStart = async (run: Run, site: Site): Promise<ExitReason> => {
   const [status, journal] = await Promise.all([serviceStatus(site), lastStartJournal(site)])
   logService(run, site, [status, journal])
   return exitReasonInJournal(journal)

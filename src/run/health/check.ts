@@ -64,7 +64,7 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
   let isStopped = false
   let followUp: FollowUp | undefined
   const waited = await waitHealthy({
-    look: async () => {
+    observe: async () => {
       probed = await collector.probe()
       probes++
       const verdict = evaluateHealth({

@@ -7,7 +7,7 @@ import { dataQueries, comparableMembers, type HealthProbe, probeHealth } from '.
 import type { Run } from '../run.js'
 import type { Collector } from './check.js'
 
-const LOOK_EVERY_MS = 250
+const POLL_INTERVAL_MS = 250
 
 /**
  * Returns the timeout of one query: etcdctl's 5 s or a shorter `health-timeout`, but at least 2 s for a busy
@@ -51,7 +51,7 @@ export const clientCollector = (
   let answers: ClusterAnswers | undefined
   return {
     from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
-    everyMs: LOOK_EVERY_MS,
+    everyMs: POLL_INTERVAL_MS,
     probe: async () => {
       answers = await probeHealth(first && !answers ? first : limited, attempts++)
       return { answers }

@@ -11,7 +11,7 @@ import { readTimerOverSsh } from './read-latency.js'
 import { withoutHostSignals } from './running-members.js'
 
 /** Each observation reads all metrics of every member, some hundred kilobytes. */
-const LOOK_EVERY_MS = 1000
+const POLL_INTERVAL_MS = 1000
 
 const UNREACHED = { report: { ok: false, reason: NO_SESSION }, check: undefined } as const
 
@@ -28,7 +28,7 @@ export const metricsPortCollector = (
   const sources = members.map(({ name }) => probed.get(name) ?? UNREACHED_SOURCE)
   const collector: Collector = {
     from: 'metrics',
-    everyMs: LOOK_EVERY_MS,
+    everyMs: POLL_INTERVAL_MS,
     probe: async () => ({
       ports: await Promise.all(
         members.map(async ({ name, address }) => {

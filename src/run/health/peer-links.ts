@@ -16,7 +16,7 @@ import type { Run } from '../run.js'
 
 const METRICS_MS = 3000
 
-const LOOK_EVERY_MS = 250
+const POLL_INTERVAL_MS = 250
 
 /** Reads each member's active peer connections from its metrics. Never rejects. */
 export const readPeerLinks = (
@@ -48,10 +48,10 @@ export const requirePeerLinks = async (
   if (endpoints.length < 2) return
   const siteOf = (name: string) => sites.find(({ member }) => member === name)
   const unused = [first]
-  const look = async () => withOpenStreams(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
-  const replies = await pollUntil(look, areAllLinked, {
+  const observe = async () => withOpenStreams(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf)
+  const replies = await pollUntil(observe, areAllLinked, {
     timeoutMs,
-    everyMs: LOOK_EVERY_MS,
+    everyMs: POLL_INTERVAL_MS,
     signal: run.signal,
   })
   const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name)

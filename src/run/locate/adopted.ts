@@ -9,7 +9,7 @@ import { startSettings, startsContainer } from '../../etcd/unit/found-start.js'
 import { describePaths } from '../../host/entries.js'
 import { checkMemberFiles, readService } from '../../host/find-etcds.js'
 import { addressesOfName } from '../../host/network.js'
-import { type Glance, glanceAt } from '../../observe/observe.js'
+import { type FirstPass, observeFirstPass } from '../../observe/observe.js'
 import {
   asRunningEtcd,
   describeAdopted,
@@ -29,14 +29,14 @@ import { staysOurs } from '../../plan/state/old-unit.js'
 import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
 import { earlyReadTimer, type EarlyReadTimer } from '../health/read-latency.js'
-import type { Looking } from '../run.js'
+import type { DiscoveryContext } from '../run.js'
 import { searchHost, withPortsOf, failureBeforeAnyChange, discoverMember, requireToolkits } from './search.js'
 import { type Located, makeSites } from './sites.js'
 
 /** A cluster whose members were found, and what they showed. */
 export interface LocatedAndObserved extends Located {
   readonly observed: Observed
-  readonly recentReads?: Glance['recentReads']
+  readonly recentReads?: FirstPass['recentReads']
   readonly timeReads?: EarlyReadTimer | undefined
 }
 
@@ -61,8 +61,8 @@ const isUnchosenEventsEtcd = (
  * Searches the hosts for the cluster that `given` describes, and observes it at the places found. Returns
  * undefined if no member is another tool's or must leave its layout. Changes nothing. Throws Failure.
  */
-export const lookAtAdopted = async (
-  run: Looking,
+export const observeAdopted = async (
+  run: DiscoveryContext,
   sessions: readonly HostSession[],
   given: GivenPlaces,
 ): Promise<LocatedAndObserved | undefined> => {
@@ -95,30 +95,30 @@ export const lookAtAdopted = async (
     }),
   )
   if (hosts.every(({ discovery }) => discovery === undefined)) return undefined
-  const glanceAs = async (desired: Desired) => {
+  const firstPassAs = async (desired: Desired) => {
     const sites = makeSites(
       sessions,
       desired,
       hosts.map(({ discovery }) => discovery),
     )
     const facts = hosts.map((host) => host.facts)
-    return { desired, sites, glance: await glanceAt(desired, sites, facts) }
+    return { desired, sites, firstPass: await observeFirstPass(desired, sites, facts) }
   }
-  const first = await glanceAs(desiredForAdoptedCluster(run, hosts, model, []))
+  const first = await firstPassAs(desiredForAdoptedCluster(run, hosts, model, []))
   // Only the member list has the name of a member whose host was wiped.
-  const listed = desiredForAdoptedCluster(run, hosts, model, first.glance.observed.cluster?.members ?? [])
-  const { glance, ...located } =
-    joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await glanceAs(listed)
+  const listed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? [])
+  const { firstPass, ...located } =
+    joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await firstPassAs(listed)
   requireToolkits(
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
   )
-  const timeReads = earlyReadTimer(located.desired, located.sites, glance.observed)
+  const timeReads = earlyReadTimer(located.desired, located.sites, firstPass.observed)
   return withPathFacts({
     ...located,
     timeReads,
-    observed: await glance.complete(),
-    recentReads: glance.recentReads,
+    observed: await firstPass.complete(),
+    recentReads: firstPass.recentReads,
   })
 }
 
@@ -152,7 +152,7 @@ const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObser
  * either.
  */
 const examineMemberOnHost = async (
-  run: Looking,
+  run: DiscoveryContext,
   session: HostSession,
   member: Member,
   etcd: EtcdCandidate | undefined,
@@ -186,7 +186,7 @@ const examineMemberOnHost = async (
  * is the etcd of one member, and `listed` is the member list, if it is known.
  */
 const desiredForAdoptedCluster = (
-  { inputs: { desired, givenPlaces } }: Looking,
+  { inputs: { desired, givenPlaces } }: DiscoveryContext,
   hosts: readonly ExaminedHost[],
   model: EtcdCandidate,
   listed: readonly MemberListed[],

@@ -10,7 +10,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { GivenPlaces } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
 import { readFacts } from '../../host/facts.js'
-import { type Glance, glanceAt } from '../../observe/observe.js'
+import { type FirstPass, observeFirstPass } from '../../observe/observe.js'
 import { placesToSearchFor } from '../../plan/locate/search.js'
 import { hasOtherCa, keepsTlsFiles } from '../../plan/new-layout/obstacles.js'
 import {
@@ -22,15 +22,15 @@ import { hasOtherPlaces } from '../../plan/state/old-unit.js'
 import { presentMembers } from '../../plan/state/present-members.js'
 import {
   fillUnsetInputs,
-  needsAnotherLook,
+  needsAnotherPass,
   withNames,
   withSettledInputs,
   guessUnsetInputs,
 } from '../../plan/unset-inputs/kept-inputs.js'
 import type { HostSession } from '../../ssh/port.js'
 import { earlyReadTimer } from '../health/read-latency.js'
-import { type Looking, runFor } from '../run.js'
-import { lookAtAdopted, type LocatedAndObserved } from './adopted.js'
+import { type DiscoveryContext, runFor } from '../run.js'
+import { observeAdopted, type LocatedAndObserved } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
 import { readUnits } from './units.js'
 
@@ -39,14 +39,14 @@ import { readUnits } from './units.js'
  * are not set. Each call begins where the last one found the members.
  */
 export const newMemberFinder = (
-  run: Looking,
+  run: DiscoveryContext,
   sessions: readonly HostSession[],
 ): (() => Promise<LocatedAndObserved>) => {
   let asked = run.inputs.desired
   let last: Desired | undefined
   let search: GivenPlaces | undefined
   const adopted = async (desired: Desired) => {
-    const found = search && (await lookAtAdopted(runFor(run, desired), sessions, search))
+    const found = search && (await observeAdopted(runFor(run, desired), sessions, search))
     if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
     const completed = await withNewLayoutFacts(asked, found)
     last = completed.desired
@@ -55,17 +55,17 @@ export const newMemberFinder = (
   return async () => {
     const again = last && (await adopted(last))
     if (again) return again
-    const { desired, glance } = await glanceAtOwnLayout(asked, last, sessions)
-    const former = formerPlaces(desired, glance.observed)
+    const { desired, firstPass } = await firstPassInOwnLayout(asked, last, sessions)
+    const former = formerPlaces(desired, firstPass.observed)
     last = former ? { ...desired, ownLayout: true } : desired
-    search = former ?? placesToSearchFor(desired, glance.observed, run.inputs.givenPlaces)
+    search = former ?? placesToSearchFor(desired, firstPass.observed, run.inputs.givenPlaces)
     const found = await adopted(last)
     if (found) return found
     search = undefined
     asked = withSettledInputs(asked, last)
-    const { complete, recentReads } = glance
+    const { complete, recentReads } = firstPass
     const sites = makeSites(sessions, desired)
-    const timeReads = earlyReadTimer(desired, sites, glance.observed)
+    const timeReads = earlyReadTimer(desired, sites, firstPass.observed)
     return { desired, sites, observed: await complete(), recentReads, timeReads }
   }
 }
@@ -74,7 +74,7 @@ export const newMemberFinder = (
  * Each repetition of the observation's first pass may show one more thing: the service, its places, and the
  * name of a member without a unit.
  */
-const MAX_GLANCES = 4
+const MAX_PASSES = 4
 
 const withServiceName = (desired: Desired, serviceName: string): Desired => ({
   ...desired,
@@ -92,20 +92,20 @@ const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]):
  * including the service name. Repeats the pass a few times while it shows other places. Returns the inputs
  * with the result of the last repetition. `last` has the inputs of the previous observation. Throws Failure.
  */
-const glanceAtOwnLayout = async (
+const firstPassInOwnLayout = async (
   asked: Desired,
   last: Desired | undefined,
   sessions: readonly HostSession[],
-): Promise<{ readonly desired: Desired; readonly glance: Glance }> => {
+): Promise<{ readonly desired: Desired; readonly firstPass: FirstPass }> => {
   let desired = last ?? (await guessFromUnits(asked, sessions))
-  for (let glances = 1; ; glances++) {
-    const glance = await glanceAt(desired, makeSites(sessions, desired))
-    const service = !last && glances === 1 ? otherServiceMeant(asked, glance.observed.hosts) : undefined
+  for (let passes = 1; ; passes++) {
+    const firstPass = await observeFirstPass(desired, makeSites(sessions, desired))
+    const service = !last && passes === 1 ? otherServiceMeant(asked, firstPass.observed.hosts) : undefined
     const next = service
       ? await guessFromUnits(withServiceName(asked, service), sessions)
-      : fillUnsetInputs(withServiceName(asked, desired.layout.serviceName), glance.observed)
-    if (!needsAnotherLook(desired, next)) return { desired: next, glance }
-    if (glances === MAX_GLANCES) return { desired, glance }
+      : fillUnsetInputs(withServiceName(asked, desired.layout.serviceName), firstPass.observed)
+    if (!needsAnotherPass(desired, next)) return { desired: next, firstPass }
+    if (passes === MAX_PASSES) return { desired, firstPass }
     desired = next
   }
 }
@@ -137,7 +137,7 @@ const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Pr
     hosts.map(({ member }) => member),
   )
   const kept = fillUnsetInputs({ ...named, ownLayout: true }, found.observed)
-  const look = async (desired: Desired): Promise<LocatedAndObserved> => ({
+  const observe = async (desired: Desired): Promise<LocatedAndObserved> => ({
     desired,
     sites: found.sites.map((site) => makeSite(site, desired, site.discovery)),
     observed: {
@@ -147,7 +147,7 @@ const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Pr
       ),
     },
   })
-  const first = await look(kept)
+  const first = await observe(kept)
   const isChosen = isGiven(asked, 'ca-dir') || presentMembers(kept, hosts).some(({ isOurs }) => isOurs)
   // The default directory is often Kubernetes' own.
   const isTaken = ({ destination, ...host }: HostObserved): boolean =>
@@ -156,7 +156,7 @@ const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Pr
       (destination.exposed ?? []).some(({ of }) => of === 'ca'))
   return isChosen || !first.observed.hosts.some(isTaken)
     ? first
-    : look({ ...kept, layout: { ...kept.layout, caDir: separateCaDir(serviceName) } })
+    : observe({ ...kept, layout: { ...kept.layout, caDir: separateCaDir(serviceName) } })
 }
 
 /**

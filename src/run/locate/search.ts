@@ -14,7 +14,7 @@ import type { Site } from '../../host/site.js'
 import { peerPortOf, possibleAliases, type HostEtcds } from '../../plan/locate/places.js'
 import { decideDiscovery, wantedFiles } from '../../plan/locate/toolkit.js'
 import type { HostSession } from '../../ssh/port.js'
-import type { Looking } from '../run.js'
+import type { DiscoveryContext } from '../run.js'
 import { makeSite } from './sites.js'
 
 export const failureBeforeAnyChange = (facts: FailureFacts): Failure =>
@@ -71,7 +71,7 @@ export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => 
  * its toolkit must include a binary that verifies snapshots. Throws Failure.
  */
 export const discoverMember = async (
-  { inputs: { desired, givenPlaces } }: Looking,
+  { inputs: { desired, givenPlaces } }: DiscoveryContext,
   session: HostSession,
   member: Member,
   etcd: EtcdCandidate | undefined,
@@ -101,7 +101,10 @@ const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Dis
  * Throws Failure unless enough hosts can query their running members: all if the members take turns,
  * otherwise one. Warns of those that cannot.
  */
-export const requireToolkits = ({ ci, inputs: { desired } }: Looking, sites: readonly Site[]): void => {
+export const requireToolkits = (
+  { ci, inputs: { desired } }: DiscoveryContext,
+  sites: readonly Site[],
+): void => {
   const each = sites.flatMap(({ member, discovery }) =>
     discovery?.process && typeof discovery.toolkit === 'string' ? [`${member}: ${discovery.toolkit}`] : [],
   )

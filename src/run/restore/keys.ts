@@ -21,7 +21,7 @@ import { programsToOpen } from '../../plan/restore/programs.js'
 import { createApplyContext } from '../context/context.js'
 import { finalChecks } from '../deploy/final-checks.js'
 import { showPlan } from '../deploy/show-plan.js'
-import { type Look, lookAtHosts } from '../look.js'
+import { type Observation, observeHosts } from '../observation.js'
 import { type Run, runFor } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
 import { type ScratchMember, withScratchMember } from './scratch.js'
@@ -42,7 +42,7 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
   return withLocatedMembers(asked, async (run, sites, cleanupSites) => {
     const { desired } = run.inputs
     const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
-    const observed = await lookAtHosts(runFor(run, { ...desired, members }), sites)
+    const observed = await observeHosts(runFor(run, { ...desired, members }), sites)
     const refusal = refusalOfWrites(desired, observed)
     if (refusal) await showPlan(run, observed, refusal)
     const source = await choose(sites, {
@@ -50,10 +50,10 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
       clusterId: observed.cluster?.clusterId ?? '',
       machines: observed.hosts.map(({ machine }) => machine),
     })
-    const look = { run, sites, cleanupSites, observed }
-    const place = chooseHostForKeyRestore(look, source.snapshot)
-    await withOpenSnapshot(look, place, source, (scratch) =>
-      planAndWriteKeys(look, place, source.snapshot, scratch),
+    const observe = { run, sites, cleanupSites, observed }
+    const place = chooseHostForKeyRestore(observe, source.snapshot)
+    await withOpenSnapshot(observe, place, source, (scratch) =>
+      planAndWriteKeys(observe, place, source.snapshot, scratch),
     ).catch((error: unknown) => {
       throw run.progress.plan === undefined ? withState(error, describeStateBeforeStep()) : error
     })
@@ -65,7 +65,10 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
  * host that can query the cluster, and among those the one with the snapshot. Ignores who leads, so that an
  * election does not change the plan's digest.
  */
-const chooseHostForKeyRestore = ({ run, sites, observed }: Look, snapshot: ChosenSnapshot): Workplace => {
+const chooseHostForKeyRestore = (
+  { run, sites, observed }: Observation,
+  snapshot: ChosenSnapshot,
+): Workplace => {
   const places = writableMembers(run.inputs.desired, observed).map((member) => ({
     member,
     site: sites.find((site) => site.member === member.name)!,
@@ -79,7 +82,7 @@ const chooseHostForKeyRestore = ({ run, sites, observed }: Look, snapshot: Chose
  * a temporary directory there if it is elsewhere, or is data that was set aside.
  */
 const withOpenSnapshot = (
-  { run, observed }: Look,
+  { run, observed }: Observation,
   { site }: Workplace,
   source: SnapshotSource,
   work: (scratch: ScratchMember) => Promise<void>,
@@ -119,7 +122,7 @@ const compareRequestedKeys = async (stores: KeyStores, asked: RestoreAsked) => {
  * for, writes them. Ends with the final checks if every member serves. Throws Failure.
  */
 const planAndWriteKeys = async (
-  { run, ...hosts }: Look,
+  { run, ...hosts }: Observation,
   { member, site }: Workplace,
   snapshot: ChosenSnapshot,
   { contents, keys }: ScratchMember,

@@ -57,16 +57,16 @@ import { createApplyContext } from '../context/context.js'
 import { issueClientCertificates, signAhead } from '../context/materials.js'
 import { publishPlan } from '../deploy/deploy.js'
 import { finalChecks } from '../deploy/final-checks.js'
-import { type Look, withCluster } from '../look.js'
+import { type Observation, withCluster } from '../observation.js'
 import { type Run, runFor } from '../run.js'
 import { type ChooseSource, prepareSource, type SourceContext } from './source.js'
-import { type LookForRestore, makeRestoreSource, testSnapshotBeforeRestore } from './test-snapshot.js'
+import { type RestoreObservation, makeRestoreSource, testSnapshotBeforeRestore } from './test-snapshot.js'
 
 /** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
 export const restore = async (asked: Run): Promise<void> => {
   const choose = await prepareSource(asked)
-  await withCluster(asked, async (look) => {
-    const situation = await readRestoreSituation(await look(), settingsDigest(asked.inputs.desired))
+  await withCluster(asked, async (observe) => {
+    const situation = await readRestoreSituation(await observe(), settingsDigest(asked.inputs.desired))
     const earlier = committedRestore(situation) ?? repeatedRestore(situation)
     return earlier
       ? continueRestore(withRestoreTarget(situation, earlier), earlier)
@@ -78,26 +78,26 @@ export const restore = async (asked: Run): Promise<void> => {
  * Adds to an observation the inputs of the restore, and what each host has of earlier restores and old data.
  * If the members cannot be changed, prints a blocked plan and throws Failure.
  */
-const readRestoreSituation = async (look: Look, settings: string): Promise<LookForRestore> => {
+const readRestoreSituation = async (observe: Observation, settings: string): Promise<RestoreObservation> => {
   const {
     inputs: { desired },
     progress,
-  } = look.run
+  } = observe.run
   const asked = desired.restore!
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
-  const situation = { ...look, desired, asked, from, settings, traces: [] }
-  const refusal = refusalByGuards(desired, look.observed)
+  const situation = { ...observe, desired, asked, from, settings, traces: [] }
+  const refusal = refusalByGuards(desired, observe.observed)
   if (refusal) publishRestorePlan(situation, refusal)
   refuseRestoreOnFindings(situation, unchangeableFindings(situation))
   return {
     ...situation,
-    traces: await Promise.all(look.sites.map((site) => readRestoreFactsOfHost(situation, site))),
+    traces: await Promise.all(observe.sites.map((site) => readRestoreFactsOfHost(situation, site))),
   }
 }
 
 const readRestoreFactsOfHost = async (
-  { desired, observed }: LookForRestore,
+  { desired, observed }: RestoreObservation,
   site: Site,
 ): Promise<RestoreTraces> => {
   const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
@@ -121,7 +121,7 @@ const readRestoreFactsOfHost = async (
   }
 }
 
-const unchangedStateOfRestore = ({ traces }: LookForRestore): string => {
+const unchangedStateOfRestore = ({ traces }: RestoreObservation): string => {
   if (!traces.some(({ record }) => isRestoreUnfinished(record))) return describeStateBeforeStep()
   const state = 'this run changed nothing, and the earlier restore is still unfinished'
   return traces.some(({ record }) => record?.phase === 'committed')
@@ -131,7 +131,7 @@ const unchangedStateOfRestore = ({ traces }: LookForRestore): string => {
 
 /** Prints and returns a plan with its digest, and drops the facts for a replay. Throws if blocked. */
 const publishRestorePlan = (
-  situation: LookForRestore,
+  situation: RestoreObservation,
   plan: Plan,
 ): { readonly plan: ReadyPlan; readonly digest: string } => {
   const target = { ...situation.desired, waypoints: [], isFinal: true }
@@ -142,7 +142,7 @@ const publishRestorePlan = (
   return { plan, digest }
 }
 
-const refuseRestoreOnFindings = (situation: LookForRestore, findings: readonly Finding[]): void => {
+const refuseRestoreOnFindings = (situation: RestoreObservation, findings: readonly Finding[]): void => {
   const refusal = refusalOfRestore(findings)
   if (refusal) publishRestorePlan(situation, refusal)
 }
@@ -152,7 +152,7 @@ const refuseRestoreOnFindings = (situation: LookForRestore, findings: readonly F
  * plan is blocked. Unless this is only a plan, also throws if `expect-plan` is set and is the digest of
  * neither this plan nor the restore in `continued` with the same settings.
  */
-const publishAndCheckApproval = (situation: LookForRestore, plan: Plan, continued?: SharedRecord) =>
+const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, continued?: SharedRecord) =>
   situation.run.part('Plan', () => {
     const { mode, expectPlan } = situation.desired
     const published = publishRestorePlan(situation, plan)
@@ -171,7 +171,7 @@ const keepRestoreForReport = ({ progress }: Run, record: SharedRecord): void => 
  * Plans the rest of a committed restore and, unless this is a plan, carries it out. If nothing is left of it,
  * only checks the cluster's health.
  */
-const continueRestore = async (situation: LookForRestore, record: RestoreRecord): Promise<void> => {
+const continueRestore = async (situation: RestoreObservation, record: RestoreRecord): Promise<void> => {
   const { run, desired } = situation
   const { plan } = await publishAndCheckApproval(
     situation,
@@ -186,7 +186,7 @@ const continueRestore = async (situation: LookForRestore, record: RestoreRecord)
  * Chooses and tests the snapshot, shows the plan and, unless only that was asked for, carries out the restore
  * from its start. It also takes over from one that was interrupted before its commit. Throws Failure.
  */
-const beginRestore = async (seen: LookForRestore, choose: ChooseSource): Promise<void> => {
+const beginRestore = async (seen: RestoreObservation, choose: ChooseSource): Promise<void> => {
   const { run, sites } = seen
   refuseRestoreOnFindings(seen, ownershipFindings(seen))
   refuseRestoreOnFindings(seen, identityFindings(seen))
@@ -221,7 +221,7 @@ const beginRestore = async (seen: LookForRestore, choose: ChooseSource): Promise
   })
 }
 
-const factsForSnapshotChoice = (situation: LookForRestore): SourceContext => {
+const factsForSnapshotChoice = (situation: RestoreObservation): SourceContext => {
   const [{ members }, { hosts }] = [situation.desired, situation.observed]
   const addresses = [
     ...members.flatMap((member) => [member.address, peerAddressOf(member)]),
@@ -259,7 +259,7 @@ const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('remov
  * final checks and any client certificates, unless there are stages but no `verify`. Throws Failure.
  */
 const carryOutRestore = async (
-  situation: LookForRestore,
+  situation: RestoreObservation,
   plan: ReadyPlan,
   given: Pick<RestoreWork, 'record' | 'source'>,
 ): Promise<void> => {

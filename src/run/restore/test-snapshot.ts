@@ -14,15 +14,15 @@ import { checkAuthority } from '../../pki/authority.js'
 import { issueForRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { createCa } from '../../pki/new-ca.js'
 import { oldMembersNotInHosts, type RestoreSituation } from '../../plan/restore/old-cluster.js'
-import { planRestoredHosts, type ProvenSnapshot } from '../../plan/restore/restore.js'
+import { planRestoredHosts, type VerifiedSnapshot } from '../../plan/restore/restore.js'
 import { needsRelease } from '../../plan/stages/bootstrap.js'
 import { hostOf } from '../../plan/state/hosts.js'
-import type { Look } from '../look.js'
+import type { Observation } from '../observation.js'
 import type { Run } from '../run.js'
 import { type ScratchMember, withScratchMember } from './scratch.js'
 import type { SnapshotSource } from './source.js'
 
-export type LookForRestore = Look &
+export type RestoreObservation = Observation &
   RestoreSituation & {
     /** The `settingsDigest` of the inputs, before any of them is filled in from the hosts. */
     readonly settings: string
@@ -40,10 +40,10 @@ interface Copy {
  * `hosts` still answer. Throws Failure.
  */
 export const testSnapshotBeforeRestore = async (
-  situation: LookForRestore,
+  situation: RestoreObservation,
   { snapshot, deliver }: SnapshotSource,
   copy: Copy,
-): Promise<ProvenSnapshot> => {
+): Promise<VerifiedSnapshot> => {
   const { run, desired } = situation
   await deliver([copy])
   const first = planRestoredHosts(situation, run.startedAt)[0]!
@@ -80,9 +80,9 @@ export const testSnapshotBeforeRestore = async (
  * lose or change. Never rejects, because a restore can do without both.
  */
 const readClientsAndKeyLoss = async (
-  situation: LookForRestore,
+  situation: RestoreObservation,
   scratch: ScratchMember,
-): Promise<Pick<ProvenSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
+): Promise<Pick<VerifiedSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
   const counter = clientCounter()
   const [fault, compared] = await Promise.all([
     countSnapshotClients(scratch, situation.desired.release.version, counter).then(
@@ -99,10 +99,10 @@ const readClientsAndKeyLoss = async (
  * what the restore changes and the number of keys that it loses, and keeps the counts for the report.
  */
 const compareKeys = async (
-  { run, desired, observed, sites }: LookForRestore,
+  { run, desired, observed, sites }: RestoreObservation,
   scratch: ScratchMember,
   counter: ClientCounter,
-): Promise<Pick<ProvenSnapshot, 'loss' | 'goneKeys'>> => {
+): Promise<Pick<VerifiedSnapshot, 'loss' | 'goneKeys'>> => {
   const member = desired.members.find((one) => hostOf(observed, one).service.activeState === 'active')
   if (member === undefined) return { loss: [] }
   const { clientUrl } = atCurrentAddress(member, hostOf(observed, member))
@@ -124,8 +124,8 @@ const compareKeys = async (
 }
 
 export const makeRestoreSource = async (
-  situation: LookForRestore,
-  { snapshot, contents, deliver, protect }: SnapshotSource & ProvenSnapshot,
+  situation: RestoreObservation,
+  { snapshot, contents, deliver, protect }: SnapshotSource & VerifiedSnapshot,
   copies: readonly Copy[],
 ): Promise<RestoreSource> => {
   const { run, desired } = situation

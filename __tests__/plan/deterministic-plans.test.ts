@@ -105,7 +105,7 @@ const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
     }))
 }
 
-describe('law 13: the same plan and the same digest, in any order of answers', () => {
+describe('deterministic plans: the same plan and the same digest, in any order of answers', () => {
   it.each(WORLDS)('%s', (_, world) => {
     const decided = (observed: Observed) => {
       const { plan, target: desired } = planRun(w.desired, observed, { now: w.now })

@@ -172,7 +172,7 @@ describe('two wishes at once', () => {
   })
 })
 
-describe('law 15', () => {
+describe('binding approval', () => {
   const anyWishes = fc
     .record({
       size: fc.tuple(fc.constantFrom(1, 3, 5), fc.constantFrom(1, 3, 5)),

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import { lookOverSsh } from '../../src/apply/look.js'
+import { observeOverSsh } from '../../src/apply/observe-members.js'
 import type { Answer, StatusEntry } from '../../src/cluster/status/answers.js'
 import { parseGatewayStatus } from '../../src/etcd/api/replies.js'
 import type { Site } from '../../src/host/site.js'
@@ -14,8 +14,8 @@ const desired = desiredOf()
 const names = desired.members.map(({ name }) => name)
 const [FIRST, SECOND, THIRD] = names as [string, string, string]
 
-const look = (hosts: readonly { site: Site }[]) =>
-  lookOverSsh({
+const observe = (hosts: readonly { site: Site }[]) =>
+  observeOverSsh({
     members: desired.members,
     siteOf: (name) => hosts.find(({ site }) => site.member === name)?.site,
   })
@@ -25,7 +25,7 @@ const throughGateways = (
   hosts: readonly { site: Site }[],
   status: (name: string) => Promise<Answer<StatusEntry>>,
 ) =>
-  lookOverSsh({
+  observeOverSsh({
     members: desired.members,
     siteOf: (name) => hosts.find(({ site }) => site.member === name)?.site,
     gatewayOf: (name) => ({
@@ -56,7 +56,7 @@ const never = (): Promise<CommandResult> => new Promise(() => undefined)
 describe('lookOverSsh', () => {
   it('asks each host for its own member, and one of them for the lists', async () => {
     const hosts = names.map((name) => host(name))
-    const view = await look(hosts)
+    const view = await observe(hosts)
     expect(
       view.members.map((member) => [member.name, member.ready, member.status?.version, member.reason]),
     ).toEqual(names.map((name) => [name, true, '3.5.16', '']))
@@ -83,7 +83,7 @@ describe('lookOverSsh', () => {
         return host(name, await hostWith(server))
       }),
     )
-    const view = await look(hosts)
+    const view = await observe(hosts)
     expect(view.clusterVersion).toBe('3.10.0')
     expect(view.members.map(({ peers }) => peers)).toEqual([['2a'], ['2a'], ['2a']])
     expect(asked.sort()).toEqual([...names].sort())
@@ -92,7 +92,7 @@ describe('lookOverSsh', () => {
   it('sees a member whose change is not confirmed', async () => {
     const state = (_command: Command, words: string) =>
       words.includes('--endpoints') ? undefined : Promise.resolve(ok('Unconfirmed=yes\nActiveState=active\n'))
-    const view = await look([host(FIRST, { run: state }), host(SECOND), host(THIRD)])
+    const view = await observe([host(FIRST, { run: state }), host(SECOND), host(THIRD)])
     expect(view.members.map(({ armed }) => armed)).toEqual([true, false, false])
   })
 
@@ -112,7 +112,7 @@ describe('lookOverSsh', () => {
           : Promise.resolve(ok('ActiveState=activating\nSubState=start\nMainPID=7\nNRestarts=0\n'))
       },
     })
-    const view = await look([host(FIRST), starting, host(THIRD)])
+    const view = await observe([host(FIRST), starting, host(THIRD)])
     expect(view.members[1]).toMatchObject({
       activeState: 'active',
       ready: true,
@@ -134,7 +134,7 @@ describe('lookOverSsh', () => {
         return words.endsWith('endpoint health') ? never() : undefined
       },
     })
-    const view = await look([host(FIRST), learner, host(THIRD)])
+    const view = await observe([host(FIRST), learner, host(THIRD)])
     expect(view.members[1]).toMatchObject({
       activeState: 'active',
       ready: false,
@@ -145,7 +145,7 @@ describe('lookOverSsh', () => {
 
   it('starts no etcdctl for a member where nobody listens', async () => {
     const down = host(SECOND, { openTcp: () => Promise.reject(new OpenFailure('refused', 'refused')) })
-    const view = await look([host(FIRST), down, host(THIRD)])
+    const view = await observe([host(FIRST), down, host(THIRD)])
     expect(view.members[1]).toMatchObject({
       ready: false,
       status: undefined,
@@ -156,12 +156,12 @@ describe('lookOverSsh', () => {
 
   it('asks a neighbour where the own host cannot tell', async () => {
     const broken = withoutEtcdctl(SECOND)
-    const view = await look([host(FIRST), broken, host(THIRD)])
+    const view = await observe([host(FIRST), broken, host(THIRD)])
     expect(view.members[1]?.status?.version).toBe('3.5.16')
   })
 
   it('judges a member to whose host no session leads by what it says to the others', async () => {
-    const alone = await look([host(FIRST), host(THIRD)])
+    const alone = await observe([host(FIRST), host(THIRD)])
     expect(alone.members[1]).toMatchObject({
       activeState: 'active',
       ready: true,
@@ -174,7 +174,7 @@ describe('lookOverSsh', () => {
       run: (_command, words) =>
         words.endsWith('member list') ? Promise.reject(new Error('lost')) : undefined,
     })
-    expect((await look([half, host(SECOND), host(THIRD)])).listed).toHaveLength(1)
+    expect((await observe([half, host(SECOND), host(THIRD)])).listed).toHaveLength(1)
   })
 
   it('starts no etcdctl where the gateways answer', async () => {
@@ -237,14 +237,14 @@ describe('lookOverSsh', () => {
   it('asks another host for the status if a host cannot even connect to its own member', async () => {
     const stalled = host(SECOND, { openTcp: () => new Promise(() => undefined) })
     const other = host(THIRD)
-    await look([host(FIRST), stalled, other])
+    await observe([host(FIRST), stalled, other])
     const query = `endpoint status ${desired.members[1]!.clientUrl}`
     expect([stalled.ran.includes(query), other.ran.includes(query)]).toEqual([false, true])
   })
 
   it('does not wait for a host that hangs', async () => {
     const hanging = host(SECOND, { run: never, openTcp: () => new Promise(() => undefined) })
-    const view = await look([host(FIRST), hanging, host(THIRD)])
+    const view = await observe([host(FIRST), hanging, host(THIRD)])
     expect(view.members.map(({ activeState }) => activeState)).toEqual(['active', '', 'active'])
     expect(view.listed).toHaveLength(1)
   })
@@ -253,7 +253,7 @@ describe('lookOverSsh', () => {
     const gone = names.map((name) =>
       host(name, { run: () => Promise.reject(new Error('the connection is lost')) }),
     )
-    await expect(look(gone)).rejects.toThrow(
+    await expect(observe(gone)).rejects.toThrow(
       /no host reports the state of its member.*\n- etcd-192\.168\.1\.1: the connection is lost\n/,
     )
   })

@@ -42,7 +42,7 @@ const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'run etcdctl lease revoke': ['certificates', 'roll'],
 }
 
-describe('law 11: every change on a host is in a stage of the plan that was shown', () => {
+describe('planned changes only: every change on a host is in a stage of the plan that was shown', () => {
   let lab: Lab
   let gates: Gates
   const ran = new Set<string>()

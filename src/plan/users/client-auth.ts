@@ -16,7 +16,7 @@ import { hostOf } from '../state/hosts.js'
 import type { WantedUser } from './difference.js'
 
 /** How one member tells who a client is. */
-export interface Door {
+export interface ClientAuthConfig {
   readonly member: string
   /** It is asked over TLS, and known to take the common name (CN) of a certificate as the user. */
   readonly readsNames: boolean
@@ -42,7 +42,11 @@ const servesGateway = (flags: readonly EtcdFlag[]): boolean =>
  * Describes a running member as far as client certificates depend on it. `name` is the CN that it serves.
  * If its `flags` are unknown, the gateway and certificate logins are assumed to be enabled.
  */
-export const doorOfRunningMember = (member: string, name: string, flags?: readonly EtcdFlag[]): Door => {
+export const authConfigOfRunningMember = (
+  member: string,
+  name: string,
+  flags?: readonly EtcdFlag[],
+): ClientAuthConfig => {
   const readsNames = flags === undefined || hasCertificateLogin(flags)
   const servedName = readsNames && servesGateway(flags ?? []) ? name : ''
   return { member, readsNames, ownName: '', servedName, plainAt: [], isNew: false }
@@ -55,7 +59,7 @@ const effectiveFlags = (host: HostObserved): readonly EtcdFlag[] =>
     : [unitSettings(host), runningSettings(host)].flatMap((settings) => settings?.known ?? [])
 
 /** Returns each member's client authentication settings. The observed state may be a forecast. */
-export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =>
+export const authConfigsOf = (desired: Desired, observed: Observed): readonly ClientAuthConfig[] =>
   desired.members.map((member) => {
     const host = hostOf(observed, member)
     const { adopted, files } = host
@@ -86,13 +90,21 @@ export const doorsOf = (desired: Desired, observed: Observed): readonly Door[] =
   })
 
 /** Returns the names by which etcd knows the action. */
-export const ownNames = ({ etcdUser }: Desired, doors: readonly Door[]): readonly string[] =>
-  etcdUser === undefined ? [...new Set(doors.map(({ ownName }) => ownName).filter(Boolean))] : [etcdUser]
+export const ownNames = (
+  { etcdUser }: Desired,
+  authConfigs: readonly ClientAuthConfig[],
+): readonly string[] =>
+  etcdUser === undefined
+    ? [...new Set(authConfigs.map(({ ownName }) => ownName).filter(Boolean))]
+    : [etcdUser]
 
 /** Returns the users that are needed to enable authentication, besides the declared ones. */
-export const neededUsers = (desired: Desired, doors: readonly Door[]): readonly WantedUser[] => {
+export const neededUsers = (
+  desired: Desired,
+  authConfigs: readonly ClientAuthConfig[],
+): readonly WantedUser[] => {
   const { users = [], etcdUser } = desired
-  const own = ownNames(desired, doors)
+  const own = ownNames(desired, authConfigs)
   return [...new Set([ROOT, ...own])]
     .filter((name) => !users.some((user) => user.name === name))
     .map((name) => ({
@@ -106,8 +118,8 @@ export const neededUsers = (desired: Desired, doors: readonly Door[]): readonly 
     }))
 }
 
-export interface Entrance {
-  readonly doors: readonly Door[]
+export interface ClusterAuth {
+  readonly authConfigs: readonly ClientAuthConfig[]
   readonly seen: UsersSeen
   /** Authentication is on at the end of the run. */
   readonly endsOn: boolean
@@ -115,14 +127,15 @@ export interface Entrance {
 }
 
 /** Reports whatever would lock out the action, or a declared user. */
-export const lockOutFindings = (desired: Desired, entrance: Entrance): readonly Finding[] => {
-  const { doors, seen, endsOn, changes } = entrance
+export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly Finding[] => {
+  const { authConfigs, seen, endsOn, changes } = auth
   const { users = [], etcdUser } = desired
-  const own = ownNames(desired, doors)
-  const membersWith = (test: (door: Door) => boolean) => doors.filter(test).map(({ member }) => member)
+  const own = ownNames(desired, authConfigs)
+  const membersWith = (test: (authConfig: ClientAuthConfig) => boolean) =>
+    authConfigs.filter(test).map(({ member }) => member)
   const [nameless, deaf] = [
     membersWith(({ ownName }) => ownName === ''),
-    membersWith((door) => !door.readsNames),
+    membersWith((authConfig) => !authConfig.readsNames),
   ]
   const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name)
   return [
@@ -154,13 +167,16 @@ export const lockOutFindings = (desired: Desired, entrance: Entrance): readonly 
         next: 'declare a user of another name with root: true and login: password',
       }),
     ),
-    ...(seen.isOn && etcdUser === undefined ? newNameFindings(doors, seen) : []),
+    ...(seen.isOn && etcdUser === undefined ? newNameFindings(authConfigs, seen) : []),
   ]
 }
 
 /** Reports a new name in the members' certificates that lacks the role root. Users are set up only later. */
-const newNameFindings = (doors: readonly Door[], { users }: UsersSeen): readonly Finding[] =>
-  doors.flatMap(({ member, ownName, isNew }) =>
+const newNameFindings = (
+  authConfigs: readonly ClientAuthConfig[],
+  { users }: UsersSeen,
+): readonly Finding[] =>
+  authConfigs.flatMap(({ member, ownName, isNew }) =>
     when(isNew && !users.some(({ name, roles }) => name === ownName && roles.includes(ROOT)), {
       kind: 'new-name-without-root',
       about: aboutMembers(member),

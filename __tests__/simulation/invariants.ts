@@ -17,7 +17,7 @@ export interface Ended {
   readonly slow: number
 }
 
-/** The laws that are judged when a run has ended; laws 1 and 2 are watched at every tick of the cluster itself. */
+/** The invariants that are judged when a run has ended; durability and "one voter at a time" are watched at every tick of the cluster itself. */
 export const judgeRun = (
   cluster: Cluster,
   ended: Ended,
@@ -47,18 +47,18 @@ export const judgeRenewal = (cluster: Cluster, ended: Ended, { faults, events }:
   ...(faults.length + events.length === 0 ? leavesNoTimer(cluster, ended) : []),
 ]
 
-/** Law 8. Where there is no quorum, a run that has done what it could leaves the verdict to the next plan. */
+/** Convergence. Where there is no quorum, a run that has done what it could leaves the verdict to the next plan. */
 const renewedAreHealthy = (cluster: Cluster, { result }: Ended): string[] =>
   cluster.hosts
     .filter((host) => cluster.leader && result?.rolled.includes(host.name) && !cluster.isHealthy(host))
-    .map(({ name }) => `law 8: ${name} is not healthy after success`)
+    .map(({ name }) => `convergence: ${name} is not healthy after success`)
 
-/** Law 3: who is said to be untouched has the pair of before, and no timer. */
+/** Stop on failure: who is said to be untouched has the pair of before, and no timer. */
 const keepTheirPairs = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
   hosts.flatMap(({ name, files, timerAt }, index) =>
     result?.untouched.includes(name) &&
     (timerAt !== undefined || (files !== before[index]!.files && files.id !== 'old'))
-      ? [`law 3: ${name} is said to be untouched but was changed`]
+      ? [`stop on failure: ${name} is said to be untouched but was changed`]
       : [],
   )
 
@@ -67,9 +67,9 @@ const leavesNoTimer = ({ hosts }: Cluster, { done }: Ended): string[] =>
   hosts
     .filter(({ timerAt, cutUntil }) => timerAt !== undefined && cutUntil === 0)
     .filter((host) => done.some(({ name, member }) => name === 'arm' && member === host.name))
-    .map(({ name }) => `law 3: ${name} was neither confirmed nor reverted`)
+    .map(({ name }) => `stop on failure: ${name} was neither confirmed nor reverted`)
 
-/** Law 7: where nothing but the run before went wrong, the next one does all that was asked, whenever it begins. */
+/** Resumability: where nothing but the run before went wrong, the next one does all that was asked, whenever it begins. */
 export const convergesAtOnce = (
   { behaviours, runs }: Scenario,
   { faults }: RunOfScenario,
@@ -77,11 +77,11 @@ export const convergesAtOnce = (
 ): string[] => {
   const quiet = behaviours.every((each) => each === 'good') && runs.every(({ events }) => events.length === 0)
   return quiet && faults.length === 0 && kind !== 'rolled'
-    ? [`law 7: a run after one that went wrong ended as ${kind}: ${sentence}`]
+    ? [`resumability: a run after one that went wrong ended as ${kind}: ${sentence}`]
     : []
 }
 
-/** Law 8. A build that crashes may do so after the last look; where that member led, the others elect for a moment. */
+/** Convergence. A build that crashes may do so after the last look; where that member led, the others elect for a moment. */
 const atSuccess = (cluster: Cluster, { task }: Ended): string[] =>
   cluster.hosts.flatMap((host, _, hosts) => {
     const electing =
@@ -90,34 +90,34 @@ const atSuccess = (cluster: Cluster, { task }: Ended): string[] =>
     const rolled = task.members.some(({ name, roll }) => roll && name === host.name)
     return cluster.isHealthy(host) || bad
       ? []
-      : [`law 8: ${host.name} is not healthy after success (rolled: ${rolled})`]
+      : [`convergence: ${host.name} is not healthy after success (rolled: ${rolled})`]
   })
 
 const asAsked = ({ hosts }: Cluster): string[] =>
   hosts.flatMap(({ name, files, staged, timerAt }) => [
-    ...(files === staged ? [] : [`law 8: ${name} is not as asked after success`]),
-    ...(timerAt === undefined ? [] : [`law 8: the timer of ${name} is armed after success`]),
+    ...(files === staged ? [] : [`convergence: ${name} is not as asked after success`]),
+    ...(timerAt === undefined ? [] : [`convergence: the timer of ${name} is armed after success`]),
   ])
 
-/** Law 3: who is said to be untouched was not stopped. */
+/** Stop on failure: who is said to be untouched was not stopped. */
 const untouched = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
   hosts.flatMap(({ name, stops }, index) =>
     result?.untouched.includes(name) && stops !== before[index]!.stops
-      ? [`law 3: ${name} is said to be untouched but was restarted`]
+      ? [`stop on failure: ${name} is said to be untouched but was restarted`]
       : [],
   )
 
-/** Law 2: a member is restarted on what was seen after all that was done before, to it and to others. */
+/** One voter at a time: a member is restarted on what was seen after all that was done before, to it and to others. */
 const lookedBefore = ({ done }: Ended): string[] =>
   done.flatMap(({ name, member }, index) =>
-    name === 'restart' && done[index - 1]?.name !== 'look'
+    name === 'restart' && done[index - 1]?.name !== 'observe'
       ? [
-          `law 2: ${member} was restarted without a look at the others since ${done[index - 1]?.name ?? 'ever'}`,
+          `one voter at a time: ${member} was restarted without a look at the others since ${done[index - 1]?.name ?? 'ever'}`,
         ]
       : [],
   )
 
-/** Law 3: after a member of this run was reverted, no other one is touched. `begins` is the call that makes it one of this run. */
+/** Stop on failure: after a member of this run was reverted, no other one is touched. `begins` is the call that makes it one of this run. */
 const afterRevert = ({ done }: Ended, begins: string): string[] => {
   const reverted = done.findIndex(
     ({ name, member }, index) =>
@@ -128,7 +128,9 @@ const afterRevert = ({ done }: Ended, begins: string): string[] => {
   const next = done
     .slice(reverted)
     .find(({ name, member }) => touches(name) && member !== done[reverted]!.member)
-  return next ? [`law 3: ${next.member} was touched after ${done[reverted]!.member} was reverted`] : []
+  return next
+    ? [`stop on failure: ${next.member} was touched after ${done[reverted]!.member} was reverted`]
+    : []
 }
 
 const touches = (name: string): boolean => ['arm', 'swap', 'restart'].includes(name)

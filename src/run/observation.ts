@@ -18,7 +18,7 @@ import { type Run, runFor } from './run.js'
 import { withLocatedMembers, withLocks, withSessions } from './sessions.js'
 
 /** The cluster as it was a moment ago, with the inputs and sites that match it. */
-export interface Look {
+export interface Observation {
   readonly run: Run
   readonly sites: readonly Site[]
   /** The same sites, with sessions that survive a cancel. */
@@ -28,8 +28,8 @@ export interface Look {
   readonly timeReads?: EarlyReadTimer | undefined
 }
 
-/** Work on a cluster. Each call of `look` finds its members again. */
-type ClusterWork = (look: () => Promise<Look>) => Promise<void>
+/** Work on a cluster. Each call of `observeCluster` finds its members again. */
+type ClusterWork = (observeCluster: () => Promise<Observation>) => Promise<void>
 
 /**
  * Connects to the hosts, locks the cluster unless this is a plan, and runs `work` with a function that
@@ -40,12 +40,12 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
   // Only the service and its files show whether a member would start again.
   if (!OPERATIONS[operation].configuresMembers && !isRestartOperation(operation)) {
     return withLocatedMembers(asked, (run, sites, cleanupSites) =>
-      work(async () => ({ run, sites, cleanupSites, observed: await lookAtHosts(run, sites) })),
+      work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })),
     )
   }
   return withSessions(asked, (sessions, cleanupSessions) => {
     const find = newMemberFinder(asked, sessions)
-    const look = (): Promise<Look> =>
+    const observeCluster = (): Promise<Observation> =>
       asked.part(TITLE, async () => {
         const { desired, ...found } = await find()
         const { sites, recentReads, timeReads } = found
@@ -62,19 +62,19 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
         }
       })
     const guess = { run: asked, sites: locatedByInputs(asked.inputs.desired, sessions).sites }
-    return mode === 'plan' ? work(look) : workLocked(guess, look, work)
+    return mode === 'plan' ? work(observeCluster) : workLocked(guess, observeCluster, work)
   })
 }
 
 const TITLE = 'Inspect the hosts'
 
-type Lockable = Pick<Look, 'run' | 'sites'>
+type Lockable = Pick<Observation, 'run' | 'sites'>
 
-const locksOfLook = ({ run, sites }: Lockable) => locksOf({ desired: run.inputs.desired, sites })
+const requiredLocks = ({ run, sites }: Lockable) => locksOf({ desired: run.inputs.desired, sites })
 
 /** The names are joined so that two sets of locks can be compared. */
 const lockNames = (lockable: Lockable): string =>
-  locksOfLook(lockable)
+  requiredLocks(lockable)
     .map(({ serviceName }) => serviceName)
     .join()
 
@@ -85,28 +85,30 @@ const lockNames = (lockable: Lockable): string =>
  */
 const workLocked = async (
   guess: Lockable,
-  look: () => Promise<Look>,
+  observeCluster: () => Promise<Observation>,
   work: ClusterWork,
   isFirstGuess = true,
 ): Promise<void> => {
   const state = { wasLocked: false }
-  const better = await withLocks(guess.run, locksOfLook(guess), async () => {
+  const better = await withLocks(guess.run, requiredLocks(guess), async () => {
     state.wasLocked = true
-    const first = await look()
+    const first = await observeCluster()
     if (lockNames(first) !== lockNames(guess)) return first
     const unused = [first]
-    await withFailureExplained(first.run, first.sites, () => work(async () => unused.pop() ?? look()))
+    await withFailureExplained(first.run, first.sites, () =>
+      work(async () => unused.pop() ?? observeCluster()),
+    )
     return undefined
   }).catch(async (error: unknown) => {
     // If only a port names the cluster, the lock that was refused may be that of another one.
     const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces
     if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined) throw error
-    const unlocked = await look()
+    const unlocked = await observeCluster()
     if (lockNames(unlocked) === lockNames(guess)) throw error
     return unlocked
   })
   if (better === undefined) return
-  if (isFirstGuess) return workLocked(better, look, work, false)
+  if (isFirstGuess) return workLocked(better, observeCluster, work, false)
   throw new Failure({
     what: 'the service that runs the members changed during this run',
     state: 'this run changed nothing',
@@ -115,7 +117,7 @@ const workLocked = async (
 }
 
 /** Observes hosts whose members are already located, logs a summary of the observation, and returns it. */
-export const lookAtHosts = (run: Run, sites: readonly Site[]): Promise<Observed> =>
+export const observeHosts = (run: Run, sites: readonly Site[]): Promise<Observed> =>
   run.part(TITLE, async () => {
     const observed = await observe(run.inputs.desired, sites)
     // Found members were described when they were found.

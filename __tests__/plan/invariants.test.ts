@@ -21,7 +21,7 @@ const hasOtherEtcd = (host: HostObserved): boolean =>
   host.foreignEtcd.length > 0 ||
   (host.process !== undefined && !host.hasMemberData && host.bootstrapMarker === undefined)
 
-describe('law 10: bootstrap only where nothing is', () => {
+describe('safe bootstrap: bootstrap only where nothing is', () => {
   it('never starts a member where any host holds data without our marker, or another etcd', () => {
     let bootstraps = 0
     fc.assert(
@@ -35,7 +35,7 @@ describe('law 10: bootstrap only where nothing is', () => {
       }),
       { numRuns: IS_LONG_RUN ? 6000 : 600 },
     )
-    // Else the law would hold for want of a bootstrap.
+    // Else the invariant would hold for want of a bootstrap.
     expect(bootstraps).toBeGreaterThan(20)
   })
 
@@ -96,7 +96,7 @@ describe('law 10: bootstrap only where nothing is', () => {
   })
 })
 
-describe('law 6: nothing to change, nothing planned', () => {
+describe('idempotence: nothing to change, nothing planned', () => {
   it('holds whatever does not matter', () => {
     const trivia = fc.record({
       clockSkewMs: fc.integer({ min: -4000, max: 4000 }),

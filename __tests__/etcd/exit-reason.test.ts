@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { exitReasonInJournal, whyKeyPairRejected, rejectedPeers } from '../../src/etcd/exit-reason.js'
-import { RECORDED_COMPLAINTS, RECORDED_ENDS } from './last-words.fixture.js'
+import { RECORDED_COMPLAINTS, RECORDED_ENDS } from './exit-reason.fixture.js'
 
 const AT = '2026-11-24T21:15:57+0000 node-1'
 const byEtcd = (lines: readonly string[]) => lines.map((line) => `${AT} etcd[812]: ${line}`)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Sample } from '../e2e/support/sampler.js'
 import type { Acknowledged, Written } from '../e2e/support/writers.js'
-import { brokenLaws, type Seen } from './outside.js'
+import { brokenInvariants, type Seen } from './outside.js'
 
 const MEMBERS = [0, 1, 2]
 
@@ -51,13 +51,15 @@ const saying = (member: number, at: number, more: object): readonly Sample[] =>
     index === at ? { ...sample, said: { ...sample.said!, ...more } } : sample,
   )
 
-test('a roll that went well breaks no law', () => {
-  expect(brokenLaws(well())).toEqual([])
+test('a roll that went well breaks no invariant', () => {
+  expect(brokenInvariants(well())).toEqual([])
 })
 
 test('a member may stay down to the end, and restart while another one is slow to answer, as long as it is alone', () => {
   const seen = well()
-  expect(brokenLaws({ ...seen, samples: instead(seen.samples, 2, samplesOf(2, [6, 7, 8, 9])) })).toEqual([])
+  expect(
+    brokenInvariants({ ...seen, samples: instead(seen.samples, 2, samplesOf(2, [6, 7, 8, 9])) }),
+  ).toEqual([])
 })
 
 test.each<[string, (seen: Seen) => Partial<Seen>, readonly string[]]>([
@@ -163,5 +165,5 @@ test.each<[string, (seen: Seen) => Partial<Seen>, readonly string[]]>([
   ],
 ])('is seen: %s', (_, doctored, expected) => {
   const seen = well()
-  expect(brokenLaws({ ...seen, ...doctored(seen) })).toEqual(expected)
+  expect(brokenInvariants({ ...seen, ...doctored(seen) })).toEqual(expected)
 })

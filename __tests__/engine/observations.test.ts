@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RollWorld } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/port.js'
 import { mentioning } from '../plan/findings.js'
 import { failureOf, missingLink, setUp, withoutLink } from './rolling.fixture.js'
 
@@ -8,7 +8,7 @@ const counted = async (members: number, hooks = false) => {
   const { go, run } = setUp(Array<'good'>(members).fill('good'), '3.5.30', hooks)
   // So long between two looks that a member has started at the second, whatever the clock says when it is restarted.
   await go({}, { soakMs: 0, pollMs: 1_000 })
-  const looks = run.done.filter(({ name }) => name === 'look')
+  const looks = run.done.filter(({ name }) => name === 'observe')
   return { looks: looks.length, asked: looks.reduce((sum, { closely = 0 }) => sum + closely, 0) }
 }
 
@@ -31,10 +31,10 @@ describe('the looks of a roll', () => {
   })
 
   it.each([
-    ['disarm', 0, ['arm', 'moveLeader', 'look']],
-    ['disarm', 600, ['look', 'look', 'look']],
+    ['disarm', 0, ['arm', 'moveLeader', 'observe']],
+    ['disarm', 600, ['observe', 'observe', 'observe']],
     ['hashKv', 0, ['arm']],
-    ['hashKv', 600, ['look']],
+    ['hashKv', 600, ['observe']],
   ] as const)(
     'after a call of %s that takes %i ms are repeated only if it was slow',
     async (call, ms, next) => {
@@ -53,19 +53,19 @@ describe('the looks of a roll', () => {
     const { go, run } = setUp(['good', 'good', 'good'], '3.5.30', false)
     await go()
     const before = run.done.filter((_, at) => run.done[at + 1]?.name === 'restart')
-    expect(before.map(({ name }) => name)).toEqual(['look', 'look', 'look'])
+    expect(before.map(({ name }) => name)).toEqual(['observe', 'observe', 'observe'])
   })
 
   it('are two good ones at least before a member is confirmed, even without a soak', async () => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'])
     const [first, second] = cluster.hosts
     let served = 0
-    const look: RollWorld['look'] = async (closely) => {
-      const view = await run.world.look(closely)
+    const observe: ClusterDriver['observe'] = async (closely) => {
+      const view = await run.world.observe(closely)
       if (view.members.some(({ status }) => status?.version === '3.5.30')) served += 1
       return served > 1 ? withoutLink(run.world, first!.name, second!.memberId)() : view
     }
-    expect((await failureOf(go({ look }, { soakMs: 0 }))).result.reverted).toBe('etcd-2')
+    expect((await failureOf(go({ observe }, { soakMs: 0 }))).result.reverted).toBe('etcd-2')
   })
 
   it('leave the cause in what is said where the last one of them is missed', async () => {
@@ -73,8 +73,8 @@ describe('the looks of a roll', () => {
     const [, second, third] = cluster.hosts
     const began = cluster.now
     let rolledAt = Infinity
-    const look: RollWorld['look'] = async () => {
-      if (second!.files.id === 'old') return run.world.look()
+    const observe: ClusterDriver['observe'] = async () => {
+      if (second!.files.id === 'old') return run.world.observe()
       rolledAt = Math.min(rolledAt, cluster.now)
       const view = await withoutLink(run.world, second!.name, third!.memberId)()
       if (cluster.now < rolledAt + 15_000) return view
@@ -82,7 +82,7 @@ describe('the looks of a roll', () => {
       const members = view.members.map((one) => (one.name === second!.name ? { ...one, ...silent } : one))
       return { ...view, members }
     }
-    const { facts } = await failureOf(go({ look }))
+    const { facts } = await failureOf(go({ observe }))
     expect(cluster.now - began).toBeGreaterThan(15_000)
     expect(facts.what).toContain('20 s')
     expect(facts.why?.split('; until then: ')).toEqual([mentioning('host', 'answer'), missingLink('etcd-3')])
@@ -90,8 +90,8 @@ describe('the looks of a roll', () => {
 
   it('tell at which revision data are compared: the newest that any member has, as one may have lost its last writes', async () => {
     const { go, run } = setUp(['good', 'good', 'good'])
-    const look: RollWorld['look'] = async (closely) => {
-      const view = await run.world.look(closely)
+    const observe: ClusterDriver['observe'] = async (closely) => {
+      const view = await run.world.observe(closely)
       const revisions = ['100', '99', '1']
       const members = view.members.map(({ status, ...member }, index) => ({
         ...member,
@@ -100,11 +100,11 @@ describe('the looks of a roll', () => {
       return { ...view, members }
     }
     const asked: string[] = []
-    const hashKv: RollWorld['hashKv'] = (revision, pace) => {
+    const hashKv: ClusterDriver['hashKv'] = (revision, pace) => {
       asked.push(revision)
       return run.world.hashKv(revision, pace)
     }
-    await go({ look, hashKv })
+    await go({ observe, hashKv })
     expect(asked).toEqual(['100', '100'])
   })
 
@@ -113,8 +113,8 @@ describe('the looks of a roll', () => {
     ['one that takes seconds one by one, as a member applies nothing meanwhile', 2 ** 29, 'one by one'],
   ])('hash the members of %s', async (_name, dbSizeInUse, pace) => {
     const { go, run } = setUp(['good', 'good', 'good'])
-    const look: RollWorld['look'] = async (closely) => {
-      const view = await run.world.look(closely)
+    const observe: ClusterDriver['observe'] = async (closely) => {
+      const view = await run.world.observe(closely)
       const members = view.members.map(({ status, ...member }, index) => ({
         ...member,
         status: status && { ...status, dbSize: 2 ** 30, dbSizeInUse: index === 1 ? dbSizeInUse : 1 },
@@ -123,7 +123,7 @@ describe('the looks of a roll', () => {
     }
     const asked: string[] = []
     await go({
-      look,
+      observe,
       hashKv: (revision, at) => {
         asked.push(at)
         return run.world.hashKv(revision, at)

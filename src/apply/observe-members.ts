@@ -9,7 +9,7 @@ import { withOpenStreams } from '../observe/links.js'
 import { undefinedIfLate } from '../time/abort.js'
 import {
   checkReady,
-  type LookTargets,
+  type ObservationTargets,
   QUICK_MS,
   readMemberList,
   readMetrics,
@@ -23,13 +23,16 @@ import {
  * unreachable member. With `closely`, systemd is asked only about those members and any that do not serve.
  * Throws Failure if no host answers.
  */
-export const lookOverSsh = async (hosts: LookTargets, closely?: readonly string[]): Promise<ClusterView> => {
+export const observeOverSsh = async (
+  hosts: ObservationTargets,
+  closely?: readonly string[],
+): Promise<ClusterView> => {
   const { members } = hosts
   const asked = members.map((member) => startAsking(hosts, member))
   const asking = Promise.all(
     members.map((member, index) => {
       const close = closely?.includes(member.name) ?? true
-      return lookAtMember(hosts, member, asked[index]!, close)
+      return observeMember(hosts, member, asked[index]!, close)
     }),
   )
   const readiness = asked.map(({ ready }) => ready)
@@ -102,12 +105,12 @@ interface PendingAnswers {
   readonly ready: Promise<boolean>
 }
 
-const startAsking = (hosts: LookTargets, member: Member): PendingAnswers => {
+const startAsking = (hosts: ObservationTargets, member: Member): PendingAnswers => {
   const status = readStatus(hosts, member)
   return { status, ready: checkReady(hosts, member, status) }
 }
 
-interface MemberLook {
+interface MemberObservation {
   readonly view: MemberView
   /** The reason why the host did not answer; empty if it did. */
   readonly why: string
@@ -120,18 +123,18 @@ interface MemberLook {
  * observation shows a status although the member is starting or not ready. etcd returns its status only once
  * it serves, so the other answers may be outdated.
  */
-const lookAtMember = async (
-  hosts: LookTargets,
+const observeMember = async (
+  hosts: ObservationTargets,
   member: Member,
   asked: PendingAnswers,
   close: boolean,
-): Promise<MemberLook> => {
+): Promise<MemberObservation> => {
   const began = performance.now()
-  const seen = await lookAtMemberOnce(hosts, member, asked, close)
+  const seen = await observeMemberOnce(hosts, member, asked, close)
   const { status, activeState, ready } = seen.view
   const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner))
   return isOutdated && performance.now() - began < SLOW_MS
-    ? lookAtMemberOnce(hosts, member, startAsking(hosts, member), close)
+    ? observeMemberOnce(hosts, member, startAsking(hosts, member), close)
     : seen
 }
 
@@ -149,7 +152,7 @@ const SERVING = { ...SERVING_STATE, unconfirmed: false } as const
  * no unconfirmed change. Otherwise systemd is asked.
  */
 const assumeOrReadServiceState = async (
-  hosts: LookTargets,
+  hosts: ObservationTargets,
   member: Member,
   { ready, status }: PendingAnswers,
 ): Promise<Answer<Pick<MemberState, keyof typeof SERVING>>> => {
@@ -162,12 +165,12 @@ const assumeOrReadServiceState = async (
  * Combines a member's service state, readiness, status and metrics. With `close` and a session, systemd is
  * asked even if the member serves.
  */
-const lookAtMemberOnce = async (
-  hosts: LookTargets,
+const observeMemberOnce = async (
+  hosts: ObservationTargets,
   member: Member,
   asked: PendingAnswers,
   close: boolean,
-): Promise<MemberLook> => {
+): Promise<MemberObservation> => {
   const [state, isUp, status, reported] = await Promise.all([
     // Without a session to the host, an observation can only determine whether the member serves.
     close && hosts.siteOf(member.name)

@@ -3,7 +3,7 @@ import { hasPeerUrl, type Member, portOf } from '../cluster/member.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import { adviceOnAuthenticationError, type MemberListed } from '../cluster/status/answers.js'
 import { findRaftMismatch } from '../cluster/status/raft-members.js'
-import type { Successor, RollWorld, WriteGap } from '../engine/port.js'
+import type { Successor, ClusterDriver, WriteGap } from '../engine/port.js'
 import {
   defrag,
   moveLeader,
@@ -16,7 +16,7 @@ import {
   memberUpdate,
 } from '../etcd/api/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/api/replies.js'
-import { NO_WORDS, type LastWords } from '../etcd/exit-reason.js'
+import { NO_EXIT_REASON, type ExitReason } from '../etcd/exit-reason.js'
 import { Failure } from '../failure.js'
 import { countLastingSources } from '../host/connections.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
@@ -38,9 +38,9 @@ import type { GatewayReader } from '../observe/gateway.js'
 import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { untilAborted } from '../time/abort.js'
-import type { LookTargets } from './ask-member.js'
+import type { ObservationTargets } from './ask-member.js'
 import { sshHealthHosts } from './health-hosts.js'
-import { lookOverSsh } from './look.js'
+import { observeOverSsh } from './observe-members.js'
 import { readStatusOn } from './snapshot.js'
 
 const defragmentFailure = (name: string, why: string, next?: string): Failure =>
@@ -195,7 +195,7 @@ const memberListChangeFailure = ({ member }: MemberAccess, why: string): Failure
     next: adviceOnAuthenticationError(why) ?? 'check the health of the members, then run again',
   })
 
-export interface SshWorld {
+export interface SshDriverOptions {
   readonly members: readonly Member[]
   /** Members that are down and being removed. Hooks run for them, but their health is not checked. */
   readonly gone?: readonly Member[]
@@ -216,15 +216,15 @@ export interface SshWorld {
   /** Returns the canary's figures, or undefined if no canary runs. */
   readonly writeGap: () => WriteGap | undefined
   /** Logs the member's journal since its last start, and returns the main error in it. */
-  readonly lastWords?: (site: Site) => Promise<LastWords>
+  readonly lastWords?: (site: Site) => Promise<ExitReason>
   readonly say: (line: string) => void
 }
 
 /**
- * Implements the engine's RollWorld on real hosts over SSH. Files to swap in must already be staged on each
+ * Implements the engine's ClusterDriver on real hosts over SSH. Files to swap in must already be staged on each
  * host. All calls throw Failure.
  */
-export const sshWorld = ({
+export const sshDriver = ({
   members,
   gone = [],
   places = [],
@@ -237,7 +237,7 @@ export const sshWorld = ({
   writeGap,
   lastWords,
   say,
-}: SshWorld): RollWorld => {
+}: SshDriverOptions): ClusterDriver => {
   const byName = new Map(sites.map((site) => [site.member, site]))
   const siteOf = (name: string): Site => {
     const site = byName.get(name)
@@ -266,7 +266,7 @@ export const sshWorld = ({
   const through = (name: string) =>
     memberListEditor({ requestMs, site: byName.get(name) ?? sites[0]!, member: memberOf(name) })
   const auditEntry = (what: string): AuditEntry => ({ what, run: run.url, actor: run.actor })
-  const lookAt: Omit<LookTargets, 'members'> = {
+  const targets: Omit<ObservationTargets, 'members'> = {
     // Gateways connect to the desired addresses, so they cannot reach a member at its old one.
     gatewayOf: (name) => (oldAddresses.has(name) ? undefined : gatewayOf(name)),
     siteOf: (name) => byName.get(name),
@@ -275,7 +275,7 @@ export const sshWorld = ({
   return {
     now: () => performance.now(),
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
-    look: (closely) => lookOverSsh({ ...lookAt, members: currentMembers() }, closely),
+    observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
     hashKv: (revision, pace) =>
       queryKeyHashes(
         currentMembers().map(({ name, clientUrl }) => ({
@@ -321,7 +321,7 @@ export const sshWorld = ({
       return found?.works === 'no' ? found.says : undefined
     },
     health: sshHealthHosts(sites, memberOf),
-    lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_WORDS),
+    lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_EXIT_REASON),
     hook: (when, name) => hook(when, memberOf(name)),
     audit: (name, what) => writeAuditEntry(siteOf(name), auditEntry(what)),
     writeGap,

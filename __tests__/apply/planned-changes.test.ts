@@ -176,7 +176,7 @@ const importsOf = (path: string): readonly string[] =>
     ([, names = '']) => names.split(',').map((name) => name.trim().split(' as ')[0] ?? ''),
   )
 
-describe('law 11: what writes to hosts is used by executors of stages alone', () => {
+describe('planned changes only: what writes to hosts is used by executors of stages alone', () => {
   it('every function of src/host/ that runs something there is known for what it does', () => {
     const found = files.filter((path) => path.startsWith('host/')).flatMap((path) => runningIn(textOf(path)))
     expect(found.toSorted()).toEqual([...WRITES, ...READS, ...MARKS, ...USERS_OWN].toSorted())

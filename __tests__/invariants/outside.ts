@@ -26,29 +26,31 @@ export interface Seen extends Outside {
 /** Fewer writes, and a watch has not seen enough to say that nothing was wrong. */
 const MIN_WRITES = { free: 20, pinned: 5 } as const
 
-/** The laws of a roll that went well which this one breaks, a sentence each; empty where it kept them all. */
-export const brokenLaws = (seen: Seen): readonly string[] => LAWS.flatMap((law) => law(seen))
+/** The invariants of a roll that went well which this one breaks, a sentence each; empty where it kept them all. */
+export const brokenInvariants = (seen: Seen): readonly string[] =>
+  INVARIANTS.flatMap((invariant) => invariant(seen))
 
-/** The laws among them that hold whatever became of the run. */
-export const brokenSafety = (seen: Outside): readonly string[] => SAFETY.flatMap((law) => law(seen))
+/** The invariants among them that hold whatever became of the run. */
+export const brokenSafety = (seen: Outside): readonly string[] =>
+  SAFETY.flatMap((invariant) => invariant(seen))
 
-type Law = (seen: Seen) => readonly string[]
+type Invariant = (seen: Seen) => readonly string[]
 type SafetyLaw = (seen: Outside) => readonly string[]
 
-const theRunPassed: Law = ({ result: { exitCode, errors } }) =>
+const theRunPassed: Invariant = ({ result: { exitCode, errors } }) =>
   exitCode === 0 && errors.length === 0 ? [] : [`the run failed: ${errors.join('; ') || exitCode}`]
 
-const theCanaryWrote: Law = ({ result: { outputs } }) => [
+const theCanaryWrote: Invariant = ({ result: { outputs } }) => [
   ...(outputs['failed-writes'] === '0'
     ? []
     : [`the canary counted ${outputs['failed-writes']} failed writes`]),
   ...(Number(outputs['max-write-gap-ms']) > 0 ? [] : ['the canary has no write gap to tell']),
 ]
 
-const noWriteFailed: Law = ({ free: { failed } }) =>
+const noWriteFailed: Invariant = ({ free: { failed } }) =>
   failed.map((why) => `a write of the client that fails over failed: ${why}`)
 
-const enoughWasWritten: Law = ({ free, pinned }) =>
+const enoughWasWritten: Invariant = ({ free, pinned }) =>
   [free, ...pinned].flatMap(({ acknowledged: { length } }, index) => {
     const least = index === 0 ? MIN_WRITES.free : MIN_WRITES.pinned
     const who = index === 0 ? 'that fails over' : `of member ${index - 1}`
@@ -95,7 +97,7 @@ const membersStayedWhoTheyAre: SafetyLaw = ({ samples }) => {
   ]
 }
 
-const restartsWereSeen: Law = ({ samples, restarted }) =>
+const restartsWereSeen: Invariant = ({ samples, restarted }) =>
   restarted.length === 0 || samples.some((of) => downtimes(of).length > 0)
     ? []
     : ['members were restarted and none was seen down: the watch sees nothing']
@@ -121,7 +123,7 @@ export const downtimes = (samples: readonly Sample[]): readonly { from: number; 
       : [{ from: at, to: samples.slice(index).find((later) => later.said !== undefined)?.at ?? Infinity }],
   )
 
-const theLeaderWentLast: Law = ({ leader, restarted }) =>
+const theLeaderWentLast: Invariant = ({ leader, restarted }) =>
   restarted.includes(leader) && restarted.at(-1) !== leader
     ? [`member ${leader} led and was not the last one to be restarted, which was ${restarted.at(-1)}`]
     : []
@@ -133,7 +135,7 @@ const SAFETY: readonly SafetyLaw[] = [
   noTwoWereDown,
 ]
 
-const LAWS: readonly Law[] = [
+const INVARIANTS: readonly Invariant[] = [
   theRunPassed,
   theCanaryWrote,
   noWriteFailed,

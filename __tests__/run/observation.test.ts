@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { clusterLines } from '../../src/run/look.js'
+import { clusterLines } from '../../src/run/observation.js'
 
 it.each([
   ['context deadline exceeded', 'does not answer', 'no cluster answers'],

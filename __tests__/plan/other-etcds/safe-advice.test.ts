@@ -55,7 +55,7 @@ const LAYOUTS = [
   { ...w.desired, layout: { ...w.desired.layout, serviceName: 'etcd-two', serviceUser: 'other' } },
 ]
 
-describe('law: no advice ends an etcd that lives', () => {
+describe('no advice ends an etcd that lives', () => {
   it('whatever is on the hosts, and whatever is asked for', { timeout: 120_000 }, () => {
     let [seen, elsewhere] = [0, 0]
     fc.assert(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { moveLeadership, memberListEditor } from '../../src/apply/world.js'
+import { moveLeadership, memberListEditor } from '../../src/apply/ssh-driver.js'
 import type { Site } from '../../src/host/site.js'
 import type { CommandResult } from '../../src/ssh/port.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
