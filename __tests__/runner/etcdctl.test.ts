@@ -47,6 +47,19 @@ describe('runEtcdctlHere', () => {
       }
     }))
 
+  it('recognizes the status 125 with which uutils 0.0.30 reports a timeout', () =>
+    withFolder(async (folder) => {
+      writeFileSync(join(folder, 'timeout'), '#!/bin/sh\nsleep 0.1\nexit 125\n', { mode: 0o755 })
+      const path = process.env['PATH']
+      process.env['PATH'] = `${folder}:${path}`
+      try {
+        await expect(runEtcdctlHere(['etcdctl'], 50)).rejects.toThrow('did not end within 50 ms')
+        expect((await runEtcdctlHere(['etcdctl'], 60_000)).code).toBe(125)
+      } finally {
+        process.env['PATH'] = path
+      }
+    }))
+
   it('prints nothing about directories on PATH that cannot be searched', () =>
     withFolder(async (folder) => {
       // Unlike missing permissions, a symlink loop also stops root.

@@ -74,7 +74,7 @@ export const expiryProblem = (
     }
   return hasSuccessor
     ? {
-        cause: `${what}, and they do not use the Ca certificate in ca-cert yet`,
+        cause: `${what}, and they do not use the CA certificate in ca-cert yet`,
         next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',
       }
     : {

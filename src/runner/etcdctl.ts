@@ -30,6 +30,9 @@ const KILL_AFTER_S = 2
 /** The exit statuses of coreutils' timeout after it sent SIGTERM or SIGKILL. */
 const TIMED_OUT: readonly number[] = [124, 137]
 
+/** The status for a failure of timeout itself. uutils 0.0.30 also uses it after SIGTERM. */
+const TIMEOUT_FAILED = 125
+
 export const childEnvironment = (env: NodeJS.ProcessEnv): Record<string, string> =>
   Object.fromEntries(
     PASSED_ON.flatMap((name) => {
@@ -62,7 +65,8 @@ export const runEtcdctlHere = async (
   })
   // A killed timeout (it may kill itself together with the command) has no exit code, whatever the types say.
   const killed = typeof exitCode !== 'number'
-  if (TIMED_OUT.includes(exitCode) || (killed && Date.now() - startedAt >= timeoutMs)) {
+  const isLate = Date.now() - startedAt >= timeoutMs
+  if (TIMED_OUT.includes(exitCode) || (isLate && (killed || exitCode === TIMEOUT_FAILED))) {
     throw unfinishedFailure(argv, `it did not end within ${timeoutMs} ms`)
   }
   if (killed) throw unfinishedFailure(argv, 'it was killed')
