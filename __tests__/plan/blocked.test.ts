@@ -112,3 +112,10 @@ it.each([
     `run operation ${plan} again`,
   )
 })
+
+it('an outdated approval has a kind that programs can match', () => {
+  const facts = expect.objectContaining({ kinds: ['plan-not-approved'] })
+  expect(() =>
+    requireExpectedDigest('a'.repeat(64), { operation: 'deploy', expectPlan: 'b'.repeat(64) }),
+  ).toThrow(expect.objectContaining({ facts }))
+})

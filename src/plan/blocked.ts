@@ -35,6 +35,9 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
 const adviceToPlanAgain = (operation: Operation): string =>
   `run operation ${operationWord({ operation, mode: 'plan' })} again, review it, and give its plan-digest`
 
+/** The kind of failure of a run whose plan differs from the one that `expect-plan` approved. */
+export const PLAN_NOT_APPROVED = 'plan-not-approved'
+
 export const requireExpectedDigest = (
   digest: string,
   { operation, expectPlan: expected }: Pick<Desired, 'operation' | 'expectPlan'>,
@@ -47,6 +50,7 @@ export const requireExpectedDigest = (
       'run that stopped half-way has done a part of it',
     state: describeStateBeforeStep(),
     next: adviceToPlanAgain(operation),
+    kinds: [PLAN_NOT_APPROVED],
   })
 }
 
@@ -56,6 +60,7 @@ export const unapprovedStepFailure = (differences: readonly string[], done: Read
     state: describeStateBeforeStep(done),
     next: adviceToPlanAgain('deploy'),
     each: differences,
+    kinds: [PLAN_NOT_APPROVED],
   })
 
 export const blocked = (

@@ -5,7 +5,7 @@ import { OPERATIONS } from '../cluster/operations.js'
 import { Failure } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
 import type { InputName } from '../inputs/table.js'
-import { describeStateBeforeStep } from '../plan/blocked.js'
+import { PLAN_NOT_APPROVED, describeStateBeforeStep } from '../plan/blocked.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { planRetention } from '../plan/stages/retention.js'
@@ -132,7 +132,7 @@ export const requireApproval = async (
 
 /** Rewords a failure that speaks of `expect-plan` for a person who has answered a question instead. */
 const inWordsOfApproval = (error: unknown): unknown =>
-  error instanceof Failure && error.facts.what.includes('expect-plan')
+  error instanceof Failure && error.facts.kinds?.includes(PLAN_NOT_APPROVED)
     ? error.withFacts({
         what: 'the required change is not in the plan that was shown',
         why: error.facts.why && 'the hosts or the cluster have changed since',

@@ -81,7 +81,7 @@ export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Pl
     memberIdentityFindings(desired, member, hostOf(observed, member), true).map((finding) => ({
       about: aboutMembers(member.name),
       ...finding,
-      ...(isSplit && finding.next.includes('move-data') && { next }),
+      ...(isSplit && finding.advice?.set?.['move-data'] !== undefined && { next }),
     })),
   )
   return blockedIfAny('members keep their data in directories that differ from the inputs', findings)
