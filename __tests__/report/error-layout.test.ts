@@ -18,7 +18,7 @@ const shown = (error: unknown): string => {
 }
 
 const finding = (member: string, problem: string, input: string): Finding => ({
-  kind: 'any',
+  kind: 'member-down',
   about: aboutMembers(member),
   problem,
   next: `set ${input} to true`,

@@ -2,6 +2,7 @@ import type { CaStep, EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
 import type { MemberListed } from '../cluster/status/answers.js'
 import type { AdvisedRun } from '../failure.js'
+import type { FindingKind } from './finding-kind.js'
 import type { MemberSetup } from './member-setup.js'
 import { type Stage, membersIn, membersInNewLayout } from './stage.js'
 
@@ -20,8 +21,7 @@ export type About =
 
 /** A problem that must be fixed before the first change. All findings are reported together. */
 export interface Finding {
-  /** The stable kebab-case name of the rule that found it. It stays the same when the sentences change. */
-  readonly kind: string
+  readonly kind: FindingKind
   readonly about: About
   /** The problem, one clause. */
   readonly problem: string

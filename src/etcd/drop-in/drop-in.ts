@@ -41,6 +41,7 @@ import {
 import { rejectedSettingFindings } from '../validation/validate.js'
 import { configDefaultsFor } from './config-defaults.js'
 import { listenerEdits } from './local-listener.js'
+import type { Obstacle } from './obstacle.js'
 import {
   DROP_IN_HEAD,
   type DropInRequests,
@@ -64,12 +65,6 @@ export interface DropInFiles {
   readonly dropIn: string
   /** The copy of the config file. It may hold secrets, so only root and the member may read it. */
   readonly config?: string
-}
-
-interface Obstacle {
-  readonly kind: string
-  readonly problem: string
-  readonly next: string
 }
 
 type RequestInput = 'etcd-args' | 'metrics-urls' | 'local-http-listener'
@@ -218,10 +213,12 @@ const moveEditsToConfigCopy = (
   const keyless = edits.set.flatMap((flag) => {
     const why = whyNotInConfigFile(flag, version)
     const problem = `it reads only ${path}, and --${flag.name} ${why}`
-    return why === undefined ? [] : [{ kind: 'flag-has-no-key', problem, next: `change etcd-args${orElse}` }]
+    return why === undefined
+      ? []
+      : [{ kind: 'flag-has-no-key' as const, problem, next: `change etcd-args${orElse}` }]
   })
   const unreadable = {
-    kind: 'config-file-unreadable',
+    kind: 'config-file-unreadable' as const,
     problem: `${path} cannot be read, or is not plain YAML or JSON`,
     next: 'make it readable for the member, and write its values without anchors',
   }
@@ -253,7 +250,7 @@ const execStartFindings = (
   return execStartFlags(start, line)
     .filter(({ name, from }) => removed.includes(name) && (from === 'expansion' || !written.has(name)))
     .map(({ name }) => ({
-      kind: 'flag-from-variable',
+      kind: 'flag-from-variable' as const,
       problem: `--${name} must be removed, but comes from a variable in ExecStart= of ${line.path}`,
       next: 'remove it there, and restart the member',
     }))
@@ -264,7 +261,13 @@ const dropInUnknownFlagFindings = ({ set }: Edits, { version }: DropInSpec): rea
     const why = whyFlagUnknown(version, flag)
     return why === undefined
       ? []
-      : [{ kind: 'flag-unknown-to-release', problem: `--${flag.name} ${why}`, next: 'change etcd-args' }]
+      : [
+          {
+            kind: 'flag-unknown-to-release' as const,
+            problem: `--${flag.name} ${why}`,
+            next: 'change etcd-args',
+          },
+        ]
   })
 
 /** A member with data ignores these flags, which other tools rewrite whenever members change. */
@@ -327,7 +330,7 @@ const riskyUnitChangeFindings = (
     .filter((name) => FLAG_CATALOGUE.get(name)?.owner !== undefined || name === 'force-new-cluster')
     .filter((name) => name !== 'listen-metrics-urls' && name !== 'listen-client-urls')
     .map((name) => ({
-      kind: 'changed-below-drop-in',
+      kind: 'changed-below-drop-in' as const,
       problem: `--${name} in ${config?.path ?? line.path} has changed since ${DROP_IN} was written, and is not in effect`,
       next: `undo that change, or make it in ${config ? CONFIG_COPY : DROP_IN} too and restart the member`,
     }))

@@ -17,7 +17,10 @@ export const listenerEdits = (flags: readonly EtcdFlag[], wanted?: boolean, orEl
   if (port === undefined || (wanted && taken !== undefined)) {
     const why = taken ? `it already listens at ${taken}` : 'no other client port of it is known'
     const problem = `local-http-listener cannot be applied, because ${why}`
-    return { set: [], findings: [{ kind: 'listener-taken', problem, next: `leave it out${orElse}` }] }
+    return {
+      set: [],
+      findings: [{ kind: 'listener-taken' as const, problem, next: `leave it out${orElse}` }],
+    }
   }
   const value = [...others, ...(wanted ? [`http://127.0.0.1:${port}`] : [])].join(',')
   return { set: [{ name, value }], findings: [] }

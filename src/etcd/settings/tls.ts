@@ -74,7 +74,7 @@ export const certificateNameFindings = (args: Flags, now: Flags, next: Flags) =>
   if (!isNew || (!isPlain && lastFlag(next, 'trusted-ca-file'))) return []
   return [
     {
-      kind: 'certificate-names-without-tls',
+      kind: 'certificate-names-without-tls' as const,
       problem: isPlain
         ? "serves plain HTTP, where --client-cert-auth would let anybody act under the member's name"
         : 'trusts no CA for clients, so --client-cert-auth would lock all of them out',

@@ -118,7 +118,7 @@ export const rejectedSettings = ({ version, settings }: MemberStart): readonly R
 export const rejectedSettingFindings = (
   planned: MemberStart,
   running: MemberStart,
-): readonly (Objection & { readonly kind: string })[] => {
+): readonly (Objection & { readonly kind: 'flag-value-rejected' })[] => {
   // A downgrade has its own finding for a feature gate that the older release lacks.
   const isLostInDowngrade = ({ flags: [name] }: RejectedFlag): boolean =>
     compareMinors(planned.version, running.version) < 0 &&

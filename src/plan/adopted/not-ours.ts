@@ -85,7 +85,7 @@ export const planContainers = (
   if (members.length === 0) return undefined
   const versions = cluster?.statuses?.map(({ version }) => version) ?? []
   const inputs = inputsAskingForChange(asked, observed).map((input) => ({
-    kind: 'changes-container',
+    kind: 'changes-container' as const,
     about: aboutInput(input),
     problem: 'asks for a change of the members',
     next: 'make it match the cluster, or leave it out',
@@ -119,12 +119,12 @@ export const refusalOfIncompleteAdopted = (desired: Desired, observed: Observed)
       const problem = `has ${adopted.units[0]?.path}, and no data in ${layout.dataDir}`
       const next =
         'bring its disk back (is it mounted?), or restore a snapshot; for a new cluster, uninstall that service first'
-      return { kind: 'adopted-without-data', about, problem, next }
+      return { kind: 'adopted-without-data' as const, about, problem, next }
     }
     if (adopted || !layout.adopted || !hasMemberData) return []
     const problem = `holds data in ${layout.dataDir}, but none of its services advertises ${member.peerUrl}`
     return {
-      kind: 'adopted-without-unit',
+      kind: 'adopted-without-unit' as const,
       about,
       problem,
       ...(!allFitOwnLayout(observed.hosts)

@@ -83,7 +83,7 @@ const contentFindings = (desired: Desired, host: HostObserved): readonly HostFin
 }
 
 export const reachabilityFindings = (members: readonly Member[], { links }: Observed): readonly Finding[] =>
-  links.flatMap(({ from, to, outcome, reason }) => {
+  links.flatMap(({ from, to, outcome, reason }): Finding | readonly Finding[] => {
     const member = members.find(({ name }) => name === to)
     if (outcome !== 'failed' || member === undefined || !members.some(({ name }) => name === from)) return []
     if (from === to) {

@@ -6,6 +6,7 @@ import { logDirectory, unitName } from '../../cluster/places.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { runningSettings, type Settings, unitSettings } from '../../etcd/settings/settings.js'
 import { unitRequiresWal, isOurUnit } from '../../etcd/unit/unit.js'
+import type { FindingKind } from '../finding-kind.js'
 import {
   dormantOthers,
   conflictsWithMember,
@@ -43,11 +44,11 @@ export interface Evidence {
   readonly next?: string | undefined
   readonly advice?: Finding['advice'] | undefined
   /** The kind of its finding, if more is known than `FINDING_KINDS` says. */
-  readonly findingKind?: string
+  readonly findingKind?: FindingKind
 }
 
 /** The kind of the finding that reports each kind of evidence. */
-export const FINDING_KINDS: Readonly<Record<Evidence['kind'], string>> = {
+export const FINDING_KINDS: Readonly<Record<Evidence['kind'], FindingKind>> = {
   bare: 'no-data',
   marked: 'prepared-without-data',
   started: 'data-of-this-bootstrap',

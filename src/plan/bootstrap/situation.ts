@@ -7,6 +7,7 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 import { count } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
 import { deletedDataFindings } from '../checks/database.js'
+import type { FindingKind } from '../finding-kind.js'
 import { othersBeforeBootstrap, holdsDataOfUnit } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
@@ -29,7 +30,7 @@ interface HostState {
 }
 
 interface UnusableData {
-  readonly kind: string
+  readonly kind: FindingKind
   readonly clause: string
   readonly next?: string
 }
@@ -260,7 +261,7 @@ const unfitNewHosts = (
       ...entry,
       clause,
       next: adviceOnFormerMember(layoutOf(desired, { name: entry.member })),
-      findingKind: 'data-of-other-cluster',
+      findingKind: 'data-of-other-cluster' as const,
     }
   })
   return mixedSituation(

@@ -121,7 +121,7 @@ export const judgeQuorum = (
     findings: [
       ...(!held
         ? down.map((change) => ({
-            kind: 'no-quorum',
+            kind: 'no-quorum' as const,
             about: aboutMembers(change.member.name),
             problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
             down: true,
@@ -133,7 +133,7 @@ export const judgeQuorum = (
         : []),
       ...(tolerance > 0 && held && running.some((change) => !change.down)
         ? waiting.map((change) => ({
-            kind: 'restart-while-member-down',
+            kind: 'restart-while-member-down' as const,
             about: aboutMembers(change.member.name),
             problem: `${downClause(change)}, and no member is restarted while another one is down`,
             next: 'check its journal and bring it back first',
@@ -144,7 +144,7 @@ export const judgeQuorum = (
         ? waiting
             .filter((change) => change.renew.length === 0 || down.length > 1)
             .map((change) => ({
-              kind: 'renewal-while-member-down',
+              kind: 'renewal-while-member-down' as const,
               about: aboutMembers(change.member.name),
               problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
               next: 'check its journal and bring it back first',

@@ -7,6 +7,7 @@ import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { listensForPeersOf, serviceSettings } from '../../etcd/settings/settings.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
+import type { FindingKind } from '../finding-kind.js'
 import { type HostFinding, when } from '../findings.js'
 import {
   conflictsWithMember,
@@ -31,7 +32,7 @@ export const memberIdentityFindings = (
   ...identityFlagFindings(desired, member, host, listed),
   ...serviceUserFindings(desired, host),
   ...conflictingEtcds(desired, member, host).map(({ clause, next, advice }) => ({
-    kind: 'other-etcd',
+    kind: 'other-etcd' as const,
     problem: clause,
     next,
     ...(advice && { advice }),
@@ -86,7 +87,7 @@ const identityFlagFindings = (
   return changedIdentityFlags(desired, member, host)
     .filter(({ flag }) => flag !== PEER_URL || !(listed || listensAtPeerUrl(member, host)))
     .map(({ flag, from, to }) => ({
-      kind: 'identity-flag-differs',
+      kind: 'identity-flag-differs' as const,
       problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${IDENTITY_FLAGS[flag].input})`,
       next: IDENTITY_FLAGS[flag].next(desired, host),
       ...(IDENTITY_FLAGS[flag].next === adviceToMoveOrKeep && { advice: { set: { 'move-data': 'true' } } }),
@@ -183,7 +184,7 @@ export const foreignDataFindings = (
   if (cluster === undefined || !host.hasMemberData) return []
   const listed = listedAt(cluster, member.peerUrl)
   const stopped = host.service.activeState !== 'active'
-  const report = (kind: string, why: string, next: string): readonly HostFinding[] => [
+  const report = (kind: FindingKind, why: string, next: string): readonly HostFinding[] => [
     {
       kind,
       problem: `holds data in ${layout.dataDir}, but ${why}`,

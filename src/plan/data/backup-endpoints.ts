@@ -11,6 +11,7 @@ import { judgeClusterHealth } from '../../health/evaluate.js'
 import { describeEndpoint, type EndpointHealth, type HealthVerdict } from '../../health/verdict.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
+import { type FindingKind, healthRuleKind } from '../finding-kind.js'
 import { ABOUT_CLUSTER, type Finding, type Plan } from '../plan.js'
 import { followerFirst } from '../stages/change.js'
 import { agreeingMajority, divergenceWarnings, restoreReleaseWarnings } from './backup.js'
@@ -106,7 +107,7 @@ const endpointFindings = (
   { verdict, cluster, denial }: BackupAtEndpoints,
   hasSource: boolean,
 ): readonly Finding[] => {
-  const finding = (kind: string, problem: string, next = ''): Finding => ({
+  const finding = (kind: FindingKind, problem: string, next = ''): Finding => ({
     kind,
     about: ABOUT_CLUSTER,
     problem,
@@ -116,8 +117,12 @@ const endpointFindings = (
   return [
     ...verdict.problems.flatMap(({ kind, text }) => {
       if (kind === 'cluster')
-        return finding(kind, text, 'list the endpoints of one cluster, and check expect-cluster-id')
-      return hasSource || kind === 'alarm' ? [] : finding(kind, text, advice)
+        return finding(
+          healthRuleKind(kind),
+          text,
+          'list the endpoints of one cluster, and check expect-cluster-id',
+        )
+      return hasSource || kind === 'alarm' ? [] : finding(healthRuleKind(kind), text, advice)
     }),
     ...alarmFindings({
       ...cluster,

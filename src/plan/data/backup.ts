@@ -202,7 +202,7 @@ export const snapshotClusterFindings = (
   purpose = PURPOSE,
 ): readonly Finding[] => [
   ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
-    kind: 'several-clusters',
+    kind: 'several-clusters' as const,
     about: aboutMembers(member),
     problem: `belongs to ${clusterNamed(clusterId)}, and the others to ${clusterNamed(cluster.clusterId)}`,
     next: 'list only the members of one cluster in hosts',

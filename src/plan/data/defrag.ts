@@ -48,7 +48,12 @@ export const wholeClusterFindings = (
   const denied = authenticationFindings(observed, work)
   if (cluster === undefined) {
     const next = 'check the services on the hosts (operation: health shows more), or check hosts'
-    const mute = { kind: 'no-member-answers', about: ABOUT_CLUSTER, problem: 'no member answers', next }
+    const mute = {
+      kind: 'no-member-answers' as const,
+      about: ABOUT_CLUSTER,
+      problem: 'no member answers',
+      next,
+    }
     return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed, done)]
   }
   return [
@@ -70,7 +75,7 @@ export const wholeClusterFindings = (
     ...silentFindings(desired, observed, done),
     // While a member is out of service, the others must be able to work without it.
     ...membersWithOutdatedList(observed).map(({ member, says }) => ({
-      kind: 'old-members',
+      kind: 'old-members' as const,
       about: aboutMembers(member),
       problem: says,
       next: OLD_MEMBERS_ADVICE,
@@ -111,7 +116,7 @@ const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly
       ? `its database is full: ${inMebibytes(dbSize)}${quota === Infinity ? '' : ` of a quota of ${inMebibytes(quota)}`}`
       : 'is no longer a member, but its alarm is still raised'
     return {
-      kind: 'database-full',
+      kind: 'database-full' as const,
       about: aboutMembers(name),
       problem: `${cause}, and the cluster accepts no writes (the alarm NOSPACE)`,
       next: 'run defrag with recover-space: true, which compacts the history, defragments every member and disarms the alarm; plan-defrag with the same input shows the steps first',
@@ -136,7 +141,7 @@ const silentFindings = (
       const state = hosts.find(({ member }) => member === name)?.service.activeState ?? 'unknown'
       const why = silent.find(({ member }) => member === name)?.reason
       return {
-        kind: 'member-down',
+        kind: 'member-down' as const,
         about: aboutMembers(name),
         problem:
           state === 'active'

@@ -166,7 +166,7 @@ const clusterIdToDestroy = (found: readonly MemberToDestroy[], confirm: string):
 const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Finding[] =>
   withSubject(aboutMembers(one.member), [
     ...one.fixed.map((path) => ({
-      kind: 'destroy-fixed-data',
+      kind: 'destroy-fixed-data' as const,
       problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
       next: 'correct that, or stop the member and remove its data manually',
     })),
@@ -215,7 +215,7 @@ const unlistedMemberFindings = (
     .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes(urlHostname(url))))
     .filter(({ id, name }) => !destroy?.gone.some((gone) => gone === name || gone === id))
     .map((row) => ({
-      kind: 'destroy-unlisted',
+      kind: 'destroy-unlisted' as const,
       about: { kind: 'listed', row },
       problem: 'is a member, but is not in hosts',
       next: `add it to hosts or, if its host is permanently lost, add ${row.name || row.id} to gone-members`,

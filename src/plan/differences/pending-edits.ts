@@ -96,7 +96,7 @@ export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[]
       next: 'undo those edits, or check them and first run operation: restart, which applies them one member at a time',
     }),
     ...missing.map(({ file, by }) => ({
-      kind: 'environment-file-missing',
+      kind: 'environment-file-missing' as const,
       problem: `there is no ${file}, which ${by} needs to start it`,
       next: 'restore that file',
     })),

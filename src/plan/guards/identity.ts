@@ -64,7 +64,7 @@ export const refusalOfForeignWork = (
       (unprovenSwitch === other && finishes('authentication-switch'))
     if (!wouldChange) return []
     return {
-      kind: 'unexpected-cluster',
+      kind: 'unexpected-cluster' as const,
       about: aboutMembers(member),
       problem: `has the data and an unfinished change of ${clusterNamed(other)}, not of ${clusterNamed(own)}`,
       next: 'remove it from hosts, and finish that change with a deploy of its own cluster',

@@ -1,6 +1,7 @@
 /** The kinds of work that an interrupted run can leave on a host, and the refusals that they cause. */
 import type { Operation } from '../../cluster/operations.js'
 import { blockedIfAny } from '../blocked.js'
+import type { FindingKind } from '../finding-kind.js'
 import type { HostFinding } from '../findings.js'
 import { aboutMembers, type BlockedPlan, DEPLOY_FIRST } from '../plan.js'
 import type { GuardedHost, GuardedState } from './state.js'
@@ -20,7 +21,7 @@ export type BlockingWork = TimedWork | 'restore'
 export type UnfinishedWork = BlockingWork | 'bootstrap' | 'downgrade' | 'user-change' | 'stopped-dependents'
 
 /** Finding kinds are public, and `restore` and `destroy` were released with the second spelling. */
-const unconfirmedKind = (operation: Operation): string =>
+const unconfirmedKind = (operation: Operation): FindingKind =>
   operation !== 'restore' && operation !== 'destroy' ? 'unconfirmed-change' : 'change-unconfirmed'
 
 const DETECTORS: Readonly<

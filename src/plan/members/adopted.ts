@@ -162,7 +162,7 @@ const planJoinUnderExistingUnit = (
     ...whyFilesCannotJoin(desired, observed, host, joiner),
   ]
   const findings = reasons.map((why) => ({
-    kind: 'unit-unfit-to-join',
+    kind: 'unit-unfit-to-join' as const,
     problem: `cannot join under ${units[0]?.path}, because ${why}`,
     next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
   }))
@@ -277,7 +277,7 @@ export const unprovenMemberFindings = (observed: Observed, members: readonly Mem
     const row = cluster && listedAt(cluster, member.peerUrl)
     if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId)) return []
     return {
-      kind: 'member-not-proven',
+      kind: 'member-not-proven' as const,
       about: aboutMembers(member.name),
       problem: `the data in ${adopted.layout.dataDir} does not show that it is the member at ${member.peerUrl} of ${clusterNamed(cluster?.clusterId)}`,
       next: 'check its line in hosts, and choose the cluster with service-name or peer-port',

@@ -253,7 +253,7 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
   const program = pathFactAt(host, layout.adopted.program)
   const findings = [
     ...whyNotCopyable(request).map((why) => ({
-      kind: 'model-not-copyable',
+      kind: 'model-not-copyable' as const,
       problem: `cannot be set up like ${model.member.name}, because ${why}`,
       next: `add it with the tool that set up the others${fitsOwnLayout(model.host) ? ', or first deploy with layout set to own' : ''}`,
     })),
@@ -268,7 +268,7 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
     ...prerequisitePaths(model.host)
       .filter((path) => pathFactAt(host, path) === undefined)
       .map((path) => ({
-        kind: 'prerequisite-missing',
+        kind: 'prerequisite-missing' as const,
         problem: `has no ${path}, which ${model.member.name} needs to start`,
         next: 'put that file there',
       })),

@@ -75,7 +75,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
   const why = survivor && whyNotForceable(survivor)
   const findings = [
     ...moved.map(({ member, row }) => ({
-      kind: 'adopted-member-moves',
+      kind: 'adopted-member-moves' as const,
       about: aboutMembers(member.name),
       problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
       ...(allFitOwnLayout(observed.hosts)
@@ -87,7 +87,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
     ...(survivor && why
       ? [
           {
-            kind: 'adopted-not-forceable',
+            kind: 'adopted-not-forceable' as const,
             about: aboutMembers(survivor.member),
             problem: `cannot be started with force-new-cluster under its adopted unit, because ${why}`,
             next: 'rebuild it by hand (docs/existing-clusters.md#rebuild-from-one-member), or restore a snapshot',

@@ -234,7 +234,7 @@ export const joinSourceFindings = (
       ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.known ?? [])
       : !skipsSourceCheck(desired.etcd.args)
     if (route === undefined || names.length === 0 || !isChecked) return []
-    const finding = { kind: 'source-address-not-in-certificate', problem: rejectionOf(route) }
+    const finding = { kind: 'source-address-not-in-certificate' as const, problem: rejectionOf(route) }
     if (desired.layouts)
       return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }]
     const [unasked] = sourceFindings(desired, observed, member, coming)

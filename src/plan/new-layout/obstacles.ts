@@ -290,7 +290,7 @@ const renameObstacles = (
       advice: { set: { 'service-name': adopted.layout.serviceName } },
     }),
     ...localDropIns(adopted).map(({ path }) => ({
-      kind: 'drop-in-left-behind',
+      kind: 'drop-in-left-behind' as const,
       problem: `${path} would no longer apply to it`,
       next: `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
     })),

@@ -21,7 +21,7 @@ export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | un
   const names = members.map(({ name }) => name)
   if (force === undefined || names.includes(force.member)) return undefined
   const finding = {
-    kind: 'survivor-unknown',
+    kind: 'survivor-unknown' as const,
     about: aboutInput('force-new-cluster'),
     problem: `names ${force.member}, which is not a member in hosts`,
     next: `set it to one of ${names.join(', ')}, or remove it`,
@@ -127,14 +127,14 @@ export const otherMemberFindings = (
   { missing, unstarted, possibleMembers, others, unread, answering }: Survivors,
 ): readonly Finding[] => [
   ...answering.map((name) => ({
-    kind: 'unlisted-member-answers',
+    kind: 'unlisted-member-answers' as const,
     about: aboutMembers(name),
     problem:
       'is not listed in hosts, and something answers at its peer address: it is not gone, and may have a quorum with others',
     next: 'add its host to hosts; if something else answers there, stop that',
   })),
   ...unread.map((name) => ({
-    kind: 'data-unreadable',
+    kind: 'data-unreadable' as const,
     about: aboutMembers(name),
     problem: 'holds data of a member that could not be read, and may be the most recent',
     next: 'run again; if the data is damaged, move it aside on that host first',
@@ -148,13 +148,13 @@ export const otherMemberFindings = (
         !observed.hosts.some(({ member }) => member === name),
     )
     .map((name) => ({
-      kind: 'member-may-return',
+      kind: 'member-may-return' as const,
       about: aboutMembers(name),
       problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
       next: 'add its host to hosts; if it is permanently lost, list it in gone-members',
     })),
   ...others.map(({ member, of }) => ({
-    kind: 'data-of-other-cluster',
+    kind: 'data-of-other-cluster' as const,
     about: aboutMembers(member),
     problem: `holds data of a different cluster, ${clusterNamed(of.clusterId)}`,
     next: 'leave its host out of hosts',
@@ -173,7 +173,7 @@ export const otherMemberFindings = (
     const rest = dormantEvidence(desired, observed, member)
     return rest === undefined
       ? []
-      : [{ kind: 'other-etcd', about, problem: rest.clause, next: rest.next ?? next }]
+      : [{ kind: 'other-etcd' as const, about, problem: rest.clause, next: rest.next ?? next }]
   }),
 ]
 

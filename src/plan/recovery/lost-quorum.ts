@@ -33,12 +33,14 @@ export const recoveryOptions = (
   const second = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`
   return [
     losslessOption(standing),
-    ...(ahead ? [{ ...ahead, kind: 'option-restore-database', next: `${second}: ${ahead.next}` }] : []),
+    ...(ahead
+      ? [{ ...ahead, kind: 'option-restore-database' as const, next: `${second}: ${ahead.next}` }]
+      : []),
     ...(best === undefined || ahead
       ? []
       : [
           {
-            kind: 'option-force-new-cluster',
+            kind: 'option-force-new-cluster' as const,
             about: aboutMembers(best.member),
             problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
             next: `${second}: ${howToRebuild(best.member, standing, observed)}`,

@@ -36,20 +36,20 @@ export const unsafeStartFindings = (
   const unknown = membersUnknownToOthers(standing)
   return [
     ...others.map(({ member, of }) => ({
-      kind: 'data-of-other-cluster',
+      kind: 'data-of-other-cluster' as const,
       about: aboutMembers(member),
       problem: `has data of a different cluster, ${clusterNamed(of.clusterId)}, and the other hosts have data of ${clusterNamed(clusterId)}`,
       next: 'leave its host out of hosts',
     })),
     ...answering.map((name) => ({
-      kind: 'unlisted-member-answers',
+      kind: 'unlisted-member-answers' as const,
       about: aboutMembers(name),
       problem:
         'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
       next: 'add its host to hosts, so that it can be queried; if something else answers there, stop that',
     })),
     ...unknown.map((name) => ({
-      kind: 'data-of-unstarted-member',
+      kind: 'data-of-unstarted-member' as const,
       about: aboutMembers(name),
       problem:
         'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',

@@ -82,7 +82,7 @@ const missingPathFindings = (
   ...missing
     .filter((path) => hasMemberData || ![layout.dataDir, layout.walDir].includes(path))
     .map((path) => ({
-      kind: 'file-missing',
+      kind: 'file-missing' as const,
       problem: `there is no ${path}, which it needs to start`,
       next: 'restore it, or correct the input that sets its directory',
     })),
@@ -172,7 +172,7 @@ const fleetingFindings = ({ fleeting }: BootFacts): readonly HostFinding[] =>
   groupBy(fleeting, ({ kind, place }) => `${kind} ${place}`).map((alike) => {
     const [where, next] = FLEETING_WORDS[alike[0].kind](alike[0].place)
     const paths = [...new Set(alike.map(({ path }) => path))].join(', ')
-    return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next }
+    return { kind: 'lost-at-boot' as const, problem: `needs ${paths} on ${where}`, next }
   })
 
 /** Reports a host whose reboot would end the run itself, or its way to all hosts. */

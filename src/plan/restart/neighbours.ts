@@ -29,7 +29,7 @@ export const neighbourFindings = (
   const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits)
   return [
     ...shared.sort().map((names) => ({
-      kind: 'members-share-host',
+      kind: 'members-share-host' as const,
       about: aboutMembers(...names),
       problem: 'have the same boot ID, so one reboot would stop them together',
       next: 'give each member a machine of its own, or use operation restart',
@@ -38,7 +38,7 @@ export const neighbourFindings = (
       dormantEtcd
         .filter(({ name, enabled }) => enabled && affected.includes(name))
         .map(({ name }) => ({
-          kind: 'other-cluster-member-down',
+          kind: 'other-cluster-member-down' as const,
           about: aboutMembers(member),
           problem: `${listUnits([name])} is down there, and its cluster would lose a further member with a reboot`,
           next: 'start it, or disable it if it is no longer a member',

@@ -102,7 +102,7 @@ const absentServiceFindings = (desired: Desired, { hosts }: Observed): readonly 
   hosts
     .filter(({ service }) => service.loadState === 'not-found')
     .map(({ member }) => ({
-      kind: 'no-service',
+      kind: 'no-service' as const,
       about: aboutMembers(member),
       problem: `it has no service ${layoutOf(desired, { name: member }).serviceName}`,
       next: 'if its member is not set up yet, run deploy; otherwise check hosts and service-name',
@@ -160,13 +160,19 @@ const turnFindings = (
       frozenHosts(observed).map(({ member }) => member),
     ),
     ...fullDatabases(observed).map((name) => ({
-      kind: 'near-quota',
+      kind: 'near-quota' as const,
       about: aboutMembers(name),
       problem: 'its database holds 80 % or more of its quota',
       next: NEAR_QUOTA_ADVICE,
     })),
     ...(obstacle
-      ? [{ ...obstacle, kind: 'raft-snapshots-needed', problem: `${obstacle.problem}; and ${owed?.reason}` }]
+      ? [
+          {
+            ...obstacle,
+            kind: 'raft-snapshots-needed' as const,
+            problem: `${obstacle.problem}; and ${owed?.reason}`,
+          },
+        ]
       : []),
     ...when(faultTolerance(members.length) === 0 && !roll.allowDowntime, {
       kind: 'downtime-not-allowed',

@@ -189,7 +189,7 @@ export const certificateFindings = (
     const need = differences.find(({ aspect }) => TLS_ASPECTS.includes(aspect))
     if (need === undefined) return []
     return {
-      kind: 'certificate-needed',
+      kind: 'certificate-needed' as const,
       about: aboutMembers(member.name),
       problem: `needs a new certificate: ${need.detail}`,
       next: other
@@ -314,13 +314,13 @@ const restoreFolderFindings = (
         : 'the members have different directories: first deploy with move-data; if the cluster cannot run, stop etcd on this host, leave it out of hosts and list its member in gone-members',
     }),
     ...fixed.map((path) => ({
-      kind: 'data-not-renamable',
+      kind: 'data-not-renamable' as const,
       problem: `${path} is a link or a mount point, so it cannot be renamed`,
       next: `mount or link that disk at ${folderOf(path)} instead, or restore to other hosts`,
     })),
     // A restore creates and corrects the directories of our own layout.
     ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
-      kind: 'not-writable',
+      kind: 'not-writable' as const,
       problem: `the user ${serviceUser} cannot write to ${path}`,
       next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${path} there`,
     })),

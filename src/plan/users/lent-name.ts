@@ -76,7 +76,7 @@ export const judgeLentNames = (
   if (seen.isOn && issued.length > 0) {
     const names = issued.map(({ name }) => name).join(', ')
     const finding = {
-      kind: 'members-name-lent',
+      kind: 'members-name-lent' as const,
       about: aboutInput('client-certificates'),
       problem: `the certificate for ${names} would have no common name (CN), so etcd's JSON gateway would let it act as the members' user ${lent.map(showName).join(', ')} without a password`,
       next: `remove ${names} from client-certificates until you have done this: ${next}`,

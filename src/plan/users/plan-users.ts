@@ -189,7 +189,7 @@ const missingProgramFindings = (
 const refusalOfUnreadUsers = (observed: Observed): BlockedPlan => {
   const denied = authenticationFindings(observed, 'read and change users')
   const unread = {
-    kind: 'users-unread',
+    kind: 'users-unread' as const,
     about: ABOUT_CLUSTER,
     problem: `its users cannot be read: ${observed.usersUnread ?? 'no member answers'}`,
     next: 'check it with operation health, then run again',

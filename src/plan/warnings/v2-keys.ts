@@ -111,7 +111,7 @@ const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Obse
     return { ...plan, clientEffects: [...(plan.clientEffects ?? []), effect] }
   }
   const finding = {
-    kind: 'v2-switched-off',
+    kind: 'v2-switched-off' as const,
     about: aboutMembers(...members),
     problem: `would no longer serve ${keys}`,
     next: `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
