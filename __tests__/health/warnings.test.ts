@@ -70,7 +70,7 @@ it('names a member that serves clients without TLS', () => {
 it('names a cluster version below the releases, unless the run may just have changed them', () => {
   const held = withStatus(0, { storageVersion: '3.5.0' })
   expect(warnings({}, held)).toEqual([
-    'the cluster version stays at 3.5, below the release of etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3: it rises once all members are up and run that minor, and no downgrade is enabled; deploy the version that all should run',
+    'the cluster version is still 3.5, but a newer release runs on etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3: deploy the version that all members should run; etcd raises the cluster version once all members are up and run the same minor release',
   ])
   expect(warnings({ changesRelease: true }, held)).toEqual([])
 })

@@ -147,7 +147,7 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
     await killAt('restart etcd')
     expect(await states()).toEqual(HOSTS.map(() => `${V36} 3.5.0 enabled`))
     const health = await cluster.go(V36, { operation: 'health' })
-    expect(health.warnings.join('\n')).toMatch(/downgrade to etcd 3\.5\.0 is enabled.*stays at 3\.5/)
+    expect(health.warnings.join('\n')).toMatch(/downgrade to etcd 3\.5\.0 is enabled.*is still 3\.5/)
     passed(await goWithoutVersion())
     await expectSettledOn(V36)
   })

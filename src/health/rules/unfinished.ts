@@ -6,7 +6,7 @@ export const CLUSTER_VERSION: HealthRule = {
   title: 'No upgrade or downgrade is unfinished',
   evaluate: ({ state: { downgradeTo, heldAt, endpoints }, changesRelease }) => {
     const ahead = endpoints.filter(({ version }) => version !== '' && minorOf(version) !== heldAt)
-    const held = `the cluster version stays at ${heldAt}, below the release of ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`
+    const held = `the cluster version is still ${heldAt}, but a newer release runs on ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`
     const finding = { kind: 'cluster-version', severity: 'warning', members: [] } as const
     if (downgradeTo !== undefined) {
       const cause = `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${held}`}`
@@ -15,7 +15,7 @@ export const CLUSTER_VERSION: HealthRule = {
       return [{ ...finding, cause, next }]
     }
     const next =
-      'it rises once all members are up and run that minor, and no downgrade is enabled; deploy the version that all should run'
+      'deploy the version that all members should run; etcd raises the cluster version once all members are up and run the same minor release'
     return heldAt === undefined || changesRelease ? [] : [{ ...finding, cause: held, next }]
   },
 }
