@@ -209,7 +209,7 @@ test('without a JSON gateway, commits are measured with etcdctl, and the log say
   const overSsh = { ...(await lab.inputs([4], VERSION)), operation: 'health', 'commit-probe': '3' }
   for (const result of [await health([4], { 'commit-probe': '3' }), await run(overSsh, cache.options)]) {
     passed(result)
-    expect(result.log).toMatch(/measured with etcdctl, .*JSON gateway .*off/)
+    expect(result.log).toMatch(/measured with etcdctl, .*JSON gateway .*disabled/)
     expect(Object.keys(JSON.parse(result.outputs['commit-latencies'] ?? '') as object)).toEqual([urlOf(4)])
   }
 })
