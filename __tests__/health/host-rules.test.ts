@@ -174,6 +174,13 @@ describe('the host rules', () => {
     ])
   })
 
+  it('report the exit reason during the first automatic restart', () => {
+    const retrying = { unit: 'ActiveState=activating SubState=start NRestarts=1', rows: [EXIT] }
+    expect(hostFindings(retrying, DOWN)).toMatchObject([
+      { cause: expect.stringContaining('exited with status'), next: expect.stringContaining('reset-failed') },
+    ])
+  })
+
   it('give the advice on a crash loop that is read between two crashes', () => {
     const verdict = withSecond({ unit: 'NRestarts=1', rows: ['restarts|1', EXIT] }, DOWN)
     expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('operation: plan')

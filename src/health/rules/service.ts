@@ -29,13 +29,18 @@ export const SERVICE_RUNNING = memberRule({
 const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput): boolean =>
   activeState === 'activating' && members.some(({ health }) => health.healthy)
 
+/** A manual start resets the counter, so any start with restarts on record follows a crash. */
+const isDownAfterCrash = (service: ServiceSignals): boolean =>
+  hasCrashed(service) || (service.activeState === 'activating' && service.restarts > 0)
+
 const stoppedCause = (member: string, service: ServiceSignals): string => {
   const unit = `${service.name}.service on ${member}`
   if (service.startRefused === 'assert') return `an assertion of ${unit} has failed`
-  if (service.activeState === 'activating' && !hasCrashed(service)) return `${unit} has not finished starting`
+  if (service.activeState === 'activating' && !isDownAfterCrash(service))
+    return `${unit} has not finished starting`
   const why = describeServiceDown(member, service.name, service, service.lastExit) || `${unit} has exited`
   if (service.startRefused) return `${why}, because a condition of the unit is not met`
-  if (!hasCrashed(service)) return why
+  if (!isDownAfterCrash(service)) return why
   const restarts = count(service.restarts, 'automatic restart')
   if (service.activeState !== 'failed')
     return `${why}, and systemd is restarting it${service.restarts > 0 ? ` (${restarts} so far)` : ''}`
@@ -52,9 +57,9 @@ const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleI
   if (loadState === 'masked') return `run systemctl unmask ${name} and systemctl start ${name} on ${member}`
   if (service.startRefused)
     return `systemctl status ${name} on ${member} shows what the unit requires to start`
-  if (service.activeState === 'activating' && !hasCrashed(service))
+  if (service.activeState === 'activating' && !isDownAfterCrash(service))
     return `journalctl -u ${name} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; operation: plan shows what a deploy would repair`
-  if (!hasCrashed(service)) return `run systemctl start ${name} on ${member}`
+  if (!isDownAfterCrash(service)) return `run systemctl start ${name} on ${member}`
   return `fix the cause that journalctl -u ${name} shows on ${member}, and run systemctl reset-failed ${name} and systemctl restart ${name} there; if its data is lost, operation: plan shows how to recover`
 }
 
