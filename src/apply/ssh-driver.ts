@@ -221,8 +221,8 @@ export interface SshDriverOptions {
 }
 
 /**
- * Implements the engine's ClusterDriver on real hosts over SSH. Files to swap in must already be staged on each
- * host. All calls throw Failure.
+ * Implements the engine's ClusterDriver on real hosts over SSH. Files to swap in must already be staged on
+ * each host. All calls throw Failure.
  */
 export const sshDriver = ({
   members,

@@ -1,5 +1,6 @@
-// The engine never accesses a host directly: it is control flow over a driver, `ClusterDriver`, and reports to a
-// `RollListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in __tests__/simulation.
+// The engine never accesses a host directly: it is control flow over a driver, `ClusterDriver`, and reports
+// to a `RollListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in
+// __tests__/simulation.
 //
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
@@ -18,8 +19,8 @@ export interface MemberView {
   readonly name: string
   /**
    * systemd's ActiveState; empty if the host did not respond. The host of a serving member is only queried on
-   * request (see `ClusterDriver.observe`). Otherwise the member is reported as active and running, without restarts,
-   * PID or timer.
+   * request (see `ClusterDriver.observe`). Otherwise the member is reported as active and running, without
+   * restarts, PID or timer.
    */
   readonly activeState: string
   readonly subState: string

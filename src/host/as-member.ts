@@ -139,7 +139,10 @@ const loginPrefix = ({ login }: Site, argv: readonly string[], isVerified: boole
   )
 }
 
-/** Returns the start of a command line that logs etcdctl in, with the password on stdin (sh/etcdctl/logged-in.sh). */
+/**
+ * Returns the start of a command line that logs etcdctl in, with the password on stdin
+ * (sh/etcdctl/logged-in.sh).
+ */
 export const loggedIn = ({ user }: EtcdLogin, when: 'always' | 'if-refused'): readonly string[] => [
   'sh',
   '-c',

@@ -15,8 +15,8 @@ const SLOWEST_READING = 512 * 1024
 const MAX_LINE_LENGTH = 8192
 
 /**
- * Passes each line of sh/inspect/key-sizes.sh to `take`, as it arrives. `dbSize` sets the time limit. Throws Failure
- * if the database cannot be read.
+ * Passes each line of sh/inspect/key-sizes.sh to `take`, as it arrives. `dbSize` sets the time limit. Throws
+ * Failure if the database cannot be read.
  */
 export const streamKeySizes = async (
   site: Site,

@@ -50,8 +50,8 @@ const rowsByKey = (text: string) => {
 }
 
 /**
- * Parses the output of sh/inspect/find-etcds.sh into a host's running and stopped etcds. A running etcd may be listed
- * a second time, for its unit or static pod manifest.
+ * Parses the output of sh/inspect/find-etcds.sh into a host's running and stopped etcds. A running etcd may
+ * be listed a second time, for its unit or static pod manifest.
  */
 export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
   const all = rowsByKey(text)
@@ -70,8 +70,8 @@ export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
 const ownedByUnit = (unit: string) => ({ owner: unit, serviceName: unit.replace(/\.service$/, '') })
 
 /**
- * Parses a `running` row of sh/inspect/find-etcds.sh. Returns no etcd if the process exited while it was read.
- * `rootCgroup` is the text of `/proc/1/cgroup`.
+ * Parses a `running` row of sh/inspect/find-etcds.sh. Returns no etcd if the process exited while it was
+ * read. `rootCgroup` is the text of `/proc/1/cgroup`.
  */
 const parseRunning = (row: readonly string[], rootCgroup: string): readonly EtcdCandidate[] => {
   const [pid, uid, gid, groups = '', kind, network, cgroup, program, argv, ...texts] = row
@@ -153,8 +153,8 @@ export const readService = async (
 }
 
 /**
- * Parses the output of sh/inspect/read-service.sh into the unit files, environment and user of a service; undefined
- * if it has no unit file.
+ * Parses the output of sh/inspect/read-service.sh into the unit files, environment and user of a service;
+ * undefined if it has no unit file.
  */
 export const parseService = (serviceName: string, text: string): FoundService | undefined => {
   const all = rowsByKey(text)

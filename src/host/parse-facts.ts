@@ -13,7 +13,8 @@ import { parseStorage } from './parse-storage.js'
 import { parseServiceState } from './service.js'
 
 /**
- * Returns undefined if the service user does not exist, or the `user` row of sh/inspect/facts.sh has no numeric ID.
+ * Returns undefined if the service user does not exist, or the `user` row of sh/inspect/facts.sh has no
+ * numeric ID.
  */
 export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
   const [uid = '', nameOfUid = '', group = ''] = row ?? []
@@ -49,8 +50,8 @@ const LABELS: readonly ExposedFact['of'][] = ['bin', 'ca', 'data', 'wal', 'unit'
 type Rows = readonly (readonly string[])[]
 
 /**
- * Parses the `exposed` and `nested` rows of sh/inspect/facts.sh: directories on the way to the member's files that
- * users other than root can write to.
+ * Parses the `exposed` and `nested` rows of sh/inspect/facts.sh: directories on the way to the member's files
+ * that users other than root can write to.
  */
 export const parseExposed = (exposed: Rows, nested: Rows): { readonly exposed?: readonly ExposedFact[] } => {
   const facts = [
@@ -115,7 +116,9 @@ export interface FactsText {
   readonly text: string
 }
 
-/** Turns the output of sh/inspect/facts.sh into the facts of a host. Throws Failure if the output is cut off. */
+/**
+ * Turns the output of sh/inspect/facts.sh into the facts of a host. Throws Failure if the output is cut off.
+ */
 export const parseFacts = (input: FactsText): HostObserved => {
   const { member, layout, trip } = input
   const output = indexOutput(input.text)

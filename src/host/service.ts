@@ -11,7 +11,8 @@ export type ServiceState = Omit<ServiceFact, 'unit'>
 
 /**
  * Parses the `Property=value` lines of `systemctl show` into a service's state (sh/lib/show-service.sh lists
- * the properties, and sh/inspect/facts.sh adds lines of its own). A missing state counts as not found or stopped.
+ * the properties, and sh/inspect/facts.sh adds lines of its own). A missing state counts as not found or
+ * stopped.
  */
 export const parseServiceState = (lines: readonly string[]): ServiceState => {
   const values = new Map(lines.map((line) => splitOnce(line, '=')))

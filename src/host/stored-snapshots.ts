@@ -12,8 +12,8 @@ import { streamFromHost, timeForTransfer } from './snapshot.js'
 const MIB = 1024 * 1024
 
 /**
- * Parses the output of sh/snapshots/list-snapshots.sh into files, each with its size and the facts that were stored
- * beside it. Facts that are missing or damaged count as empty.
+ * Parses the output of sh/snapshots/list-snapshots.sh into files, each with its size and the facts that were
+ * stored beside it. Facts that are missing or damaged count as empty.
  */
 export const parseListedSnapshots = (stdout: string): readonly SnapshotListed[] =>
   stdout.split('\n').flatMap((line) => {

@@ -173,7 +173,8 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
     const rule = 'is set together with ca-key; set only the one that signs'
     form.fault('ca-sign-command', { value: signCommand, rule, example: '' })
   }
-  // Another tool's cluster needs the key only for a new certificate, so the plan decides (run/deploy/deploy.ts).
+  // Another tool's cluster needs the key only for a new certificate, so the plan decides
+  // (run/deploy/deploy.ts).
   if (key === '' && signCommand === '' && needed && asked?.mode === 'do')
     form.doubt('ca-key', emptySecretFault(form.secrets, 'ca-key'))
   if (cert === '') return { caPem: certNeeded ? undefined : '' }

@@ -12,8 +12,8 @@ export interface PollOptions<T> {
 }
 
 /**
- * Calls `observe` until `isDone` accepts its result or the time is up, and returns the last result either way.
- * Calls it at least once. An abort during a pause rejects with the signal's reason.
+ * Calls `observe` until `isDone` accepts its result or the time is up, and returns the last result either
+ * way. Calls it at least once. An abort during a pause rejects with the signal's reason.
  */
 export const pollUntil = async <T>(
   observe: () => Promise<T>,

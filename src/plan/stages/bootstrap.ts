@@ -60,7 +60,10 @@ const RESOLVED_ASPECTS = {
   'write-unit': ['unit'],
 } as const satisfies Partial<Record<Preparation, readonly Aspect[]>>
 
-/** Every host gets the marker before the first member starts, even if it lacks nothing else (bootstrap-marker.ts). */
+/**
+ * Every host gets the marker before the first member starts, even if it lacks nothing else
+ * (bootstrap-marker.ts).
+ */
 export const prepare: StageRecord<'prepare'> = {
   kind: 'prepare',
   description:

@@ -74,9 +74,9 @@ export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Wayp
 }
 
 /**
- * Returns the waypoints that etcd's rules require (etcd/releases/upgrade-rules.ts), with `asked` last; only `asked` if
- * no stop is needed or possible. If a member is down and cannot start on 3.6, the only stop is the others'
- * release.
+ * Returns the waypoints that etcd's rules require (etcd/releases/upgrade-rules.ts), with `asked` last; only
+ * `asked` if no stop is needed or possible. If a member is down and cannot start on 3.6, the only stop is the
+ * others' release.
  */
 const upgradePath = (asked: Desired, observed: Observed): Waypoints => {
   const { version } = asked.release
