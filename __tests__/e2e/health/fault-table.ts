@@ -171,12 +171,17 @@ export const MISTAKES = {
     ...downBecause('stopped'),
     sideEffects: ['members', 'restarts'],
   },
-  lockedDatabase: { title: 'Another process has locked the database', ...downBecause('stopped') },
+  lockedDatabase: {
+    title: 'Another process has locked the database',
+    ...downBecause('stopped'),
+    // The member completes no TLS handshake, so its certificate cannot be read.
+    endpoints: { errors: ['down'], unchecked: ['stopped', 'certificates'] },
+  },
   wrongCertificate: {
     title: "A member has another member's certificate",
     root: { errors: ['tls', 'certificates'] },
     withoutRoot: { unchecked: ['certificates'] },
-    endpoints: { errors: ['tls'], unchecked: ['certificates'] },
+    endpoints: { errors: ['tls'] },
     sideEffects: ['peer-link'],
   },
 } satisfies Record<string, Fault>
