@@ -66,6 +66,7 @@ export const hostsThat = (
     keep: {
       snapshot: () => undefined,
       rolled: () => undefined,
+      joining: () => undefined,
       putBack: () => undefined,
       downtime: () => undefined,
     },

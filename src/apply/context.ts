@@ -105,6 +105,8 @@ export interface ApplyContext extends StageContext {
   readonly keep: {
     snapshot(taken: Snapshot): void
     rolled(result: RollResult): void
+    /** From now on, `currentMember` of these members has their requested addresses. */
+    joining(members: readonly string[]): void
     putBack(members: readonly string[]): void
     /** The time in which no member served, in milliseconds. */
     downtime(ms: number): void

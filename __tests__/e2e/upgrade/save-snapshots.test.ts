@@ -3,11 +3,11 @@ import { type Gates, openGates } from '../../../lab/gate.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
-import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { disturbed, killing } from '../support/kill-at.js'
+import { e2eLab, LATEST, missingIn } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
-import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
+import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const [, VERSION] = LATEST
 const EVEN = { 'allow-even-members': 'true' }
@@ -136,6 +136,11 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
 
   test('are saved while only a new member has the client port that is asked for', async () => {
     const inputs = { ...hosts(1, 2), 'client-port': '2479', 'allow-downtime': 'true' }
+    // The removed member is in a crash loop, so a run may see its process with the old port. This one always does.
+    await cluster.lab.on(
+      2,
+      "systemctl restart --no-block etcd; timeout 30 sh -c 'until pkill -STOP -x etcd; do :; done'",
+    )
     const result = await cluster.go(VERSION, inputs)
     passed(result)
     expect(result.log).toContain('has saved a raft snapshot')

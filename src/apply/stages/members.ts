@@ -98,6 +98,7 @@ export const joinMembers = async (
 ): Promise<void> => {
   const { runEngine } = context
   const joining = hostsOfItems(context, items)
+  context.keep.joining(items.map(({ member }) => member))
   const staying = membersBeforeJoin(context)
   const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
   const settle = async (name: string): Promise<void> => {

@@ -361,10 +361,11 @@ export const createApplyContext = (
   { observed, sites, cleanupSites, undone, untouched: unchangedState }: StepContext,
 ): ApplyContext => {
   const { progress, inputs } = run
-  let rolled: readonly string[] = []
+  // The observed process says nothing about a member that this step has restarted or set up again.
+  const restarted = new Set<string>()
   const placeOf = (member: Member): Member => {
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
-    return host && !rolled.includes(member.name) ? atCurrentAddress(member, host) : member
+    return host && !restarted.has(member.name) ? atCurrentAddress(member, host) : member
   }
   const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '')
   const requestMs = requestTimeoutMs(inputs.desired, observed.hosts)
@@ -406,8 +407,9 @@ export const createApplyContext = (
       },
       rolled: (result) => {
         progress.roll = result
-        rolled = result.rolled
+        for (const name of result.rolled) restarted.add(name)
       },
+      joining: (members) => members.forEach((name) => restarted.add(name)),
       downtime: (ms) => void (progress.downtimeMs = ms),
       putBack: (members) => void undone.push(...members),
     },
