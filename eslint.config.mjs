@@ -95,6 +95,7 @@ const PLANNER_LAYERS = [
   'data',
   'restart',
   'restore',
+  'phases',
 ]
 
 /** Packages that only some modules may use. */

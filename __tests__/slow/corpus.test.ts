@@ -4,14 +4,28 @@ import { planRequests } from '../corpus/plans.js'
 import { loadRecording, plansPath, recordingNames } from '../corpus/recording.js'
 import { recordedSessions } from '../corpus/sessions.js'
 
-it.each(recordingNames())('%s is planned as before', { timeout: 600_000 }, async (name) => {
-  const recording = loadRecording(name)
-  const sessions = recordedSessions(recording)
-  const plans = await planRequests(recording, sessions).finally(() =>
-    expect([...sessions.missing], 'record the corpus again: script/generate corpus').toEqual([]),
-  )
-  await expect(plans).toMatchFileSnapshot(plansPath(name))
-})
+it.each(recordingNames())(
+  '%s has the same members under every request, and is planned as before',
+  { timeout: 600_000 },
+  async (name) => {
+    const recording = loadRecording(name)
+    const sessions = recordedSessions(recording)
+    const { text, members } = await planRequests(recording, sessions).finally(() =>
+      expect([...sessions.missing], 'record the corpus again: script/generate corpus').toEqual([]),
+    )
+    await expect(text).toMatchFileSnapshot(plansPath(name))
+    expect(text).not.toContain('(circular)')
+
+    expect(members.get('none')).toEqual(Array(3).fill(expect.objectContaining({ holdsData: true })))
+    for (const [request, found] of members) {
+      // This form has another service name and other ports, so a free peer port asks for a second cluster.
+      const isSecondCluster = name.startsWith('config-file') && request.includes('port')
+      expect(found, request).toEqual(
+        isSecondCluster ? [undefined, undefined, undefined] : members.get('none'),
+      )
+    }
+  },
+)
 
 it('has at least 1,000 plans', () => {
   const lines = recordingNames().flatMap((name) => readFileSync(plansPath(name), 'utf8').trim().split('\n'))

@@ -86,10 +86,10 @@ const record = async (name: string, { hasTls }: Cluster): Promise<void> => {
   }
   try {
     const sessions = recordedSessions(recording, new Map(live.map((session) => [session.member, session])))
-    const plans = await planRequests(recording, sessions)
+    const { text } = await planRequests(recording, sessions)
     saveRecording(name, recording)
     mkdirSync(dirname(plansPath(name)), { recursive: true })
-    writeFileSync(plansPath(name), plans)
+    writeFileSync(plansPath(name), text)
     console.log(`${name}: ${Object.keys(recording.replies).length} replies`)
   } finally {
     await Promise.all(live.map((session) => session.close()))

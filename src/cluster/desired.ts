@@ -8,24 +8,6 @@ import type { RebootAsked } from './roll/restarts.js'
 export type CertificateMode = 'per-member' | 'shared'
 export type CertificateKey = 'rsa-2048' | 'rsa-3072' | 'rsa-4096' | 'ecdsa-p256' | 'ecdsa-p384'
 
-/**
- * A step in a change of the CA. `trust`: members trust both CAs, and keep their certificates. `renew`: they
- * get certificates from the new CA. `drop`: they trust only the new CA.
- */
-export type CaStep = 'trust' | 'renew' | 'drop'
-
-/**
- * A step from plain HTTP to TLS. `listen`: members get certificates, and serve clients both. `peers`: they
- * use TLS with each other. `close`: they serve and advertise only TLS.
- */
-export type TlsStep = 'listen' | 'peers' | 'close'
-
-export interface CaChange {
-  readonly step: CaStep
-  /** PEM of the CAs that are dropped. */
-  readonly oldPem: string
-}
-
 /** A client that gets its own key and certificate. */
 export interface ClientAsked {
   /** The CN of its certificate, unless it logs in with a password. */
@@ -41,8 +23,6 @@ export interface DesiredCertificates {
   readonly caPem: string
   /** How far a change of the CA goes; absent: `pause`. */
   readonly rotation?: 'pause' | 'finish'
-  /** The step of a change of the CA. Only a `Target` has it. */
-  readonly caChange?: CaChange
   /** Absent: none. */
   readonly clients?: readonly ClientAsked[]
   /** The CA in `caPem` that signs members' certificates; absent without `ca-key`. */
@@ -63,12 +43,6 @@ export type ClusterState = 'auto' | 'new' | 'existing'
 export interface EtcdFlag {
   readonly name: string
   readonly value: string
-}
-
-/** The flags that one member keeps, whatever a new member would get. */
-export interface KeptFlags {
-  readonly member: string
-  readonly flags: readonly EtcdFlag[]
 }
 
 /** The settings that a member has from another tool's unit, and keeps in ours. */
@@ -111,6 +85,12 @@ export interface Layout {
    * the releases which we installed, and `walDir` is the log's own folder.
    */
   readonly adopted?: AdoptedPlaces
+}
+
+/** The values that the inputs set. The others are left out, and may be found on the hosts. */
+export interface GivenPlaces extends Partial<Layout> {
+  readonly clientPort?: number
+  readonly peerPort?: number
 }
 
 /**
@@ -163,8 +143,6 @@ export interface ArchiveDigest {
 export interface DesiredRelease {
   /** X.Y.Z without `v`; empty if `version` is not set. A `Target` has the release that was chosen. */
   readonly version: string
-  /** `version` is not set, so the running release stays and nothing is installed. Only a `Target` has it. */
-  readonly kept?: true
   /** Without trailing slash. */
   readonly downloadBaseUrl: string
   /** Path on the runner, may hold `{version}` and `{arch}`; empty: download. */
@@ -178,8 +156,6 @@ export interface DesiredEtcd {
   readonly peerPort: number
   /** Empty if `cluster-token` is not set. A `Target` has the token that was found or generated. */
   readonly clusterToken: string
-  /** Flags that the inputs leave out, and that stay as the units have them. Only a `Target` has it. */
-  readonly kept?: readonly KeptFlags[]
   /** Absent unless the members came from another tool. */
   readonly inherited?: readonly (Inherited & { readonly member: string })[]
   /** The port of loopback at which this action reads metrics; absent: 2381. */
@@ -332,8 +308,6 @@ export interface Desired extends Asked {
   readonly ownLayout?: true
   /** How far members that serve plain HTTP go toward TLS; absent: they stay as they are. */
   readonly tls?: 'both' | 'only'
-  /** The step toward `tls` that the members take. Only a `Target` has it. */
-  readonly tlsStep?: TlsStep
   /** The inputs that are not set (see `isGiven`); absent: none. */
   readonly leftOut?: readonly KeptInput[]
   /** Client URLs for `health` straight from the runner; empty: health over SSH. */
@@ -344,8 +318,8 @@ export interface Desired extends Asked {
   readonly layout: Layout
   /** The layouts of members that keep or get another tool's, by member name; absent if none does. */
   readonly layouts?: Readonly<Record<string, Layout>>
-  /** The places that the inputs set, which `layouts` may contradict. Absent without `layouts`. */
-  readonly givenLayout?: Partial<Layout>
+  /** The paths and ports that the inputs set, which `layouts` may contradict. Absent without `layouts`. */
+  readonly givenLayout?: GivenPlaces
   readonly etcd: DesiredEtcd
   readonly certificates: DesiredCertificates
   readonly health: HealthPolicy
@@ -354,17 +328,6 @@ export interface Desired extends Asked {
   readonly defrag: DefragPolicy
   /** `deploy` refuses to do any other plan than the one with this digest; empty: any. */
   readonly expectPlan: string
-}
-
-/**
- * The state that one step of a run is heading for. It has a value for every input that is not set, and its
- * members, release and CA may be a stop on the way to those that were asked for. Only the planner makes one.
- */
-export interface Target extends Desired {
-  /** The stops that follow on an upgrade path or in a change of the CA, in order. */
-  readonly waypoints: readonly Desired[]
-  /** True if reaching this target completes the run. Otherwise the hosts are observed again afterwards. */
-  readonly isFinal: boolean
 }
 
 /** Returns all members whose hosts are worked on: those that stay, then those marked to leave. */

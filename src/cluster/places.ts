@@ -1,7 +1,7 @@
 import { withoutTail } from '../text.js'
-import type { EtcdFlag, FileRole, Layout } from './desired.js'
+import type { EtcdFlag, FileRole, GivenPlaces, Layout } from './desired.js'
 
-export type { FileRole }
+export type { FileRole, GivenPlaces }
 
 export const UNIT_DIR = '/etc/systemd/system'
 
@@ -201,11 +201,5 @@ export interface MemberPems {
  */
 export const dataDirOnHost = ({ process, dataDir }: Discovery): string =>
   process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir
-
-/** The values that the inputs set. The others are left out, and may be found on the hosts. */
-export interface GivenPlaces extends Partial<Layout> {
-  readonly clientPort?: number
-  readonly peerPort?: number
-}
 
 export const USUAL_PEER_PORT = 2380

@@ -1,6 +1,6 @@
 /** When the certificates that the members use expire, and what renews them. */
-import type { DesiredCertificates } from '../cluster/desired.js'
 import type { MemberPems } from '../cluster/places.js'
+import type { TargetCertificates } from '../cluster/target.js'
 import { certificatesIn, latestReissue } from '../pki/certificate.js'
 import { byExpiry, type ChainExpiry, chainExpiry, daysUntil } from '../pki/expiry.js'
 import { DAY_MS } from '../pki/issue.js'
@@ -39,7 +39,7 @@ export const expiryProblem = (
     issuerPem = caPem,
     renewBeforeMs,
     caChange,
-  }: Pick<DesiredCertificates, 'caPem' | 'issuerPem' | 'renewBeforeMs' | 'caChange'>,
+  }: Pick<TargetCertificates, 'caPem' | 'issuerPem' | 'renewBeforeMs' | 'caChange'>,
   now: Date,
 ): Pick<HealthFinding, 'cause' | 'next'> | undefined => {
   const first = firstExpiry(pems)

@@ -2,13 +2,14 @@
  * The input of the health rules. A signal that this check tried to read and could not is a failed `Answer`,
  * and is reported as not checked. A signal that is absent was not requested.
  */
-import type { DesiredCertificates, EtcdFlag } from '../cluster/desired.js'
+import type { EtcdFlag } from '../cluster/desired.js'
 import type { MemberPems } from '../cluster/places.js'
 import type { Answer, ClusterAnswers, Expectations } from '../cluster/status/answers.js'
 import type { ClientPortReach } from '../cluster/status/client-port.js'
 import type { Divergence } from '../cluster/status/divergence.js'
 import type { PeerReport } from '../cluster/status/peer-links.js'
 import type { AtOdds } from '../cluster/status/raft-members.js'
+import type { TargetCertificates } from '../cluster/target.js'
 import type { MetricsRead, RaftTimeouts } from '../etcd/api/vital-signs.js'
 import type { HostSignals } from './host-signals.js'
 import type { ReadLatency } from './latency.js'
@@ -62,7 +63,7 @@ export interface RuleContext {
   readonly from: SignalSource
   readonly expected: Expectations
   /** Absent if no certificates are read. */
-  readonly renewal?: { readonly now: Date; readonly inputs: DesiredCertificates }
+  readonly renewal?: { readonly now: Date; readonly inputs: TargetCertificates }
   /** The members' listeners are known from their settings, which say more than the member list. */
   readonly knowsListeners?: boolean
   /** The run may just have changed the release, which the cluster version follows within seconds. */

@@ -17,7 +17,7 @@ import { isOurUnit } from '../etcd/unit/unit.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
 import { readCertificate } from '../pki/certificate.js'
 import { DAY_MS } from '../pki/issue.js'
-import { unitTextOf } from '../plan/state/present-members.js'
+import { managerOf, unitTextOf } from '../plan/state/current-member.js'
 import { formatTarget } from '../ssh/known-hosts.js'
 import type { InputTexts } from './decisions.js'
 
@@ -128,7 +128,7 @@ const inputsForMember = (
   const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {}
   const unit = unitTextOf(host)
   // Another tool's member keeps all its settings.
-  if (!isOurUnit(unit)) return { inputs: ca, gaps: [] }
+  if (managerOf(host) !== 'etcd-deploy') return { inputs: ca, gaps: [] }
   const { inputs, gaps } = etcdArgsInput(desired, member, settings)
   return {
     inputs: {

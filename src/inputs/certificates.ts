@@ -128,7 +128,7 @@ export const readCertificateInputs = (form: Form, needs: CertificateNeeds): Cert
     form.fault('renew-before', { value: form.text('renew-before'), rule, example: '30d' })
   }
   const clients = readClientCertificateRequests(form, needs)
-  const certificates = ifComplete<Omit<DesiredCertificates, 'issuerPem' | 'clients' | 'caChange'>>({
+  const certificates = ifComplete<Omit<DesiredCertificates, 'issuerPem' | 'clients'>>({
     caPem,
     rotation: form.ask('ca-rotation', choiceParser('ca-rotation')),
     mode: form.ask('certificate-mode', choiceParser('certificate-mode')),

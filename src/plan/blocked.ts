@@ -1,7 +1,8 @@
-import type { CaStep, Desired } from '../cluster/desired.js'
+import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/status/divergence.js'
+import type { CaStep } from '../cluster/target.js'
 import { kindsAndAdviceOf, Failure, FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
 import {
   type ReadyPlan,

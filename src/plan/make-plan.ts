@@ -1,16 +1,17 @@
 /*
- * Plans a whole run: plan a step (decisions.ts), forecast the observed state after it (steps/forecast.ts),
+ * Plans a whole run: plan a step (phases.ts), forecast the observed state after it (steps/forecast.ts),
  * and plan again until nothing is left. A forecast never blocks a repair.
  */
-import { type Desired, lastFlag, stayingAndLeavingMembers, type Target } from '../cluster/desired.js'
+import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
 import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
+import type { TargetState, Target } from '../cluster/target.js'
 import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
 import { withHiddenEdits } from './adopted/hidden-edits.js'
 import { describeFinding } from './blocked.js'
-import { type PlanFor, planNextStep } from './decisions.js'
 import { refusalByGuards } from './guards/guards.js'
 import { withUnfinishedRestore } from './guards/unfinished-restore.js'
 import { membersWithOutdatedList } from './members/outdated-list.js'
+import { planNextStep } from './phases.js'
 import {
   type BlockedPlan,
   bringsMembersBack,
@@ -26,16 +27,13 @@ import { withoutOurDowngrade } from './release/downgrade.js'
 import { describeWaypoint } from './release/upgrade.js'
 import { planUnfinishedRestore } from './restore/cancel.js'
 import { membersIn } from './stage.js'
+import type { PlanFor } from './step.js'
 import { workFingerprint } from './steps/digest.js'
 import { observedAfter } from './steps/forecast.js'
 import { inputsAfterTlsStep, tlsNotes } from './tls/steps.js'
 import { blockNewRisks } from './unset-inputs/release-and-token.js'
-import { withUsersLast } from './users/plan-users.js'
 import { withDroppedFlags } from './warnings/dropped-flags.js'
-import { withV2KeyChecks } from './warnings/v2-keys.js'
 import { withWeaknesses } from './warnings/weaknesses.js'
-
-export type { PlanFor }
 
 /** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
 export const makePlan = (asked: Desired, observed: Observed, options: PlanOptions): Plan =>
@@ -49,7 +47,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
     (asked.operation === 'deploy' &&
       (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed)))
   if (early) return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
-  const first = planWholeStep(asked, observed, options)
+  const first = planNextStep(asked, observed, options)
   const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   const plan = withUnfinishedRestore(withStuckMembers(checked, asked, observed), observed)
   if (plan.kind === 'blocked') return { ...first, plan: withHiddenEdits(plan, observed) }
@@ -62,12 +60,8 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
     target: first.target,
     observed,
   }
-  return { ...first, plan: withHiddenEdits(planToTheEnd(asked, [step], options), observed) }
+  return { ...first, plan: withHiddenEdits(planToTheEnd(asked, step, options), observed) }
 }
-
-/** Plans the next step for the members, with its checks of v2 keys, and the users if nothing else is left. */
-const planWholeStep = (asked: Desired, observed: Observed, options: PlanOptions): PlanFor =>
-  withUsersLast(withV2KeyChecks(planNextStep(asked, observed, options), observed), observed)
 
 const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): ReadyPlan => {
   const { clients = [] } = asked.certificates
@@ -92,37 +86,38 @@ type Steps = readonly [PlannedStep, ...PlannedStep[]]
  * no forecast is possible, or a step repeats. A refused step refuses the whole run, but is only a warning
  * after a repair.
  */
-const planToTheEnd = (asked: Desired, steps: Steps, options: PlanOptions): Plan => {
-  const { plan, target, observed } = steps.at(-1)!
-  const { cluster } = observed
+const planToTheEnd = (inputs: Desired, first: PlannedStep, options: PlanOptions): Plan => {
+  const steps: [PlannedStep, ...PlannedStep[]] = [first]
   const endOpen = (openEnd: string): ReadyPlan => ({ ...joinSteps(steps), openEnd })
-  if (target.isFinal) return joinSteps(steps)
-  if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
-    return endOpen('the state of the members is known only once they serve again')
-  if (observed.hosts.some(({ moving }) => moving)) return endOpen('the data of a member is being moved')
-  if (membersWithOutdatedList(observed).length > 0)
-    return endOpen('the members must agree on the member list first')
-  const forecast = sortObserved(asked, observedAfter({ ...observed, cluster }, { ...plan, target }))
-  const askedThen = inputsAfterTlsStep(asked, target, forecast)
-  const next = planWholeStep(askedThen, forecast, options)
-  if (next.plan.kind === 'blocked') {
-    return steps.some(isRepair)
-      ? withExpectedRefusal(joinSteps(steps), next.plan)
-      : refusalOfLaterStep(next.plan, steps)
+  for (let asked = inputs; ;) {
+    const { plan, target, observed } = steps.at(-1)!
+    const { cluster } = observed
+    if (target.isFinal) return joinSteps(steps)
+    if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
+      return endOpen('the state of the members is known only once they serve again')
+    if (observed.hosts.some(({ moving }) => moving)) return endOpen('the data of a member is being moved')
+    if (membersWithOutdatedList(observed).length > 0)
+      return endOpen('the members must agree on the member list first')
+    const forecast = sortObserved(asked, observedAfter({ ...observed, cluster }, { ...plan, target }))
+    asked = inputsAfterTlsStep(asked, target, forecast)
+    const next = planNextStep(asked, forecast, options)
+    if (next.plan.kind === 'blocked') {
+      return steps.some(isRepair)
+        ? withExpectedRefusal(joinSteps(steps), next.plan)
+        : refusalOfLaterStep(next.plan, steps)
+    }
+    if (next.plan.stages.length === 0) return joinSteps(steps)
+    const step = { plan: next.plan, target: next.target, observed: forecast }
+    if (steps.some((earlier) => isSameWork(earlier, step)))
+      return endOpen('only the hosts can show whether these changes are enough')
+    steps.push(step)
   }
-  if (next.plan.stages.length === 0) return joinSteps(steps)
-  const work = workFingerprint(next.plan.stages)
-  const isRepeated = (step: PlannedStep): boolean =>
-    workFingerprint(step.plan.stages) === work &&
-    isSameWaypoint(step.target, next.target) &&
-    lastFlag(step.target.etcd.args, ALLOWED_CN) === lastFlag(next.target.etcd.args, ALLOWED_CN)
-  if (steps.some(isRepeated)) return endOpen('only the hosts can show whether these changes are enough')
-  return planToTheEnd(
-    askedThen,
-    [...steps, { plan: next.plan, target: next.target, observed: forecast }],
-    options,
-  )
 }
+
+const isSameWork = (a: PlannedStep, b: PlannedStep): boolean =>
+  workFingerprint(a.plan.stages) === workFingerprint(b.plan.stages) &&
+  isSameWaypoint(a.target, b.target) &&
+  lastFlag(a.target.etcd.args, ALLOWED_CN) === lastFlag(b.target.etcd.args, ALLOWED_CN)
 
 /** Checks whether a step restores or replaces a member that is down, or completes an interrupted change. */
 const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }: PlannedStep): boolean =>
@@ -172,7 +167,7 @@ const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
   }
 }
 
-const isSameWaypoint = (a: Desired, b: Desired): boolean =>
+const isSameWaypoint = (a: TargetState, b: TargetState): boolean =>
   a.release.version === b.release.version &&
   a.tlsStep === b.tlsStep &&
   a.certificates.caChange?.step === b.certificates.caChange?.step

@@ -1,6 +1,7 @@
-import type { CaStep, EtcdFlag } from '../cluster/desired.js'
+import type { EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
 import type { MemberListed } from '../cluster/status/answers.js'
+import type { CaStep } from '../cluster/target.js'
 import type { AdvisedRun } from '../failure.js'
 import type { FindingKind } from './finding-kind.js'
 import type { MemberSetup } from './member-setup.js'

@@ -1,4 +1,4 @@
-import type { CaStep } from '../cluster/desired.js'
+import type { CaStep } from '../cluster/target.js'
 import { type ReportedFailure, failureText, errorClause, Failure } from '../failure.js'
 import type { ClusterStatus } from '../health/status.js'
 import { problemTexts, type ReportedState, type RulesVerdict } from '../health/verdict.js'

@@ -8,7 +8,7 @@ import type { Site } from '../host/site.js'
 import type { RecentReads } from '../observe/cluster.js'
 import { observe } from '../observe/observe.js'
 import { withUsersSeen } from '../observe/users.js'
-import { holdsDataOfUnit, ownPlaces } from '../plan/other-etcds/other-etcds.js'
+import { holdsDataOfUnit, currentMemberOn } from '../plan/state/current-member.js'
 import { formatDuration } from '../time/format.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
 import type { EarlyReadTimer } from './health/read-latency.js'
@@ -172,7 +172,7 @@ const describeMissingData = (host: HostObserved): string =>
   host.moving
     ? 'its data is being moved'
     : holdsDataOfUnit(host)
-      ? `its unit has the data in ${ownPlaces(host)?.dataDir}`
+      ? `its unit has the data in ${currentMemberOn(host)?.dataDir}`
       : 'no data'
 
 const summarizeHost = (host: HostObserved): string => {

@@ -169,9 +169,11 @@ describe.each(['flags', 'variables', 'config file'] as const)('plain members wit
     const members = JSON.parse(JSON.stringify(w.members).replaceAll(from, to)) as Member[]
     const named = members.map((one, at) => ({ ...one, name: w.names[at]! }))
     const desired = { ...w.desired, members: named, leftOut: KEPT_INPUTS, ...inputs }
-    expect(findingsOf(makePlan(desired, w.world(hosts), options))).toMatchObject(
-      w.names.map(() => ({ kind: 'adopted-at-other-urls', advice: OWN_LAYOUT_FIRST })),
-    )
+    const findings = findingsOf(makePlan(desired, w.world(hosts), options))
+    expect(findings.map(({ kind }) => kind)).toEqual(w.names.map(() => 'adopted-at-other-urls'))
+    // The layout needs TLS. An unread config file does not show that the members lack it.
+    const isAdvised = 'tls' in inputs || form === 'config file'
+    expect(findings[0]?.advice).toEqual(isAdvised ? OWN_LAYOUT_FIRST : undefined)
   })
 })
 

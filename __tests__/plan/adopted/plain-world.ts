@@ -5,13 +5,13 @@ import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster
 import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { withAdoptedFacts } from '../../../src/observe/discovered.js'
-import { planNextStep } from '../../../src/plan/decisions.js'
 import {
   describeAdopted,
   filesToCheckForAdopted,
   wantedConfigs,
 } from '../../../src/plan/locate/adopted-layout.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
+import { planNextStep } from '../../../src/plan/phases.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { startFlagsOf } from '../../../src/plan/state/added-tls.js'
 import { isAdopted } from '../../../src/plan/state/adopted.js'

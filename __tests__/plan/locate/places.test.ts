@@ -5,6 +5,7 @@ import type { GivenPlaces } from '../../../src/cluster/places.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import {
   chooseCluster,
+  chooseClusterAtOtherPorts,
   layoutInUnits,
   listMismatches,
   metricsUrlOf,
@@ -38,6 +39,21 @@ const running = (...args: Parameters<typeof stopped>): EtcdCandidate => ({
   },
 })
 const [main, events] = [running('main', 2380), running('events', 2384)]
+
+it.each<[string, EtcdCandidate, GivenPlaces, boolean]>([
+  ['the requested service name', running('etcd', 2384), { peerPort: 2390 }, true],
+  ['the requested client port', main, { peerPort: 2390 }, true],
+  ['the requested peer port', main, { clientPort: 2479 }, true],
+  ['nothing in common with the request', events, { peerPort: 2390 }, false],
+  ['another name than the given one', main, { serviceName: 'second', peerPort: 2390 }, false],
+  ['an enabled unit', { ...stopped('etcd', 2380), enabled: true }, { peerPort: 2390 }, true],
+  ['only an unused unit', stopped('etcd', 2380), { peerPort: 2390 }, false],
+])('a port that no etcd has, and a cluster with %s', (_, etcd, given, isMeant) => {
+  const request = { ...desired, etcd: { ...desired.etcd, ...given } }
+  expect(chooseClusterAtOtherPorts([{ member, etcds: [etcd] }], given, request)?.kind).toBe(
+    isMeant ? 'found' : undefined,
+  )
+})
 
 describe('the cluster that is meant', () => {
   it.each<[string, EtcdCandidate[], GivenPlaces, string]>([

@@ -7,7 +7,7 @@ import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { blockedFailure } from '../../../src/plan/blocked.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { planNewLayout } from '../../../src/plan/new-layout/new-layout.js'
+import { isLayoutPending, planNewLayout } from '../../../src/plan/new-layout/new-layout.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording } from '../findings.js'
@@ -232,20 +232,18 @@ describe('members that have our unit', () => {
     })
   }
   const adviceOn = (desired: Desired, observed: Observed) => {
-    const { plan } = planNewLayout(desired, observed, w.now)!
+    const { plan } = planNewLayout(desired, desired, observed, w.now)
     return plan.kind === 'blocked' ? blockedFailure(plan).facts.advice : plan.kind
   }
 
   it('are done although a host that has left has the old places', () => {
     const observed = withMembers([one, two], [hasNewName(one), hasNewName(two), hasOldName(three)])
-    expect(
-      planNewLayout({ ...renamed, members: [one, two], leaving: [three] }, observed, w.now),
-    ).toBeUndefined()
+    expect(isLayoutPending({ ...renamed, members: [one, two], leaving: [three] }, observed)).toBe(false)
   })
 
   it('keep their name while a unit depends on it', async () => {
     const hosts = w.members.map(w.butService(hasOldName, { dependents: ['patroni.service'] }))
-    const { plan } = planNewLayout(renamed, withMembers(w.members, hosts), w.now)!
+    const { plan } = planNewLayout(renamed, renamed, withMembers(w.members, hosts), w.now)
     expect(findingsOf(plan)[0]).toMatchObject({
       kind: 'dependent-of-former-service',
       next: expect.stringContaining('Wants=other.service') as string,

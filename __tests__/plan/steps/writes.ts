@@ -4,8 +4,8 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { givenDigest, pinnedDigest } from '../../../src/etcd/releases/release.js'
 import { memberCertificateRequest } from '../../../src/pki/issue.js'
 import { adoptedRenewal } from '../../../src/plan/adopted/certificates.js'
-import { planNextStep } from '../../../src/plan/decisions.js'
 import { sortObserved } from '../../../src/plan/make-plan.js'
+import { planNextStep } from '../../../src/plan/phases.js'
 import { type ReadyPlan, stepsIn } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { certifiedIn, touchedBy } from '../../../src/plan/stages/planners.js'
@@ -14,7 +14,6 @@ import { isAdopted } from '../../../src/plan/state/adopted.js'
 import { hostOf } from '../../../src/plan/state/hosts.js'
 import { observedAfter } from '../../../src/plan/steps/forecast.js'
 import { inputsAfterTlsStep } from '../../../src/plan/tls/steps.js'
-import { withUsersLast } from '../../../src/plan/users/plan-users.js'
 import { readyOf } from '../acts.js'
 import { now } from '../world.js'
 
@@ -62,7 +61,7 @@ export const writesOfRun = (run: ReadyPlan, target: Desired, asked: Desired, obs
       observedAfter({ ...observed, cluster: observed.cluster! }, { ...plan, target: done }),
     )
     asked = inputsAfterTlsStep(asked, done, observed)
-    const next = withUsersLast(planNextStep(asked, observed, { now }), observed)
+    const next = planNextStep(asked, observed, { now })
     plan = readyOf(next.plan)
     target = next.target
     writes.push(writesOfStep(plan, target, observed))

@@ -3,6 +3,7 @@ import { ensureDirectories, ensureUser } from '../../host/files.js'
 import { stageHandOver } from '../../host/hand-over.js'
 import { tryFlags } from '../../host/release.js'
 import type { StageItems } from '../../plan/stage.js'
+import { isAdopted } from '../../plan/state/adopted.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { obsoleteFiles } from '../../plan/state/old-unit.js'
 import { type ApplyContext, type HostContext, onAllHosts } from '../context.js'
@@ -38,14 +39,14 @@ export const stageNewLayout = async (
   { member, site, unit }: HostContext,
 ): Promise<void> => {
   const [{ layout }, { release }] = [site, desired]
-  const { adopted } = hostOf(observed, member)
-  if (adopted === undefined) throw new Error(`${member.name} has no layout to leave`)
+  const host = hostOf(observed, member)
+  if (!isAdopted(host)) throw new Error(`${member.name} has no layout to leave`)
   const flags = (parseExecStart(unit().settled) ?? []).slice(1)
   await tryFlags(site, { binary: etcdBinary(layout), version: release.version, flags })
   await stageHandOver(site, {
-    from: adopted.layout,
+    from: host.adopted.layout,
 
     unit: unit().settled,
-    obsolete: obsoleteFiles(adopted, layout),
+    obsolete: obsoleteFiles(host, layout),
   })
 }

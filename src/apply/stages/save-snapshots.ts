@@ -15,8 +15,8 @@ import { runEtcdctl } from '../../host/etcdctl.js'
 import { removeDowngradeNote, writeDowngradeNote } from '../../host/files.js'
 import { readRaftSnapshot } from '../../host/raft-members.js'
 import type { Site } from '../../host/site.js'
-import { ownPlaces } from '../../plan/other-etcds/other-etcds.js'
-import { type Item, membersIn } from '../../plan/stage.js'
+import type { Item } from '../../plan/stage.js'
+import { currentMemberOn } from '../../plan/state/current-member.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { mustHurry, waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
@@ -239,8 +239,7 @@ export const membersToAsk = (
   items: readonly Pick<Item, 'member'>[],
 ): readonly SavingMember[] =>
   items.map(({ member: name }) => {
-    const { member, currentMember } = hostOfMemberNamed(context, name)
-    const { clientUrl } = membersIn(context.plan.stages, 'join').includes(name) ? member : currentMember
+    const { clientUrl } = hostOfMemberNamed(context, name).currentMember
     return {
       name,
       site: withDataInUse(context, cleanupSiteOf(context, name)),
@@ -261,7 +260,9 @@ const cleanupSiteOf = (context: ApplyContext, name: string): Site =>
  * own directory is still empty.
  */
 const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
-  const dataDir = site.discovery ? undefined : ownPlaces(hostOf(observed, { name: site.member }))?.dataDir
+  const dataDir = site.discovery
+    ? undefined
+    : currentMemberOn(hostOf(observed, { name: site.member }))?.dataDir
   return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site
 }
 

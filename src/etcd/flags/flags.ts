@@ -9,6 +9,7 @@ import {
 } from '../../cluster/desired.js'
 import { type Member, bareHost, isIpAddress } from '../../cluster/member.js'
 import { tlsFilePaths, walFolder } from '../../cluster/places.js'
+import type { TargetState } from '../../cluster/target.js'
 import { inFormOf } from '../releases/downgrade-flags.js'
 import { isDropped, translateFlag } from '../releases/upgrade-flags.js'
 import { ALLOWED_CN, ALLOWED_HOSTNAME, canBeAllowed, commonNameIn } from '../settings/peer-names.js'
@@ -140,7 +141,7 @@ export interface TuningFlag extends EtcdFlag {
 export const TOKEN = 'initial-cluster-token'
 
 /** Returns the flags that the named member keeps because the inputs do not set them. */
-export const keptFlags = ({ etcd }: Pick<Desired, 'etcd'>, name: string): readonly EtcdFlag[] =>
+export const keptFlags = ({ etcd }: Pick<TargetState, 'etcd'>, name: string): readonly EtcdFlag[] =>
   etcd.kept?.find(({ member }) => member === name)?.flags ?? []
 
 /**

@@ -3,8 +3,9 @@
  * are listed (server/embed/etcd.go, configureClientListeners). A peer port serves only one of them.
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
-import { type EtcdFlag, lastFlag, type TlsStep } from '../../cluster/desired.js'
+import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import { isPlainUrl, withScheme } from '../../cluster/member.js'
+import type { TlsStep } from '../../cluster/target.js'
 import { isOnValue } from '../flags/catalogue.js'
 import { socketsIn, usesAutoTls } from './in-force.js'
 

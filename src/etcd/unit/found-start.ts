@@ -103,14 +103,17 @@ const expandVariables = (word: string, values: ReadonlyMap<string, string>): rea
 /** Returns a found etcd's directories, URLs and config file. Undefined if its unit starts no etcd. */
 export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
   const settings = startSettings(start)
-  if (settings === undefined) return undefined
+  return settings && { ...placesIn(settings), configFile: start.config?.path ?? '' }
+}
+
+export const placesIn = (settings: Settings): EtcdPlaces => {
   const urls = (...names: readonly string[]) => [...new Set(settings.urls(...names))]
   return {
     dataDir: settings.path('data-dir'),
     walDir: settings.path('wal-dir'),
     peerUrls: urls('initial-advertise-peer-urls', 'listen-peer-urls'),
     clientUrls: urls('advertise-client-urls', 'listen-client-urls'),
-    configFile: start.config?.path ?? '',
+    configFile: settings.configFile?.path ?? '',
   }
 }
 

@@ -2,10 +2,11 @@
  * Compares a member of another tool with the inputs. Only an input that is set can make a difference, and one
  * drop-in brings the release and the settings.
  */
-import { type Desired, type EtcdFlag, isGiven } from '../../cluster/desired.js'
+import { type EtcdFlag, isGiven } from '../../cluster/desired.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
+import type { TargetState } from '../../cluster/target.js'
 import { type DropInPlan, planDropIn, startAfterDropIn } from '../../etcd/drop-in/drop-in.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
@@ -31,7 +32,12 @@ import { layoutFindings, overrideRemarks, adoptedUnitWarnings } from './remarks.
  * Plans our drop-in for an adopted member twice: as the inputs ask (`asked`), and as if no input were set
  * (`unasked`). `runs` is the member's running version.
  */
-const planAskedAndUnaskedDropIns = (desired: Desired, member: Member, host: AdoptedMember, runs: string) => {
+const planAskedAndUnaskedDropIns = (
+  desired: TargetState,
+  member: Member,
+  host: AdoptedMember,
+  runs: string,
+) => {
   const { layout, release, etcd } = desired
   const start = startOf(host)
   const present = { folder: folderOf(overridePaths(layout).dropIn), runs, orElse: orOwnLayout(host) }
@@ -59,7 +65,7 @@ const dropInFingerprint = ({ changes, findings, program }: DropInPlan): string =
  * the next restart that an input asks for.
  */
 const inputsAskForNewDropIn = (
-  desired: Desired,
+  desired: TargetState,
   { asked, unasked }: ReturnType<typeof planAskedAndUnaskedDropIns>,
 ): boolean =>
   dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
@@ -72,7 +78,7 @@ const inputsAskForNewDropIn = (
  * have in version `runs`.
  */
 export const settingsAfterRun = (
-  desired: Desired,
+  desired: TargetState,
   member: Member,
   host: AdoptedMember,
   runs: string,
@@ -102,7 +108,7 @@ export const settingsAfterRun = (
  * process. `runs` is the version that it runs, and `dropIn` is undefined if our drop-in stays as it is.
  */
 const restartParts = (
-  { layout, release: { version } }: Desired,
+  { layout, release: { version } }: TargetState,
   host: AdoptedMember,
   runs: string,
   dropIn: DropInPlan | undefined,
@@ -121,7 +127,10 @@ const restartParts = (
   return parts
 }
 
-const adoptedDataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMember): readonly HostFinding[] =>
+const adoptedDataFindings = (
+  { layout }: TargetState,
+  { hasMemberData }: AdoptedMember,
+): readonly HostFinding[] =>
   when(!hasMemberData, {
     kind: 'data-missing',
     problem: `holds no member data in ${layout.dataDir}`,
@@ -133,7 +142,7 @@ const adoptedDataFindings = ({ layout }: Desired, { hasMemberData }: AdoptedMemb
  * drop-in, findings, warnings and notes. `desired` must have that member's layout.
  */
 export const adoptedChange = (
-  desired: Desired,
+  desired: TargetState,
   { cluster, hosts }: Observed,
   member: Member,
   host: AdoptedMember,

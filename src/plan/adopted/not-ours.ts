@@ -11,6 +11,7 @@ import {
 import { isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
@@ -79,7 +80,7 @@ const inputsAskingForChange = (desired: Desired, { hosts, cluster }: Observed): 
 export const planContainers = (
   asked: Desired,
   observed: Observed,
-): { readonly plan: Plan; readonly desired: Desired } | undefined => {
+): { readonly plan: Plan; readonly desired: TargetState } | undefined => {
   const { hosts, cluster } = observed
   const members = containerFindings(observed)
   if (members.length === 0) return undefined

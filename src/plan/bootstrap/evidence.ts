@@ -5,7 +5,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { logDirectory, unitName } from '../../cluster/places.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { runningSettings, type Settings, unitSettings } from '../../etcd/settings/settings.js'
-import { unitRequiresWal, isOurUnit } from '../../etcd/unit/unit.js'
+import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import type { FindingKind } from '../finding-kind.js'
 import {
   dormantOthers,
@@ -13,11 +13,10 @@ import {
   type othersBeforeBootstrap,
   runningOtherEtcds,
   adviceOnSameServiceName,
-  ownPlaces,
-  holdsDataOfUnit,
 } from '../other-etcds/other-etcds.js'
 import type { Finding } from '../plan.js'
 import { bootstrapMarker, describeMarker, sameMarker } from '../state/bootstrap-marker.js'
+import { managerOf, holdsDataOfUnit, currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { listedAt } from '../state/member-list.js'
 import { presentMemberOn } from '../state/present-members.js'
@@ -61,9 +60,7 @@ export const FINDING_KINDS: Readonly<Record<Evidence['kind'], FindingKind>> = {
 
 /** Checks whether a host has a unit of ours that is disabled and has no data, as a removal leaves it. */
 export const hasRetiredUnit = (host: HostObserved): boolean =>
-  isOurUnit(host.service.unit?.text ?? '') &&
-  host.service.unitFileState === 'disabled' &&
-  !holdsDataOfUnit(host)
+  managerOf(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !holdsDataOfUnit(host)
 
 /**
  * Returns the desired layout with the data and WAL directories from a host's unit; unchanged if that unit is
@@ -158,7 +155,7 @@ const serviceWithDataElsewhere = (
   hasOurMarker: boolean,
 ): UnexpectedEtcd | undefined => {
   const service = unitName(desired.layout)
-  const place = (): string => ownPlaces(host)?.dataDir || 'its default directory'
+  const place = (): string => currentMemberOn(host)?.dataDir || 'its default directory'
   if (
     host.process !== undefined &&
     !(hasOurMarker && usesRequestedDirectories(desired, member, runningSettings(host)))

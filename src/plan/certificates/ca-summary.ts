@@ -1,6 +1,6 @@
 /** The sentences of a plan about a CA rotation. */
-import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
+import type { TargetState } from '../../cluster/target.js'
 import { caNames, droppedCaNames, isTrustedBy } from '../../pki/trust.js'
 import { describeRestartOfAll } from '../changes.js'
 import { when } from '../findings.js'
@@ -10,7 +10,7 @@ import type { Trust } from './trust.js'
  * Describes the step of a change of the CA that renews the certificates, or the one that drops the old CA;
  * undefined for any other step.
  */
-export const caSummary = (desired: Desired): string | undefined => {
+export const caSummary = (desired: TargetState): string | undefined => {
   const step = desired.certificates.caChange?.step
   if (step === 'renew') return `give members certificates from ${describeNewCa(desired)}, without a restart`
   return step === 'drop'
@@ -19,8 +19,8 @@ export const caSummary = (desired: Desired): string | undefined => {
 }
 
 export const caNotes = (
-  desired: Desired,
-  later: readonly Desired[],
+  desired: TargetState,
+  later: readonly TargetState[],
   { stillAccepted }: Trust,
 ): readonly string[] => {
   const has = (step: string): boolean =>
@@ -44,8 +44,8 @@ export const caNotes = (
  * `ca-rotation: finish`. Members cannot report what their clients trust.
  */
 export const caWarnings = (
-  desired: Desired,
-  later: readonly Desired[],
+  desired: TargetState,
+  later: readonly TargetState[],
   hosts: readonly HostObserved[],
   { stillAccepted }: Trust,
 ): readonly string[] => {
@@ -68,8 +68,8 @@ const describeIssuers = (hosts: readonly HostObserved[], oldPem: string): string
     : `the old one, except for ${ahead.map(({ member }) => member).join(' and ')}`
 }
 
-const describeOldCa = ({ certificates: { caChange } }: Desired): string =>
+const describeOldCa = ({ certificates: { caChange } }: TargetState): string =>
   `the old CA (${caNames(caChange?.oldPem ?? '').join(' and ')})`
 
-const describeNewCa = ({ certificates: { caPem, caChange } }: Desired): string =>
+const describeNewCa = ({ certificates: { caPem, caChange } }: TargetState): string =>
   `the new CA (${[...new Set(droppedCaNames(caPem, caChange?.oldPem ?? ''))].join(' and ')})`

@@ -1,6 +1,7 @@
-import { type Desired, layoutOf } from '../../cluster/desired.js'
+import { layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { tlsFilePaths } from '../../cluster/places.js'
+import type { TargetState } from '../../cluster/target.js'
 import { writeBundle } from '../../pki/ca-bundle.js'
 import { type CertificateFacts, isSameCa } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
@@ -37,7 +38,7 @@ export interface Trust {
  * (client/pkg/transport/listener.go). So a CA is never removed while members have certificates from it, and a
  * new CA signs only once every member trusts it.
  */
-export const judgeTrust = (desired: Desired, all: readonly HostObserved[], now: Date): Trust => {
+export const judgeTrust = (desired: TargetState, all: readonly HostObserved[], now: Date): Trust => {
   const { certificates, layout } = desired
   const wanted = certificates.caPem
   const hosts = all.filter((host) => !isDownWithForeignCa(host, all))
@@ -86,7 +87,7 @@ interface AcceptedCa {
 }
 
 const removedButAccepted = (
-  { certificates: { caPem, caChange } }: Desired,
+  { certificates: { caPem, caChange } }: TargetState,
   hosts: readonly HostObserved[],
   now: Date,
 ): readonly AcceptedCa[] => {

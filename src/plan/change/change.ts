@@ -1,5 +1,6 @@
-import { type Desired, describeCluster } from '../../cluster/desired.js'
+import { describeCluster } from '../../cluster/desired.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
+import type { TargetState } from '../../cluster/target.js'
 import type { UpgradeCheck } from '../../etcd/releases/upgrade.js'
 import { overrideChanges } from '../adopted/differences.js'
 import { blockedIfAny } from '../blocked.js'
@@ -44,7 +45,7 @@ import { type Stage, membersIn } from '../stage.js'
 import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
-import { isAdopted } from '../state/adopted.js'
+import { keepsOtherLayout, isAdopted } from '../state/adopted.js'
 import { membershipDifferences } from '../state/member-list.js'
 import type { Moved } from '../state/moved-members.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
@@ -68,7 +69,7 @@ const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
  * earlier runs.
  */
 const planWithoutChanges = (
-  desired: Desired,
+  desired: TargetState,
   { hosts, cluster }: Observed,
   { stages, units }: { readonly stages: readonly Stage[]; readonly units: readonly PlannedUnit[] },
 ): ReadyPlan => {
@@ -98,10 +99,10 @@ export interface ChangeOptions extends Pick<PlanOptions, 'now'> {
  * are the run's later targets.
  */
 export const planChange = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   options: ChangeOptions,
-  waypoints: readonly Desired[] = [],
+  waypoints: readonly TargetState[] = [],
 ): Plan => {
   const change = assessChange(desired, observed, options, waypoints)
   return (
@@ -117,11 +118,11 @@ export const planChange = (
 
 /** Everything that is known about a change before it is allowed or refused. */
 interface Assessment {
-  readonly desired: Desired
+  readonly desired: TargetState
   readonly observed: Observed
-  readonly waypoints: readonly Desired[]
+  readonly waypoints: readonly TargetState[]
   /** The waypoints that bring another release. */
-  readonly releases: readonly Desired[]
+  readonly releases: readonly TargetState[]
   readonly changes: readonly MemberChange[]
   /** The changes that need a restart. */
   readonly rolling: readonly MemberChange[]
@@ -144,10 +145,10 @@ interface Assessment {
  * release and connections from which `planChange` allows or refuses the change.
  */
 const assessChange = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   { now, moved = [] }: ChangeOptions,
-  waypoints: readonly Desired[],
+  waypoints: readonly TargetState[],
 ): Assessment => {
   const releases = laterReleases(desired, waypoints)
   const trust = judgeTrust(desired, observed.hosts, now)
@@ -186,7 +187,7 @@ const assessChange = (
 
 /** Finds missing connections between members that these changes will not restore. */
 const deadLinkFindings = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   changes: readonly MemberChange[],
 ): readonly Finding[] => {
@@ -351,7 +352,7 @@ const notesAndWarnings = (
     ...caWarnings(desired, waypoints, observed.hosts, change.trust),
     ...change.trust.stillAccepted,
     ...environment.warnings,
-    ...observed.hosts.flatMap((host) => riskWarnings(desired, host, host.adopted && !desired.ownLayout)),
+    ...observed.hosts.flatMap((host) => riskWarnings(desired, host, keepsOtherLayout(desired, host))),
     ...changes.flatMap((member) => member.warnings),
     ...(membersIn(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
     ...ours.flatMap((member) => proxyWarnings(desired, observed, member)),
@@ -371,7 +372,7 @@ const mayRestoreQuorum = (changes: readonly MemberChange[]): boolean =>
 const plannedUnits = (changes: readonly MemberChange[]): readonly PlannedUnit[] =>
   changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }))
 
-const membershipFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
+const membershipFindings = (desired: TargetState, observed: Observed): readonly Finding[] =>
   observed.cluster === undefined
     ? []
     : membershipDifferences(desired, observed.cluster).map(({ kind, about, detail, next }) =>

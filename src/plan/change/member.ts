@@ -1,8 +1,9 @@
-import { type Desired, desiredFor } from '../../cluster/desired.js'
+import { desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/places.js'
+import type { TargetState } from '../../cluster/target.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
@@ -30,7 +31,7 @@ export interface ChangeContext {
 }
 
 export const memberChange = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   member: Member,
   context: ChangeContext,
@@ -42,7 +43,7 @@ export const memberChange = (
 }
 
 const changeInOurLayout = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   member: Member,
   { trust, now, moved = [] }: ChangeContext,
@@ -126,7 +127,7 @@ const changeInOurLayout = (
   }
 }
 
-const openUnitWarnings = ({ layout }: Desired, { service }: HostObserved): readonly string[] => {
+const openUnitWarnings = ({ layout }: TargetState, { service }: HostObserved): readonly string[] => {
   // The unit of a masked service is a link to /dev/null.
   if (service.unit === undefined || service.loadState === 'masked') return []
   const [{ mode, owner }, path] = [service.unit, unitPath(layout)]
@@ -137,7 +138,7 @@ const openUnitWarnings = ({ layout }: Desired, { service }: HostObserved): reado
 }
 
 const renewalCoversRejectedSources = (
-  { members, certificates }: Desired,
+  { members, certificates }: TargetState,
   member: Member,
   host: HostObserved,
 ): boolean => {
@@ -183,7 +184,7 @@ interface RenewalDecision {
  * were given time to trust a new CA. A rejected or untrusted one that must wait blocks the plan.
  */
 const decideRenewal = (
-  { certificates }: Desired,
+  { certificates }: TargetState,
   { files: { serverCertificate: certificate } }: HostObserved,
   reasons: readonly string[],
   { trust: { mayRenew, remedy }, isRefused }: { readonly trust: Trust; readonly isRefused: boolean },

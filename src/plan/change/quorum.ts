@@ -1,8 +1,9 @@
-import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
+import { desiredFor, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, hasPeerAddress, isPlainUrl, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths } from '../../cluster/places.js'
+import type { TargetState } from '../../cluster/target.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
 import { isTrustedBy } from '../../pki/trust.js'
@@ -21,7 +22,7 @@ import { ALLOW_DOWNTIME, aboutMembers, type Finding, type QuorumPlan } from '../
  * those of a finding that it is down: a start would not help. Otherwise returns {}.
  */
 export const differentCaCause = (
-  { layout }: Pick<Desired, 'layout'>,
+  { layout }: Pick<TargetState, 'layout'>,
   host: HostObserved,
   hosts: readonly HostObserved[],
 ): Partial<HostFinding> => {
@@ -71,7 +72,10 @@ const peerSchemeCause = (
 }
 
 /** Starting a member that already runs would do nothing, so such a member gets different advice. */
-const adviceToBringBack = (desired: Desired, { member, host: { service, process } }: MemberChange): string =>
+const adviceToBringBack = (
+  desired: TargetState,
+  { member, host: { service, process } }: MemberChange,
+): string =>
   process !== undefined && ['active', 'activating'].includes(service.activeState)
     ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
     : `bring the members back first (systemctl start ${layoutOf(desired, member).serviceName})`
@@ -90,7 +94,7 @@ export interface QuorumCheck {
  * `allow-downtime`.
  */
 export const judgeQuorum = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   changes: readonly MemberChange[],
   rolling: readonly MemberChange[],
@@ -166,7 +170,7 @@ type Voters = Omit<QuorumPlan, 'note'>
 const describeDowntime = (
   { voters, quorum, tolerance }: Voters,
   restarts: number,
-  { timeoutMs }: Desired['health'],
+  { timeoutMs }: TargetState['health'],
 ): string => {
   if (tolerance > 0) return `${count(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`
   const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`
@@ -195,7 +199,7 @@ export interface UpcomingWork {
  * on what would block only a later restart.
  */
 export const judgeReadiness = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   changes: readonly MemberChange[],
   { snapshotOn, rolls }: UpcomingWork,
@@ -230,7 +234,7 @@ export const judgeReadiness = (
 }
 
 const plannedWork = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   { member, host, parts, tools, renew, correct }: MemberChange,
   isSnapshotTaken: boolean,

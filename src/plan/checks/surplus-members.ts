@@ -2,8 +2,8 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
-import { holdsDataOfUnit } from '../other-etcds/other-etcds.js'
 import type { Finding, Remedy } from '../plan.js'
+import { holdsDataOfUnit } from '../state/current-member.js'
 import { remedyAtOldPort } from '../state/member-list.js'
 
 type Row = Pick<MemberListed, 'id' | 'name' | 'peerUrls'>

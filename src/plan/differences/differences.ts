@@ -2,11 +2,11 @@
  * One list of differences serves both a bootstrap and a change. Each difference has an aspect and a remedy:
  * no restart, a start, a restart, or none that is possible.
  */
-import type { Desired } from '../../cluster/desired.js'
 import type { FileFact, DirectoryFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
+import type { TargetState } from '../../cluster/target.js'
 import { compareVersions, parseVersion } from '../../cluster/version.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
@@ -19,7 +19,7 @@ import { type HostDifference, type MemberPhase, flagChanges, unitDifferences } f
 
 /** Compares the CA, certificate and key of a member with the inputs. */
 export const certificateDifferences = (
-  desired: Desired,
+  desired: TargetState,
   member: Member,
   host: HostObserved,
   now: Date,
@@ -31,7 +31,7 @@ export const certificateDifferences = (
 ]
 
 const caDifferences = (
-  { certificates, layout }: Desired,
+  { certificates, layout }: TargetState,
   file: FileFact | undefined,
 ): readonly HostDifference[] => {
   const path = tlsFilePaths(layout).ca
@@ -41,7 +41,7 @@ const caDifferences = (
   return [{ aspect: 'ca', detail: `${path} ${describeCaMismatch(file.text, certificates)}` }]
 }
 
-const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certificates']): string => {
+const describeCaMismatch = (text: string, { caPem, caChange }: TargetState['certificates']): string => {
   const [lacks, surplus] = [droppedCaNames(caPem, text), droppedCaNames(text, caPem)]
   if (caChange === undefined || lacks.length + surplus.length === 0) {
     return 'holds other CA certificates than ca-cert'
@@ -53,7 +53,7 @@ const describeCaMismatch = (text: string, { caPem, caChange }: Desired['certific
 }
 
 const leafDifferences = (
-  { members, certificates, layout }: Desired,
+  { members, certificates, layout }: TargetState,
   member: Member,
   { files: { ca, serverCertificate: certificate } }: HostObserved,
   now: Date,
@@ -79,7 +79,7 @@ const leafDifferences = (
  * fit or another server answers. A new key and certificate fix the first and expose the second.
  */
 const servedCertificateDifferences = (
-  { layout }: Desired,
+  { layout }: TargetState,
   { clientUrl, peerUrl }: Member,
   { files, handshake, service, pairRefused }: HostObserved,
 ): readonly HostDifference[] => {
@@ -103,7 +103,7 @@ const servedCertificateDifferences = (
   return [{ aspect: 'certificate', detail }]
 }
 
-const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonly HostDifference[] => {
+const keyDifferences = ({ layout }: TargetState, key: FileFact | undefined): readonly HostDifference[] => {
   const path = tlsFilePaths(layout).serverKey
   if (key === undefined) return [{ aspect: 'certificate', detail: `there is no ${path}` }]
   return [
@@ -115,7 +115,10 @@ const keyDifferences = ({ layout }: Desired, key: FileFact | undefined): readonl
   ]
 }
 
-export const directoryDifferences = ({ layout }: Desired, host: HostObserved): readonly HostDifference[] => [
+export const directoryDifferences = (
+  { layout }: TargetState,
+  host: HostObserved,
+): readonly HostDifference[] => [
   ...privateDirectoryDifferences(layout.dataDir, host.dataDir, layout.serviceUser),
   ...(host.walDir === undefined
     ? []
@@ -155,7 +158,7 @@ export interface ProcessOptions {
  * service is a difference too, except during a bootstrap.
  */
 export const processDifferences = (
-  desired: Desired,
+  desired: TargetState,
   host: HostObserved,
   asked: ProcessOptions,
 ): readonly HostDifference[] => {
@@ -209,7 +212,7 @@ const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 }
  * together.
  */
 export const releaseDifferences = (
-  { release, layout }: Desired,
+  { release, layout }: TargetState,
   host: HostObserved,
 ): readonly HostDifference[] => {
   if (release.kept === true) return []
@@ -289,7 +292,7 @@ export interface DifferenceOptions {
  * with what removes it, such as a restart.
  */
 export const differencesOf = (
-  desired: Desired,
+  desired: TargetState,
   member: Member,
   host: HostObserved,
   { phase, unit: wanted, now, served }: DifferenceOptions,
@@ -323,13 +326,13 @@ export const differencesOf = (
 }
 
 const userDifferences = (
-  { layout: { serviceUser } }: Desired,
+  { layout: { serviceUser } }: TargetState,
   { userExists }: HostObserved,
 ): readonly HostDifference[] =>
   when(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` })
 
 const bootDifferences = (
-  { layout }: Desired,
+  { layout }: TargetState,
   { service: { unitFileState } }: HostObserved,
 ): readonly HostDifference[] =>
   when(unitFileState !== 'enabled', {

@@ -17,7 +17,7 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 import { METRICS_PORT } from '../../etcd/flags/flags.js'
 import { QUOTA_FLAG } from '../../etcd/settings/quota.js'
 import { listensAt, resolveSettings } from '../../etcd/settings/settings.js'
-import { startSettings } from '../../etcd/unit/found-start.js'
+import { startsContainer, startSettings } from '../../etcd/unit/found-start.js'
 import { inputsFromUnit, settingsIn } from '../../etcd/unit/read-unit.js'
 import type { FailureFacts } from '../../failure.js'
 
@@ -158,6 +158,30 @@ export const chooseCluster = (
     model,
     etcds: meant.map(({ etcds }, index) => running[index]?.etcds[0] ?? etcds[0]),
   }
+}
+
+/**
+ * Chooses the cluster that a deploy would collide with if no etcd has the given ports: its services have the
+ * requested name or one of the requested ports. The given ports are then a change to that cluster, and must
+ * not hide it. Returns undefined if there is none.
+ */
+export const chooseClusterAtOtherPorts = (
+  hosts: readonly HostEtcds[],
+  { clientPort, peerPort, ...given }: GivenPlaces,
+  { layout, etcd: requested }: Pick<Desired, 'layout' | 'etcd'>,
+): Choice | undefined => {
+  if ((clientPort ?? peerPort) === undefined) return undefined
+  const collides = (etcd: EtcdCandidate): boolean =>
+    etcd.serviceName === layout.serviceName ||
+    peerPortOf(etcd) === requested.peerPort ||
+    matchesGivenPort(clientUrls(etcd), requested.clientPort)
+  const services = filterEtcds(
+    hosts,
+    (etcd) => etcd.serviceName !== undefined && !startsContainer(etcd) && collides(etcd),
+  )
+  const choice = chooseCluster(services, given, 'running or stopped')
+  const isInUse = choice.kind === 'found' && choice.etcds.some((etcd) => etcd?.running ?? etcd?.enabled)
+  return isInUse ? choice : undefined
 }
 
 /** Keeps on each host only the etcds that pass `keep`. Hosts without any stay in the list. */

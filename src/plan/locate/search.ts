@@ -7,11 +7,11 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type GivenPlaces, overridePaths } from '../../cluster/places.js'
-import { isOurUnit } from '../../etcd/unit/unit.js'
 import { dormantOthers, runningOtherEtcds } from '../other-etcds/other-etcds.js'
+import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 
-const hostHasOurUnit = ({ service }: HostObserved): boolean => isOurUnit(service.unit?.text ?? '')
+const hostHasOurUnit = (host: HostObserved): boolean => managerOf(host) === 'etcd-deploy'
 
 const hasOtherUnit = (host: HostObserved): boolean =>
   host.service.loadState === 'loaded' && !hostHasOurUnit(host)

@@ -142,10 +142,7 @@ export const planDataMoves = (
       ? []
       : unknownFlagFindings(desired, runs, 'move the data first, and set it in a run after that')),
     ...relocated.flatMap(({ member }) =>
-      withSubject(
-        aboutMembers(member.name),
-        flagValueFindings(withRunningRelease(desired, observed), member, hostOf(observed, member)),
-      ),
+      withSubject(aboutMembers(member.name), flagValueFindings(desired, member, hostOf(observed, member))),
     ),
     ...memberChangeFindings(desired, observed, {
       staying,
@@ -182,19 +179,6 @@ export const planDataMoves = (
       'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
     ],
   }
-}
-
-/**
- * Returns the inputs with the release that all members run, because a move of data changes no release. The
- * version is empty if they differ, or if none was asked for.
- */
-export const withRunningRelease = (desired: Desired, { hosts, cluster }: Observed): Desired => {
-  if (desired.release.version === '') return desired
-  const running = new Set(
-    hosts.map((host) => servedVersion(host, cluster)).filter((version) => version !== ''),
-  )
-  const [version = ''] = running.size === 1 ? running : []
-  return { ...desired, release: { ...desired.release, version } }
 }
 
 const WITH_OLD_DIRECTORIES: AdvisedRun = { asBefore: ['data-dir', 'wal-dir'], isFirst: true }

@@ -1,16 +1,17 @@
 /** Refuses the changes of members that cannot be made under the unit of another tool. */
 import { type Desired, isGiven, layoutOf } from '../../cluster/desired.js'
-import { isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
+import { portOf, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitName } from '../../cluster/places.js'
-import { atCurrentAddress, runningSettings } from '../../etcd/settings/settings.js'
-import { isOurUnit } from '../../etcd/unit/unit.js'
+import { atAddressIn, serviceSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import { isTakeOverByInputs } from '../locate/search.js'
-import { aboutMembers, OWN_LAYOUT_FIRST, type Plan } from '../plan.js'
-import { allFitOwnLayout, isAdopted } from '../state/adopted.js'
+import { DEFAULT_PORTS } from '../other-etcds/other-etcds.js'
+import { type Finding, aboutMembers, OWN_LAYOUT_FIRST, type Plan } from '../plan.js'
+import { fitsOwnLayout, allFitOwnLayout, isAdopted } from '../state/adopted.js'
+import { type CurrentMember, currentMemberOn } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { changesOnlyScheme, findMovedMembers } from '../state/moved-members.js'
 import { whyNotForceable } from '../state/survivors.js'
@@ -18,17 +19,33 @@ import { whyNotForceable } from '../state/survivors.js'
 const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
 const NOT_IN_THEIR_LAYOUT = 'this cannot be done in the layout of an adopted cluster'
 
+const hasPort = (urls: readonly string[], port: number | undefined, usual: number): boolean =>
+  port === undefined ||
+  (urls.length === 0 ? port === usual : urls.some((url) => URL.canParse(url) && portOf(url) === port))
+
+/** Says where an adopted member runs, as a phrase, if it lacks a port that the inputs set. */
+const otherPortsOf = (
+  { givenLayout = {} }: Desired,
+  member: Member,
+  current: CurrentMember,
+): string | undefined =>
+  hasPort(current.peerUrls, givenLayout.peerPort, DEFAULT_PORTS.peer) &&
+  hasPort(current.clientUrls, givenLayout.clientPort, DEFAULT_PORTS.client)
+    ? undefined
+    : `at ${member.peerUrl} and ${member.clientUrl}`
+
 /**
  * Says where another tool's service runs on a member's host, as a phrase, if that is not where the inputs ask
- * for it. The search of the hosts has not found such a member, so its config file is unread.
+ * for it. `hosts` does not select such a member, so its config file is unread.
  */
-const otherPlaceOf = (desired: Desired, observed: Observed, member: Member): string | undefined => {
+const otherAddressOf = (desired: Desired, observed: Observed, member: Member): string | undefined => {
   const host = hostOf(observed, member)
-  if (isOurUnit(host.service.unit?.text ?? '')) return undefined
-  const { configFile } = runningSettings(host) ?? {}
+  // The unit of a stopped member counts only if there is data, unlike that of an unused package.
+  const settings = currentMemberOn(host)?.holdsData ? serviceSettings(host) : undefined
+  const { configFile } = settings ?? {}
   if (configFile?.isRead === false && !isTakeOverByInputs(desired, observed.hosts))
     return `at the URLs in ${configFile.source}, which are not those of the inputs`
-  const now = atCurrentAddress(member, host)
+  const now = atAddressIn(settings, member)
   const urls = [now.peerUrl, now.clientUrl]
   const isOther = (url: string, at: number): boolean =>
     withScheme(url, 'https') !== [member.peerUrl, member.clientUrl][at]
@@ -43,18 +60,24 @@ const otherPlaceOf = (desired: Desired, observed: Observed, member: Member): str
   return isElsewhere ? `at ${urls.join(' and ')}` : undefined
 }
 
-const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefined => {
-  const findings = desired.members.flatMap((member) => {
-    const place = otherPlaceOf(desired, observed, member)
-    return when(place !== undefined, {
-      kind: 'adopted-at-other-urls',
-      about: aboutMembers(member.name),
-      problem: `another tool has set up its ${unitName(desired.layout)} ${place}`,
-      next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; if it is not to be a member, set another service-name',
-      advice: OWN_LAYOUT_FIRST,
-    })
+/** Reports another tool's member that runs at another address or port than requested. */
+const otherUrlFindings = (desired: Desired, observed: Observed, member: Member): readonly Finding[] => {
+  const host = hostOf(observed, member)
+  const current = currentMemberOn(host)
+  if (current?.managedBy !== 'other-tool') return []
+  const place = isAdopted(host)
+    ? otherPortsOf(desired, member, current)
+    : otherAddressOf(desired, observed, member)
+  // Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
+  const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => isPlainUrl(url))
+  const canGetOurUnit = isPlain ? desired.tls === 'only' : !isAdopted(host) || fitsOwnLayout(host)
+  return when(place !== undefined, {
+    kind: 'adopted-at-other-urls',
+    about: aboutMembers(member.name),
+    problem: `another tool has set up its ${unitName(host.adopted?.layout ?? desired.layout)} ${place}`,
+    next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
+    ...(canGetOurUnit && { advice: OWN_LAYOUT_FIRST }),
   })
-  return findings.length < desired.members.length ? undefined : blocked(NOT_IN_THEIR_LAYOUT, { findings })
 }
 
 /**
@@ -62,7 +85,14 @@ const refusalOfMovingAll = (desired: Desired, observed: Observed): Plan | undefi
  * `force-new-cluster` that their unit cannot run. Returns undefined if the run asks for neither.
  */
 export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan | undefined => {
-  if (!observed.hosts.some(isAdopted)) return refusalOfMovingAll(desired, observed)
+  const isFound = observed.hosts.some(isAdopted)
+  const elsewhere = desired.members
+    .filter((member) => !isFound || isAdopted(hostOf(observed, member)))
+    .flatMap((member) => otherUrlFindings(desired, observed, member))
+  // Other checks explain a foreign etcd on only some hosts of a cluster that was not found.
+  if (elsewhere.length >= (isFound ? 1 : desired.members.length))
+    return blocked(NOT_IN_THEIR_LAYOUT, { findings: elsewhere })
+  if (!isFound) return undefined
   // A drop-in is all that a single member on loopback needs to get peers.
   const moved = findMovedMembers(desired, observed).filter(
     ({ member, row }) =>

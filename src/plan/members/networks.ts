@@ -33,9 +33,9 @@ import { unresolvedNameFindings } from '../checks/names.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { startFlagsOf } from '../state/added-tls.js'
-import { isAdopted, orOwnLayout } from '../state/adopted.js'
+import { keepsOtherLayout, isAdopted, orOwnLayout } from '../state/adopted.js'
+import { unitTextOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { unitTextOf } from '../state/present-members.js'
 import { isCoveredNow } from './new-address.js'
 
 const routesFrom = ({ networks }: Observed, { name }: Member) =>
@@ -71,10 +71,7 @@ const getsOtherAddresses = (member: Member, host: HostObserved): boolean =>
  * those of `listen=` or `peer=`, or members could not connect. Call `withSourcesKept` first.
  */
 export const networkFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
-  const isTheirs = (member: Member): boolean => {
-    const { adopted, runBy } = hostOf(observed, member)
-    return runBy !== undefined || (adopted !== undefined && layoutOf(desired, member).adopted !== undefined)
-  }
+  const isTheirs = (member: Member): boolean => keepsOtherLayout(desired, hostOf(observed, member))
   const ours = desired.members.filter((member) => !isTheirs(member))
   const changing = ours.filter((member) => getsOtherAddresses(member, hostOf(observed, member)))
   const about = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>

@@ -1,6 +1,7 @@
 import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import { type Observed, clusterNamed, hasDowngradeNote } from '../../cluster/observed.js'
+import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { renderUnit } from '../../etcd/unit/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
@@ -31,6 +32,7 @@ import { enabledDowngradeFindings } from '../release/downgrade.js'
 import { followerFirst } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { keepsOtherLayout } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 import { servedVersion } from '../state/versions.js'
 import { caChangeSteps } from '../steps/waypoints.js'
@@ -243,7 +245,7 @@ const joinReleaseFindings = (desired: Desired, asked: string): readonly Finding[
 /** A plan, and what it was made for. */
 export interface Planned {
   readonly plan: Plan
-  readonly desired: Desired
+  readonly desired: TargetState
 }
 
 /**
@@ -288,7 +290,7 @@ export const planMembers = (
     ...membershipWarnings(observed, change),
     ...staying
       .map((member) => hostOf(observed, member))
-      .flatMap((host) => riskWarnings(desired, host, host.adopted && !desired.ownLayout)),
+      .flatMap((host) => riskWarnings(desired, host, keepsOtherLayout(desired, host))),
   ]
   const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
@@ -385,8 +387,7 @@ const targetForNewMembers = (
   version: string,
   oldHosts: Observed['hosts'],
   now: Date,
-): Desired => {
-  const { kept, ...release } = asked.release
+): TargetState => {
   const [certificates = asked.certificates] = caChangeSteps(asked, oldHosts, now) ?? []
-  return { ...asked, certificates, release: { ...release, version } }
+  return { ...asked, certificates, release: { ...asked.release, version } }
 }

@@ -319,24 +319,25 @@ const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
   numbers.filter((number, index) => number !== numbers[index - 1])
 
 /**
- * Returns the inputs with only the present members and without removals, if a staying member must restart
- * first: it is stopped, gets a new address, or cannot connect until then. Otherwise undefined.
+ * Checks whether a staying member must restart before the member list changes: it is stopped, gets a new
+ * address, or cannot connect until then. `current` has the listed members. None can restart while one of
+ * them is still to be replaced or promoted.
  */
-export const withPresentMembersOnly = (
-  { leaving, prune, ...desired }: Desired,
+export const mustRestartFirst = (
+  current: Desired,
   observed: Observed,
-  { staying, leaving: removals }: Pick<MembershipChange, 'staying' | 'leaving'>,
-  moved: readonly Moved[] = [],
-): Desired | undefined => {
-  const waits = staying.some(
-    (member) =>
-      hostOf(observed, member).service.activeState !== 'active' ||
-      linksMendedBy(desired, observed, member) !== undefined ||
-      (staying.length === 1 && flagsForPeers(member, hostOf(observed, member)) !== undefined) ||
-      moved.some((entry) => entry.member.name === member.name),
-  )
-  const serving = removals.filter(({ listed, up, reached }) => listed && up && reached)
-  return waits ? { ...desired, members: [...staying, ...serving.map(({ member }) => member)] } : undefined
+  change: Pick<MembershipChange, 'staying' | 'joining'>,
+  moving: readonly Moved[],
+): boolean => {
+  const among = (members: readonly Member[]): readonly Member[] =>
+    current.members.filter(({ name }) => members.some((member) => member.name === name))
+  const staying = among(change.staying)
+  const waits = (member: Member): boolean =>
+    hostOf(observed, member).service.activeState !== 'active' ||
+    linksMendedBy(current, observed, member) !== undefined ||
+    (staying.length === 1 && flagsForPeers(member, hostOf(observed, member)) !== undefined) ||
+    moving.some((entry) => entry.member.name === member.name)
+  return among(change.joining.map(({ member }) => member)).length === 0 && staying.some(waits)
 }
 
 /**

@@ -4,13 +4,13 @@
  * ordinary rolling restart then switches each member to them. The release, members, CA and data stay as they
  * are, and later steps change them.
  */
-import { type Desired, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
+import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { tlsFilePaths, toolPath, unitName, walFolder } from '../../cluster/places.js'
+import { tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
 import { formatName } from '../../pki/der.js'
 import { count } from '../../text.js'
-import { refusalOfDivergence, blockedIfAny } from '../blocked.js'
+import { blockedIfAny } from '../blocked.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
 import { evidenceOf } from '../bootstrap/evidence.js'
 import { judgeQuorum } from '../change/quorum.js'
@@ -28,55 +28,43 @@ import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
+import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { hasOurUnit, obsoleteFiles, oldUnitWarnings, withoutOldUnit } from '../state/old-unit.js'
-import { presentMembers } from '../state/present-members.js'
-import { keptDirectories } from '../unset-inputs/kept-inputs.js'
+import { obsoleteFiles, oldUnitWarnings, withoutOldUnit } from '../state/old-unit.js'
 import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
 import { clusterObstacles, keepsTlsFiles, memberObstacles } from './obstacles.js'
 import { unlikeMemberFindings } from './unlike-members.js'
 
+/** A host that has left keeps the unit that it had. */
+export const isLayoutPending = ({ members }: Desired, observed: Observed): boolean =>
+  members.some((member) => hostOf(observed, member).destination)
+
 /**
- * Plans or refuses the restarts in a new layout, with their target; undefined if no member gets one. If an
- * obstacle blocks them while an earlier change is unconfirmed, plans to confirm or revert that instead.
+ * Plans or refuses the restarts in a new layout, with their target. `current` is the cluster as it is, in that
+ * layout; the step is refused unless `request` has the same members and addresses. If an obstacle blocks the
+ * restarts while an earlier change is unconfirmed, plans to confirm or revert that instead.
  */
 export const planNewLayout = (
-  desired: Desired,
+  current: Desired,
+  request: Desired,
   observed: Observed,
   now: Date,
-): { readonly plan: Plan; readonly desired: Desired } | undefined => {
-  // A host that has left keeps the unit that it had.
-  if (!desired.members.some((member) => hostOf(observed, member).destination)) return undefined
-  const target = targetOfNewLayout(desired, observed)
-  const refusal = refusalOfDivergence(observed)
-  if (refusal) return { plan: refusal, desired: target }
+): { readonly plan: Plan; readonly desired: Desired } => {
+  const version = observed.cluster?.statuses?.[0]?.version ?? ''
+  const target = { ...current, release: { ...current.release, version } }
   const plan =
-    blockedIfAny(REFUSED, unlikeMemberFindings(target, observed)) ??
-    blockedIfAny(REFUSED, clusterObstacles(target, observed)) ??
+    blockedIfAny(REFUSED, unlikeMemberFindings(request, observed)) ??
+    blockedIfAny(REFUSED, clusterObstacles(request, observed)) ??
     planLayoutRestarts(target, observed, now)
+  if (plan.kind === 'ready') return { plan, desired: target }
+  const { members, leaving } = request
+  const desired = { ...target, members, ...(leaving && { leaving }) }
   // A member that an interrupted run has left half-way is an obstacle only until it is reverted.
-  const isInterrupted = plan.kind === 'blocked' && observed.hosts.some(({ unconfirmed }) => unconfirmed)
-  return { plan: isInterrupted ? planLeftovers(target, observed) : plan, desired: target }
+  const isInterrupted = observed.hosts.some(({ unconfirmed }) => unconfirmed)
+  return { plan: isInterrupted ? planLeftovers(desired, observed) : plan, desired }
 }
 
 const REFUSED = 'the layout of the members cannot be changed now'
-
-/**
- * A new layout changes neither the release nor the data directories, so the target keeps the current ones.
- */
-const targetOfNewLayout = (desired: Desired, { hosts, cluster }: Observed): Desired => {
-  const kept = (leftOut: readonly KeptInput[]) =>
-    keptDirectories({ ...desired, leftOut }, presentMembers(desired, hosts))
-  const found = kept(KEPT_INPUTS)
-  // An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
-  const directories = walFolder(found) === walFolder(desired.layout) ? kept(['data-dir']) : found
-  const version = cluster?.statuses?.[0]?.version ?? ''
-  return {
-    ...desired,
-    layout: { ...desired.layout, ...directories },
-    release: { ...desired.release, version },
-  }
-}
 
 const planLeftovers = (desired: Desired, observed: Observed): Plan => ({
   kind: 'ready',
@@ -143,7 +131,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
 const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: Date): Move | undefined => {
   const host = hostOf(observed, member)
   if (!isAdopted(host) || host.destination === undefined) return undefined
-  const { adopted, destination } = host
+  const { destination } = host
   const unit = unitForExistingMember(target, member, host, observed.cluster)
   const aspects: readonly Aspect[] = [
     'user',
@@ -171,17 +159,18 @@ const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: 
     findings: [
       ...memberObstacles(target, host, destination),
       ...checkHost({ desired: target, observed, host: { ...destination, userExists: true }, works }),
-      ...environmentFindings(target, member, withoutOldUnit(host, adopted, target.layout)),
+      ...environmentFindings(target, member, withoutOldUnit(host, target.layout)),
     ],
     unit,
     rewritten: true,
     notes: when(!keepsTlsFiles(target, host), describeCertificates(target)),
-    warnings: oldUnitWarnings(host, adopted, target.layout, unit),
+    warnings: oldUnitWarnings(host, target.layout, unit),
   }
   return { change, destination: { member, host: destination, differences } }
 }
 
-const describeMove = ({ layout: to }: Desired, { adopted }: AdoptedMember): readonly string[] => {
+const describeMove = ({ layout: to }: Desired, host: AdoptedMember): readonly string[] => {
+  const { adopted } = host
   const { layout: from } = adopted
   const places = [
     ['service', unitName(from), unitName(to)],
@@ -190,9 +179,9 @@ const describeMove = ({ layout: to }: Desired, { adopted }: AdoptedMember): read
     ['certificates', from.caDir, to.caDir],
   ]
   return [
-    ...when(!hasOurUnit(adopted), `this action's unit replaces ${adopted.units[0]?.path}`),
+    ...when(managerOf(host) === 'other-tool', `this action's unit replaces ${adopted.units[0]?.path}`),
     ...places.flatMap(([what, before, after]) => (before === after ? [] : `${what}: ${before} -> ${after}`)),
-    ...obsoleteFiles(adopted, to).map((path) => `${path} is removed`),
+    ...obsoleteFiles(host, to).map((path) => `${path} is removed`),
   ]
 }
 

@@ -1,7 +1,7 @@
 /** Finds what keeps a member from getting a new layout. */
 import { peerAddressOf, withAddress } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { hasPeerUrl, isPlainUrl, type Member } from '../../cluster/member.js'
+import { hasPeerAddress, withScheme, hasPeerUrl, isPlainUrl, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths, walFolder } from '../../cluster/places.js'
@@ -17,9 +17,10 @@ import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, OLD_URLS_FIRST, type Remedy } from '../plan.js'
 import { startFlagsOf } from '../state/added-tls.js'
 import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
+import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { listedAt } from '../state/member-list.js'
-import { hasOurUnit, localDropIns } from '../state/old-unit.js'
+import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, maybeSecret } from '../state/present-members.js'
 import { listUnits } from '../warnings/dependents.js'
 
@@ -47,7 +48,7 @@ const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' 
   const isRenamed = (member: Member): boolean =>
     [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
   if (serving.every(isRenamed) || !serving.some(isRenamed)) {
-    const areTheirs = observed.hosts.some(({ adopted }) => adopted && !hasOurUnit(adopted))
+    const areTheirs = observed.hosts.some((host) => managerOf(host) === 'other-tool')
     const next = 'first deploy with the earlier ones, then change them in another run'
     return { members: SEPARATELY, urls: areTheirs ? { next, advice: OLD_URLS_FIRST } : SEPARATELY }
   }
@@ -87,13 +88,31 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
       ...SEPARATELY,
     }),
   ]
-  return [
-    ...members.flatMap((member) =>
+  const findingsAbout = (some: readonly Member[]): readonly Finding[] => [
+    ...some.flatMap((member) =>
       withSubject(aboutMembers(member.name), membershipObstacles(desired, member, observed, remedies)),
     ),
     ...withSubject(ABOUT_CLUSTER, whole),
   ]
+  // Once the other obstacles are gone, `tls` gives these members their requested URLs before the layout.
+  const others = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)))
+  return others.length > 0 ? others : findingsAbout(members)
 }
+
+const lacksOnlyTls = (
+  { tls }: Desired,
+  { cluster }: Observed,
+  { name, peerUrl, clientUrl }: Member,
+): boolean =>
+  tls === 'only' &&
+  cluster?.statuses?.some(({ member }) => member === name) === true &&
+  cluster.members.some(
+    (row) =>
+      row.name === name &&
+      hasPeerAddress(row, peerUrl) &&
+      row.clientUrls.some((url) => withScheme(url, 'https') === clientUrl) &&
+      !(hasPeerUrl(row, peerUrl) && row.clientUrls.includes(clientUrl)),
+  )
 
 const lacksCaFile = ({ adopted: { layout } }: AdoptedMember): boolean =>
   [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('')
@@ -168,7 +187,7 @@ export const memberObstacles = (
   ...trustObstacles(target, host, destination),
   ...dataObstacles(target, host),
   ...sharedPlaceFindings(target, host, 'any'),
-  ...(hasOurUnit(host.adopted)
+  ...(managerOf(host) === 'etcd-deploy'
     ? renameObstacles(target, host, destination)
     : [
         ...takeOverObstacles(target, host),
@@ -226,7 +245,7 @@ const trustObstacles = (
   )
   const trusted = [host.files.ca?.text ?? '', host.adopted.peerCaPem]
   const trustsCaCert = trusted.every((pem) => sameCaBundle(pem, certificates.caPem))
-  const isOurs = hasOurUnit(host.adopted)
+  const isOurs = managerOf(host) === 'etcd-deploy'
   return [
     ...when(!trustsCaCert && !lacksCaFile(host), {
       kind: 'layout-with-other-ca',

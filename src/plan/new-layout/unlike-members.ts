@@ -5,8 +5,8 @@ import type { Observed } from '../../cluster/observed.js'
 import { unitName } from '../../cluster/places.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, type Finding } from '../plan.js'
+import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { hasOurUnit } from '../state/old-unit.js'
 
 /**
  * Reports another tool's members if they lack a common service name or client port. Our layout has one of
@@ -14,9 +14,10 @@ import { hasOurUnit } from '../state/old-unit.js'
  */
 export const unlikeMemberFindings = ({ members }: Desired, observed: Observed): readonly Finding[] => {
   const theirs = members.flatMap((member) => {
-    const { adopted } = hostOf(observed, member)
+    const host = hostOf(observed, member)
+    const { adopted } = host
     const urls = observed.cluster?.members.find(({ name }) => name === member.name)?.clientUrls ?? []
-    if (adopted === undefined || hasOurUnit(adopted) || urls.length === 0) return []
+    if (adopted === undefined || managerOf(host) === 'etcd-deploy' || urls.length === 0) return []
     return { name: member.name, unit: unitName(adopted.layout), ports: [...new Set(urls.map(portOf))] }
   })
   const areAlike = theirs.every((one) =>

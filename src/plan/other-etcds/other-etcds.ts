@@ -4,10 +4,10 @@ import { type Member, urlHostname, portOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitName, isWithin } from '../../cluster/places.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
-import { nextStartVariables, processVariables, type Variable } from '../../etcd/settings/environment.js'
 import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../../etcd/unit/found-start.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import type { AdvisedRun } from '../../failure.js'
+import { currentMemberOn } from '../state/current-member.js'
 import { adviceOnOtherEtcd, type OtherEtcdSituation, renamingFirst } from './advice.js'
 
 /**
@@ -20,7 +20,7 @@ import { adviceOnOtherEtcd, type OtherEtcdSituation, renamingFirst } from './adv
 export type Relation = 'member' | 'data' | 'ports' | 'beside'
 
 /** etcd's default ports (server/embed/config.go). */
-const DEFAULT_PORTS = { client: 2379, peer: 2380 }
+export const DEFAULT_PORTS = { client: 2379, peer: 2380 }
 
 /** Unknown addresses count as etcd's default ports. */
 export const relationOf = (desired: Desired, member: Member, places: EtcdPlaces): Relation => {
@@ -328,28 +328,15 @@ const outsideOwnService = (
   { foreignEtcd }: Pick<HostObserved, 'foreignEtcd'>,
 ): readonly ForeignEtcdFact[] => foreignEtcd.filter(({ unit }) => unit !== unitName(layout))
 
-/** Returns the directories and URLs of the member's own service: from its process, or else from its unit. */
-export const ownPlaces = ({ process, service, environment }: HostObserved): EtcdPlaces | undefined => {
-  const byName = (variables: readonly Variable[] = []): Readonly<Record<string, string>> =>
-    Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]))
-  if (process !== undefined) {
-    return findPlaces({ argv: process.argv, variables: byName(environment && processVariables(environment)) })
-  }
-  const unitText = service.unit?.text
-  return unitText === undefined
-    ? undefined
-    : findPlaces({ argv: [], unitText, variables: byName(environment && nextStartVariables(environment)) })
-}
-
 export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
   adviceOnOtherEtcd(desired, {
     situation: 'moved',
-    places: ownPlaces(host) ?? UNKNOWN_PLACES,
+    places: currentMemberOn(host) ?? UNKNOWN_PLACES,
     unit: unitName(desired.layout),
   })
 
 export const adviceOnSameServiceName = (desired: Desired, member: Member, host: HostObserved): string => {
-  const places = ownPlaces(host) ?? UNKNOWN_PLACES
+  const places = currentMemberOn(host) ?? UNKNOWN_PLACES
   const relation = relationOf(desired, member, places)
   const isRunning = host.process !== undefined
   const unit = unitName(desired.layout)
@@ -361,10 +348,3 @@ export const adviceOnSameServiceName = (desired: Desired, member: Member, host: 
   }
   return adviceOnOtherEtcd(desired, { situation: SITUATIONS[relation], places, unit })
 }
-
-/**
- * Checks whether a host has our unit, and its service runs or has data in that unit's directories, whichever
- * directories the inputs name.
- */
-export const holdsDataOfUnit = ({ service, process, unitHolds = [] }: HostObserved): boolean =>
-  isOurUnit(service.unit?.text ?? '') && (process !== undefined || unitHolds.length > 0)

@@ -6,14 +6,15 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitName } from '../../cluster/places.js'
 import { findPlaces } from '../../etcd/unit/found-start.js'
 import type { HostFinding } from '../findings.js'
-import { conflictsWithMember, dormantOthers, ownPlaces, runningOtherEtcds } from './other-etcds.js'
+import { currentMemberOn } from '../state/current-member.js'
+import { conflictsWithMember, dormantOthers, runningOtherEtcds } from './other-etcds.js'
 
 /**
  * Checks whether the member's own service has the requested ports already, so that it needs none from
  * another. A member that another tool has set up always counts.
  */
 const hasRequestedPorts = ({ etcd }: Desired, host: HostObserved): boolean => {
-  const { clientUrls = [], peerUrls = [] } = ownPlaces(host) ?? {}
+  const { clientUrls = [], peerUrls = [] } = currentMemberOn(host) ?? {}
   const has = (urls: readonly string[], port: number) => urls.some((url) => url.endsWith(`:${port}`))
   return host.adopted !== undefined || (has(clientUrls, etcd.clientPort) && has(peerUrls, etcd.peerPort))
 }

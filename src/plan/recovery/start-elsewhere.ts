@@ -49,10 +49,9 @@ export const planStartElsewhere = (asked: Desired, observed: Observed, now: Date
   const [first] = stoppedMembersToMove(asked, observed)
   if (first === undefined) return undefined
   const { member } = first
-  const { kept, ...release } = asked.release
   const version = installedVersion(hostOf(observed, member))
   if (version === '') return undefined
-  const desired = { ...asked, release: { ...release, version } }
+  const desired = { ...asked, release: { ...asked.release, version } }
   const trust = judgeTrust(desired, observed.hosts, now)
   const change = memberChange(desired, observed, member, { trust, now, moved: [first] })
   if (change.findings.length + trust.findings.length > 0) return undefined

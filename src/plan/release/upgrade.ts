@@ -1,7 +1,7 @@
-import type { Desired, Target } from '../../cluster/desired.js'
 import type { Observed, UpgradeFacts, MemberRows } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/places.js'
 import { sameMembers } from '../../cluster/status/raft-members.js'
+import type { TargetState, Target } from '../../cluster/target.js'
 import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluster/version.js'
 import { whyFlagUnknown } from '../../etcd/flags/check-flag.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -18,10 +18,10 @@ import { canLoseMembers } from './raft-snapshots.js'
  * The flags are skipped for another tool's members, and if `later` releases follow (see `laterFindings`).
  */
 export const judgeRelease = (
-  desired: Desired,
+  desired: TargetState,
   { cluster, upgrade }: Observed,
   changes: readonly MemberChange[],
-  later: readonly Desired[],
+  later: readonly TargetState[],
 ) => {
   const [first] = desired.members
   return judgeUpgrade({
@@ -64,7 +64,7 @@ export const releaseFinding = ({
  * is true for an upgrade to a later minor.
  */
 export const upgradeOf = (
-  { release }: Desired,
+  { release }: TargetState,
   rolling: readonly MemberChange[],
   changes: readonly MemberChange[],
   minor: boolean,
@@ -77,7 +77,7 @@ export const upgradeOf = (
       }
     : undefined
 
-export const describeWaypoint = (previous: Desired, target: Target): string => {
+export const describeWaypoint = (previous: TargetState, target: Target): string => {
   const [from, to] = [previous.release.version, target.release.version]
   const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
   return (
@@ -86,13 +86,13 @@ export const describeWaypoint = (previous: Desired, target: Target): string => {
   )
 }
 
-export const laterReleases = (desired: Desired, later: readonly Desired[]): readonly Desired[] =>
+export const laterReleases = (desired: TargetState, later: readonly TargetState[]): readonly TargetState[] =>
   later.filter(({ release }, index) => release.version !== (later[index - 1] ?? desired).release.version)
 
 /** Reports what is already known to block the later releases of an upgrade: archive, flags, rules. */
 export const laterFindings = (
-  desired: Desired,
-  later: readonly Desired[],
+  desired: TargetState,
+  later: readonly TargetState[],
   { upgrade }: Observed,
 ): readonly Finding[] => {
   if (later.length === 0) return []
@@ -104,7 +104,7 @@ export const laterFindings = (
   ]
 }
 
-const archiveFindings = ({ release }: Desired, later: readonly Desired[]): readonly Finding[] => {
+const archiveFindings = ({ release }: TargetState, later: readonly TargetState[]): readonly Finding[] => {
   if (release.archive === '' || release.archive.includes('{version}')) return []
   const versions = [release, ...later.map((waypoint) => waypoint.release)].map(({ version }) => version)
   return [
@@ -121,7 +121,7 @@ const archiveFindings = ({ release }: Desired, later: readonly Desired[]): reado
  * Input parsing checks `etcd-args` only against the last release, so the releases on the way to `last` are
  * checked here.
  */
-const intermediateFlagFindings = ({ etcd, release }: Desired, last: Desired): readonly Finding[] =>
+const intermediateFlagFindings = ({ etcd, release }: TargetState, last: TargetState): readonly Finding[] =>
   etcd.args.flatMap((flag) => {
     const why = whyFlagUnknown(release.version, flag)
     if (why === undefined) return []
@@ -136,8 +136,8 @@ const intermediateFlagFindings = ({ etcd, release }: Desired, last: Desired): re
   })
 
 const upgradeHopFindings = (
-  before: Desired,
-  waypoint: Desired,
+  before: TargetState,
+  waypoint: TargetState,
   { authentication, v2 = [] }: UpgradeFacts = {},
 ): readonly Finding[] => {
   const check = judgeUpgrade({
@@ -154,8 +154,11 @@ const upgradeHopFindings = (
  * Returns a note if this step of an upgrade uses another `--snapshot-count` than the next. The value is
  * lowered to clear the log of entries that the next release rejects.
  */
-export const snapshotCountNotes = (desired: Desired, later: readonly Desired[]): readonly string[] => {
-  const countOf = ({ etcd }: Desired) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value
+export const snapshotCountNotes = (
+  desired: TargetState,
+  later: readonly TargetState[],
+): readonly string[] => {
+  const countOf = ({ etcd }: TargetState) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value
   const [next] = later
   return next === undefined || countOf(desired) === countOf(next)
     ? []
@@ -171,7 +174,7 @@ export const snapshotCountNotes = (desired: Desired, later: readonly Desired[]):
  * issue 19557).
  */
 export const incompleteMemberLists = (
-  { release }: Pick<Desired, 'release'>,
+  { release }: Pick<TargetState, 'release'>,
   { cluster, upgrade }: Pick<Observed, 'cluster' | 'upgrade'>,
 ): readonly MemberRows[] =>
   cluster === undefined || compareMinors(release.version, '3.5.0') <= 0
@@ -187,7 +190,7 @@ export const lowestServedVersion = ({ cluster }: Pick<Observed, 'cluster'>): str
  * completed then, and the requested release would not start from it.
  */
 export const incompleteMemberListFindings = (
-  desired: Pick<Desired, 'release'>,
+  desired: Pick<TargetState, 'release'>,
   observed: Pick<Observed, 'cluster' | 'upgrade'>,
 ): readonly Finding[] =>
   incompleteMemberLists(desired, observed)
@@ -204,7 +207,7 @@ export const incompleteMemberListFindings = (
  * (`release.kept`) and so installs no tools.
  */
 export const snapshotToolFindings = (
-  { release, layout }: Pick<Desired, 'release' | 'layout'>,
+  { release, layout }: Pick<TargetState, 'release' | 'layout'>,
   { host, version }: Pick<MemberChange, 'host' | 'version'>,
   next = `set version to ${version}, which installs it, or snapshot to never`,
 ): readonly HostFinding[] => {

@@ -1,4 +1,4 @@
-import type { Desired } from '../../cluster/desired.js'
+import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange } from '../changes.js'
 import { preferringIntactData } from '../checks/database.js'
 import type { Renewal, InTurn, Item } from '../stage.js'
@@ -153,7 +153,7 @@ export const followerFirst = <T extends { readonly leads: boolean }>(up: readonl
  * up.
  */
 export const snapshotMember = (
-  { snapshot: { when } }: Desired,
+  { snapshot: { when } }: TargetState,
   changes: readonly MemberChange[],
   versionChanges: boolean,
 ): MemberChange | undefined =>

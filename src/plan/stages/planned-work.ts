@@ -1,8 +1,8 @@
-import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { FolderMove } from '../../cluster/places.js'
+import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange, MembershipChange } from '../changes.js'
 import type { Difference, UpgradePlan } from '../plan.js'
 import type { Item } from '../stage.js'
@@ -36,9 +36,9 @@ export interface RestoreFacts {
 
 /** The facts from which every stage is planned: the target, the observed state, and their differences. */
 export interface PlannedWork {
-  readonly desired: Desired
+  readonly desired: TargetState
   /** The releases that follow on the upgrade path. */
-  readonly later: readonly Desired[]
+  readonly later: readonly TargetState[]
   readonly observed: Observed
   /** In the order of `hosts`; empty if a cluster exists. */
   readonly firstStarts: readonly FirstStartHost[]

@@ -1,9 +1,9 @@
 /** Decides which members have a turn in a `restart` or a `reboot`, also after a run that did not finish. */
-import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { BootFacts, TurnNote } from '../../cluster/roll/restarts.js'
+import type { TargetState } from '../../cluster/target.js'
 import { pendingEdits } from '../checks/edits.js'
 import { describeFrozen, hostsToRevive } from '../checks/frozen.js'
 import type { InTurn } from '../stage.js'
@@ -43,7 +43,7 @@ export const pendingRelease = ({ cluster }: Observed, { member, binaries }: Host
 }
 
 /** Checks whether a member's files are known to have changed since it started. */
-const hasNewerFiles = (desired: Desired, observed: Observed, member: Member): boolean => {
+const hasNewerFiles = (desired: TargetState, observed: Observed, member: Member): boolean => {
   const host = hostOf(observed, member)
   return (
     pendingEdits(desired, observed, member).length > 0 ||
@@ -55,7 +55,7 @@ const hasNewerFiles = (desired: Desired, observed: Observed, member: Member): bo
 
 /** Returns why a member has a turn; undefined if it has none. */
 const turnOf = (
-  desired: Desired,
+  desired: TargetState,
   observed: Observed,
   member: Member,
 ): Omit<RestartTurn, 'member'> | undefined => {
@@ -84,7 +84,7 @@ const turnOf = (
  * Returns the turns in their order: frozen members, a member whose turn an earlier run has begun, the other
  * followers as `hosts` lists them, the leader.
  */
-export const restartTurns = (desired: Desired, observed: Observed): readonly RestartTurn[] => {
+export const restartTurns = (desired: TargetState, observed: Observed): readonly RestartTurn[] => {
   const leader = observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
   const rank = ({ member, turn }: RestartTurn): number =>
     turn === 'first' ? -1 : member === leader ? 2 : recentNote(bootFactsOf(observed, member))?.isOpen ? 0 : 1

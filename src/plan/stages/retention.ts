@@ -3,8 +3,8 @@
  * the host of the new one are deleted. The number to keep is the cluster's, whichever host has recorded it.
  */
 import type { KeepGiven, StoredSnapshot } from '../../cluster/data/snapshots.js'
-import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { TargetState } from '../../cluster/target.js'
 import { count } from '../../text.js'
 
 /** A snapshot that is deleted once the new one is verified. */
@@ -28,7 +28,7 @@ export interface Retention {
  * different data, and at most one if `snapshot-keep` is not set and a host was not read.
  */
 export const planRetention = (
-  { operation, snapshot }: Pick<Desired, 'operation' | 'snapshot'>,
+  { operation, snapshot }: Pick<TargetState, 'operation' | 'snapshot'>,
   { snapshots, cluster }: Pick<Observed, 'snapshots' | 'cluster'>,
   member: string,
 ): Retention => {

@@ -1,8 +1,9 @@
 /** What one member of another tool needs on its way from plain HTTP to TLS. */
-import { type Desired, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
+import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import { type Member, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { addedTlsDir, tlsFilePaths } from '../../cluster/places.js'
+import type { TargetState } from '../../cluster/target.js'
 import { isEveryAddress, socketsIn } from '../../etcd/settings/in-force.js'
 import { memoizeByObject } from '../../etcd/settings/settings.js'
 import {
@@ -37,7 +38,7 @@ export const needsTlsFiles = (host: AdoptedMember): boolean =>
  * member serves no plain HTTP. A port that has a certificate keeps it.
  */
 export const tlsRequestFor = (
-  { tlsStep: step, etcdUser }: Desired,
+  { tlsStep: step, etcdUser }: TargetState,
   host: AdoptedMember,
 ): TlsRequest | undefined => {
   if (step === undefined) return undefined
@@ -80,7 +81,7 @@ export const withoutAddedTls = (model: AdoptedMember, flags: readonly EtcdFlag[]
 
 /** Requests a member's first certificate, which also covers each name and address in its URLs. */
 export const firstCertificateRequest = (
-  { certificates }: Desired,
+  { certificates }: TargetState,
   member: Member,
   host: AdoptedMember,
 ): CertificateRequest => {
@@ -104,7 +105,7 @@ export const firstCertificateRequest = (
  * Forecasts a member whose ports without a certificate have got the added files. The issuer's certificate
  * stands in for the member's, and `names` marks it as foreseen.
  */
-export const withAddedTlsFiles = (host: AdoptedMember, { certificates }: Desired): HostObserved => {
+export const withAddedTlsFiles = (host: AdoptedMember, { certificates }: TargetState): HostObserved => {
   const { caPem, issuerPem = caPem, subject } = certificates
   const { layout } = host.adopted
   const paths = addedTlsFiles(host)

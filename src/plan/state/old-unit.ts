@@ -7,6 +7,8 @@ import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import { when } from '../findings.js'
+import type { AdoptedMember } from './adopted.js'
+import { managerOf } from './current-member.js'
 
 /**
  * Checks whether a unit of ours has another `bin-dir`, `ca-dir` or user than `layout`. False for another
@@ -30,12 +32,6 @@ export const staysOurs = ({ layout, ownLayout }: Desired, { units, serviceName }
 }
 
 /**
- * Checks whether this action wrote the member's unit. Our own members also have an `AdoptedFact` while they
- * wait for a new layout.
- */
-export const hasOurUnit = ({ units }: AdoptedFact): boolean => isOurUnit(units[0]?.unitText ?? '')
-
-/**
  * Checks whether a drop-in sets etcd's command, user, service type, working directory or variables, which our
  * unit sets in the new layout.
  */
@@ -51,9 +47,10 @@ export const localDropIns = ({ units, layout }: AdoptedFact): readonly UnitFile[
   units.filter(({ path }) => path.startsWith(`${unitPath(layout)}.d/`))
 
 /** Returns the files that are removed when a member gets the unit of `to`. */
-export const obsoleteFiles = (adopted: AdoptedFact, to: Layout): readonly string[] => {
+export const obsoleteFiles = (host: AdoptedMember, to: Layout): readonly string[] => {
+  const { adopted } = host
   const { layout, override } = adopted
-  if (hasOurUnit(adopted)) return when(layout.serviceName !== to.serviceName, unitPath(layout))
+  if (managerOf(host) === 'etcd-deploy') return when(layout.serviceName !== to.serviceName, unitPath(layout))
   return [
     ...localDropIns(adopted)
       .filter(setsStart)
@@ -64,8 +61,11 @@ export const obsoleteFiles = (adopted: AdoptedFact, to: Layout): readonly string
 }
 
 /** Returns a host's environment and drop-ins as they are without the old unit and its obsolete files. */
-export const withoutOldUnit = (host: HostObserved, adopted: AdoptedFact, to: Layout): HostObserved => {
-  const gone = [...obsoleteFiles(adopted, to), ...when(!hasOurUnit(adopted), adopted.units[0]?.path)]
+export const withoutOldUnit = (host: AdoptedMember, to: Layout): HostObserved => {
+  const gone = [
+    ...obsoleteFiles(host, to),
+    ...when(managerOf(host) === 'other-tool', host.adopted.units[0]?.path),
+  ]
   const given = (host.environment?.given ?? []).filter(
     ({ file = '', by = '' }) => !gone.includes(file) && !gone.includes(by),
   )
@@ -81,20 +81,16 @@ const REPLACED =
  * Warns of the settings that another tool's unit had and the new `unit` lacks, and that running that tool or
  * changing its package could still harm the member.
  */
-export const oldUnitWarnings = (
-  host: HostObserved,
-  adopted: AdoptedFact,
-  to: Layout,
-  unit: string,
-): readonly string[] => {
-  if (hasOurUnit(adopted)) return []
+export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): readonly string[] => {
+  if (managerOf(host) === 'etcd-deploy') return []
+  const { adopted } = host
   const files = adopted.units.filter(
-    ({ path }, index) => index === 0 || obsoleteFiles(adopted, to).includes(path),
+    ({ path }, index) => index === 0 || obsoleteFiles(host, to).includes(path),
   )
   const keysIn = (text: string) => parseUnit(text).map(({ key }) => key)
   const variablesOf = ({ environment = { given: [] } }: HostObserved) =>
     nextStartVariables(environment).map(({ name }) => name)
-  const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, adopted, to))]
+  const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))]
   const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter(
     (name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'),
   )

@@ -9,6 +9,7 @@ import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { inheritedIn, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/unit/read-unit.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from './adopted.js'
+import { unitTextOf } from './current-member.js'
 
 /** A unit that is ours, or is about to become ours. */
 export interface PresentUnit extends UnitInputs {
@@ -21,10 +22,6 @@ export interface PresentUnit extends UnitInputs {
 export interface Present extends PresentUnit {
   readonly host: HostObserved
 }
-
-/** Returns the text of a host's unit without its drop-ins; empty if it has none. */
-export const unitTextOf = ({ adopted, service }: HostObserved): string =>
-  adopted?.units[0]?.unitText ?? service.unit?.text ?? ''
 
 /** Flags that are about the old unit: its source of settings, and what our TLS settings replace. */
 const LEFT_BEHIND =

@@ -55,8 +55,8 @@ export const digestedSettings = (asked: Desired): object => ({
 })
 
 const certificateContents = (asked: Desired): object => {
-  // The first three only select the stages. The issuer is known only with `ca-key`, which a plan may lack.
-  const { rotation, caChange, renewBeforeMs, issuerPem, clients, ...contents } = asked.certificates
+  // The first two only select the stages. The issuer is known only with `ca-key`, which a plan may lack.
+  const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = asked.certificates
   return {
     ...contents,
     sans: contents.sans.toSorted(),

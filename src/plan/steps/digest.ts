@@ -1,6 +1,7 @@
-import type { Desired, Target } from '../../cluster/desired.js'
+import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { sameMembers } from '../../cluster/status/raft-members.js'
+import type { TargetState, Target } from '../../cluster/target.js'
 import { sha256 } from '../differences/text-diff.js'
 import { wantedUnit } from '../differences/unit.js'
 import type { Plan, ReadyPlan } from '../plan.js'
@@ -10,7 +11,7 @@ import { actionsIn } from './compare.js'
 import { digestedContents, digestedSettings, type PlannedFrom } from './digest-contents.js'
 
 /** The target of a plan's first step. A plan with one step needs no waypoints. */
-type FirstTarget = Desired & Partial<Target>
+type FirstTarget = TargetState & Partial<Target>
 
 /**
  * Returns the SHA-256 by which a whole run is approved; empty for a blocked plan. It covers the cluster, the
@@ -115,7 +116,7 @@ const digestedFacts = (plan: ReadyPlan, target: FirstTarget, { asked, hosts }: P
  * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or
  * a CA change, that is their release and phase. For any other run it is also every action.
  */
-const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly Desired[]): object => {
+const digestedLaterSteps = ({ steps = [] }: ReadyPlan, waypoints: readonly TargetState[]): object => {
   const following = steps.slice(1)
   const isOnlyWaypoints =
     following.length <= waypoints.length &&

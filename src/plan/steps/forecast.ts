@@ -238,8 +238,8 @@ const withNewLayout: Effect = ({ adopted, destination, account, handshake, quota
   if (!adopted || !destination) return host
   const { binDir, caDir, binaries, files, exposed = [] } = destination
   const { layout } = work.target
-  const left = withoutOldUnit(host, adopted, layout)
-  const moved: HostObserved = { ...left, binDir, caDir, binaries, files, exposed }
+  const { environment = { given: [] }, service } = withoutOldUnit({ ...host, adopted }, layout)
+  const moved: HostObserved = { ...host, environment, service, binDir, caDir, binaries, files, exposed }
   return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce(
     (changed, effect) => effect(changed, work),
     moved,

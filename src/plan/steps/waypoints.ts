@@ -1,6 +1,6 @@
-import type { Desired, DesiredCertificates } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { TargetState, TargetCertificates } from '../../cluster/target.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { oldLogObstacle, HOPS } from '../../etcd/releases/upgrade-rules.js'
@@ -17,16 +17,16 @@ import { servedVersion } from '../state/versions.js'
  * `finish`.
  */
 export const caChangeSteps = (
-  { certificates, layouts }: Desired,
+  { certificates, layouts }: TargetState,
   hosts: readonly HostObserved[],
   now: Date,
-): readonly [DesiredCertificates, ...DesiredCertificates[]] | undefined => {
+): readonly [TargetCertificates, ...TargetCertificates[]] | undefined => {
   // The CA files of another tool are never changed (adopted/certificates.ts).
   if (layouts !== undefined) return undefined
   const oldPem = oldCas(certificates.caPem, hosts, now)
   if (oldPem === '') return undefined
   const both = { ...certificates, caPem: certificates.caPem + oldPem }
-  const trust: DesiredCertificates = { ...both, caChange: { step: 'trust', oldPem } }
+  const trust: TargetCertificates = { ...both, caChange: { step: 'trust', oldPem } }
   if (certificates.rotation !== 'finish') return [trust]
   return [
     trust,
@@ -53,14 +53,14 @@ const oldCas = (caPem: string, hosts: readonly HostObserved[], now: Date): strin
 }
 
 /** The stops on the way to what was asked for, which is the last one. */
-export type Waypoints = readonly [Desired, ...Desired[]]
+export type Waypoints = readonly [TargetState, ...TargetState[]]
 
 /**
  * Returns the states that the cluster passes through, in order. Some may be reached already. If the CA
  * changes too, members trust both CAs from the first rolling restart on. The old CA is dropped last, on the
  * final release.
  */
-export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Waypoints => {
+export const waypointsTo = (asked: TargetState, observed: Observed, now: Date): Waypoints => {
   const releases = upgradePath(asked, observed)
   const caSteps = caChangeSteps(asked, observed.hosts, now)
   if (caSteps === undefined) return releases
@@ -78,7 +78,7 @@ export const waypointsTo = (asked: Desired, observed: Observed, now: Date): Wayp
  * `asked` if no stop is needed or possible. If a member is down and cannot start on 3.6, the only stop is the
  * others' release.
  */
-const upgradePath = (asked: Desired, observed: Observed): Waypoints => {
+const upgradePath = (asked: TargetState, observed: Observed): Waypoints => {
   const { version } = asked.release
   const from = observed.hosts.map((host) => ({
     member: host.member,
@@ -112,7 +112,7 @@ const needsFreshLog = (release: string, next: string): boolean =>
       hop.from === minorOf(release) && hop.to === minorOf(next) && oldLogObstacle(hop, next) !== undefined,
   )
 
-const withFrequentRaftSnapshots = (etcd: Desired['etcd']): Desired['etcd'] => ({
+const withFrequentRaftSnapshots = (etcd: TargetState['etcd']): TargetState['etcd'] => ({
   ...etcd,
   args: [...etcd.args.filter(({ name }) => name !== SNAPSHOT_COUNT.name), SNAPSHOT_COUNT],
 })

@@ -4,13 +4,14 @@
  * certificate before another member demands it. In each observation, the members' settings show which step is
  * next.
  */
-import { isLoopbackAddress, standInAddress } from '../../cluster/addresses.js'
-import { type Desired, KEPT_INPUTS, isGiven, type TlsStep } from '../../cluster/desired.js'
+import { isLoopbackAddress } from '../../cluster/addresses.js'
+import { type Desired, isGiven } from '../../cluster/desired.js'
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import type { TargetState, TlsStep } from '../../cluster/target.js'
 import { socketsOf } from '../../etcd/settings/in-force.js'
 import { serviceSettings } from '../../etcd/settings/settings.js'
-import { lacksTlsStep, servesPlainClients, TLS_STEPS, urlsInEffect } from '../../etcd/settings/tls.js'
+import { lacksTlsStep, servesPlainClients, TLS_STEPS } from '../../etcd/settings/tls.js'
 import { count } from '../../text.js'
 import { blockedIfAny } from '../blocked.js'
 import { planChange } from '../change/change.js'
@@ -20,9 +21,9 @@ import { aboutInput, aboutMembers, type Plan } from '../plan.js'
 import { membersIn } from '../stage.js'
 import { startFlagsOf } from '../state/added-tls.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
+import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { findMovedMembers } from '../state/moved-members.js'
-import { hasOurUnit } from '../state/old-unit.js'
 import { fillUnsetInputs } from '../unset-inputs/kept-inputs.js'
 import { tlsObstacles } from './obstacles.js'
 
@@ -31,7 +32,7 @@ const hostsToSecure = ({ tls, members }: Desired, observed: Observed): readonly 
   (tls === undefined ? [] : members)
     .map((member) => hostOf(observed, member))
     .filter(isAdopted)
-    .filter(({ adopted }) => !hasOurUnit(adopted))
+    .filter((host) => managerOf(host) === 'other-tool')
 
 /** Returns the steps that `tls` asks for and some member has not taken yet, in order. */
 export const openTlsSteps = (desired: Desired, observed: Observed): readonly TlsStep[] =>
@@ -66,7 +67,7 @@ const PURPOSES: Readonly<Record<TlsStep, string>> = {
   close: 'to disable plain HTTP',
 }
 
-const effectsOnClients = (desired: Desired, host: AdoptedMember): readonly string[] => {
+const effectsOnClients = (desired: TargetState, host: AdoptedMember): readonly string[] => {
   const settings = startFlagsOf(host)
   if (desired.tlsStep === 'peers' || !servesPlainClients(settings)) return []
   if (desired.tlsStep === 'listen')
@@ -92,11 +93,11 @@ const memberAfter = (step: TlsStep, member: Member): Member => ({
 
 /** Plans or refuses one step, for a cluster that is as `reached` asks in everything else. */
 export const planTlsStep = (
-  reached: Desired,
+  reached: TargetState,
   observed: Observed,
   step: TlsStep,
   now: Date,
-): { readonly plan: Plan; readonly desired: Desired } => {
+): { readonly plan: Plan; readonly desired: TargetState } => {
   const members = reached.members.map((member) => memberAfter(step, member))
   const desired = { ...reached, members, tlsStep: step }
   const moved = findMovedMembers(desired, observed)
@@ -110,59 +111,20 @@ export const planTlsStep = (
   return { desired, plan: { ...plan, summary, ...(clientEffects.length > 0 && { clientEffects }) } }
 }
 
-/** Returns a member with the schemes that its settings advertise. */
-const withSchemesOf = (member: Member, host: AdoptedMember): Member => {
-  const inUse = (url: string, flag: 'advertise-client-urls' | 'initial-advertise-peer-urls'): string =>
-    withScheme(url, urlsInEffect(startFlagsOf(host), flag).every(isPlainUrl) ? 'http' : 'https')
-  return {
-    ...member,
-    clientUrl: inUse(member.clientUrl, 'advertise-client-urls'),
-    peerUrl: inUse(member.peerUrl, 'initial-advertise-peer-urls'),
-  }
-}
-
 /**
- * Returns the inputs and the hosts as a run without `layout: own` has them, if the members must get TLS
- * before that layout. Undefined otherwise, and if the layout would be refused afterwards anyway.
+ * Checks whether members must get TLS in their current layout, which `current` has, before they get this
+ * action's. False if that layout would be refused afterwards anyway.
  */
-export const inPresentLayout = (
-  asked: Desired,
-  observed: Observed,
-): { readonly asked: Desired; readonly observed: Observed } | undefined => {
-  const { ownLayout, ...inputs } = asked
-  if (!ownLayout || openTlsSteps(asked, observed).length === 0) return undefined
-  const hosts = hostsToSecure(asked, observed)
+export const needsTlsBeforeLayout = (current: Desired, observed: Observed): boolean => {
+  const { members, tls } = current
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
-  const members = asked.members.map((member) => {
-    const host = hosts.find((one) => one.member === member.name)
-    if (host === undefined) return member
-    // Other addresses for clients come with the layout. Behind NAT, `listen=` says how to reach the member.
-    const { listen, ...asItRuns } = member
-    const isBehindNat =
-      standInAddress(member) !== undefined &&
-      !socketsOf(startFlagsOf(host), 'listen-client-urls').some(({ address }) => address === member.address)
-    return withSchemesOf(isBehindNat ? member : asItRuns, host)
-  })
-  const fitsAfterwards =
+  return (
+    openTlsSteps(current, observed).length > 0 &&
     listed.length === members.length &&
     members.every(({ peerUrl }) => listed.some((row) => hasPeerAddress(row, peerUrl))) &&
     new Set(statuses.map(({ version }) => version)).size === 1 &&
-    (asked.tls === 'only' || !members.some(({ clientUrl }) => isPlainUrl(clientUrl)))
-  if (!fitsAfterwards) return undefined
-  const { inherited, ...etcd } = asked.etcd
-  const counts = (input: string) => input.startsWith('certificate-') || input === 'local-http-listener'
-  return {
-    asked: {
-      ...inputs,
-      members,
-      layout: hosts[0]!.adopted.layout,
-      layouts: Object.fromEntries(hosts.map(({ member, adopted }) => [member, adopted.layout])),
-      leftOut: KEPT_INPUTS.filter((input) => !counts(input) || !isGiven(asked, input)),
-      release: { ...asked.release, version: '' },
-      etcd: { ...etcd, args: [] },
-    },
-    observed: { ...observed, hosts: observed.hosts.map(({ destination, ...host }) => host) },
-  }
+    (tls === 'only' || !members.some(({ clientUrl }) => isPlainUrl(clientUrl)))
+  )
 }
 
 /**
@@ -170,7 +132,7 @@ export const inPresentLayout = (
  * URLs or, for `layout: own`, the new settings that the members inherit. After any other step, the inputs are
  * returned unchanged.
  */
-export const inputsAfterTlsStep = (asked: Desired, target: Desired, forecast: Observed): Desired => {
+export const inputsAfterTlsStep = (asked: Desired, target: TargetState, forecast: Observed): Desired => {
   if (target.tlsStep === undefined) return asked
   if (!asked.ownLayout) {
     const after = (member: Member) => target.members.find(({ name }) => name === member.name) ?? member

@@ -2,10 +2,11 @@
  * The values of inputs that are not set. A default never changes a running cluster: it only says what a new
  * cluster gets. So `version`, `cluster-token` and tuning flags are resolved after the hosts were observed.
  */
-import type { Desired, EtcdFlag, DesiredRelease } from '../../cluster/desired.js'
+import type { Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { hasDowngradeNote, type Observed } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/places.js'
+import type { TargetState, TargetRelease } from '../../cluster/target.js'
 import { compareMinors } from '../../cluster/version.js'
 import { whyFlagUnknown, judgeFlag } from '../../etcd/flags/check-flag.js'
 import { TUNING, type TuningFlag, flagsToKeep, TOKEN } from '../../etcd/flags/flags.js'
@@ -94,7 +95,7 @@ const flagAliases = (name: string): readonly string[] => [
 export type ResolvedRelease =
   | {
       readonly ok: true
-      readonly release: DesiredRelease
+      readonly release: TargetRelease
       /** A line for the log; empty if `version` is set. */
       readonly logLine: string
     }
@@ -244,7 +245,7 @@ export const withKeptFlags = (
   asked: Pick<Desired, 'etcd'>,
   { hosts }: Observed,
   tuning: readonly TuningFlag[] = TUNING,
-): Desired => {
+): TargetState => {
   const kept = desired.members.flatMap(({ name }) => {
     const host = hosts.find(({ member }) => member === name)
     if (host === undefined) return []

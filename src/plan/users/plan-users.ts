@@ -1,9 +1,10 @@
 /** Plans `users` and `authentication`. They come last, when every member has its final settings. */
 import { hasNamelessClients, managesUsers, ROOT, type UsersSeen } from '../../cluster/auth/users.js'
-import type { Desired, Target } from '../../cluster/desired.js'
+import type { Desired } from '../../cluster/desired.js'
 import { listSample, NO_KEYS, prefixRange, sampleWithKey } from '../../cluster/keys/keys.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { authenticationRefusal } from '../../cluster/status/answers.js'
+import type { Target } from '../../cluster/target.js'
 import { isDowngrade } from '../../cluster/version.js'
 import { count } from '../../text.js'
 import { containerFindings } from '../adopted/not-ours.js'

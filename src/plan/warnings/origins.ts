@@ -7,6 +7,7 @@ import { sameCaBundle } from '../../pki/trust.js'
 import { when } from '../findings.js'
 import { planKind } from '../plan-kind.js'
 import type { Plan, ReadyPlan, StepPlan } from '../plan.js'
+import { keepsOtherLayout } from '../state/adopted.js'
 import { membershipDifferences } from '../state/member-list.js'
 import { presentMembers } from '../state/present-members.js'
 import { fillUnsetInputs } from '../unset-inputs/kept-inputs.js'
@@ -37,7 +38,7 @@ const SET_BY_DROP_IN: readonly string[] = ['local-http-listener', 'metrics-urls'
 /** Returns the kept inputs that are set to something else than the cluster would keep without them. */
 const keptInputsThatDiffer = (asked: Desired, observed: Observed): readonly KeptInput[] => {
   const kept = fillUnsetInputs({ ...asked, leftOut: KEPT_INPUTS, ownLayout: true }, observed)
-  const isTheirs = !asked.ownLayout && observed.hosts.some(({ adopted }) => adopted)
+  const isTheirs = observed.hosts.some((host) => keepsOtherLayout(asked, host))
   return KEPT_INPUTS.filter(
     (input) =>
       isGiven(asked, input) &&

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto'
 import { carryOut, removeAbandonedFiles } from '../../apply/carry-out.js'
 import { withState } from '../../apply/context.js'
-import type { Target } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { Target } from '../../cluster/target.js'
 import { Failure, kindsOf, FIX_LISTED_PROBLEMS } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { releaseWarning } from '../../inputs/etcd.js'
@@ -15,14 +15,15 @@ import {
   unapprovedStepFailure,
 } from '../../plan/blocked.js'
 import { alarmsAfterRepair, alarmFindings } from '../../plan/checks/alarms.js'
-import { firstStep, planRun, type PlanFor } from '../../plan/make-plan.js'
+import { firstStep, planRun } from '../../plan/make-plan.js'
 import { allStages, type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/plan.js'
 import { recordFacts } from '../../plan/record.js'
 import { staleVersionAdvice } from '../../plan/release/upgrade.js'
 import { membersIn, stagesBeforeReplan, type Stage } from '../../plan/stage.js'
 import { certifiedIn } from '../../plan/stages/planners.js'
-import { runsWithoutCa } from '../../plan/state/adopted.js'
+import { keepsOtherLayout, runsWithoutCa } from '../../plan/state/adopted.js'
 import { hostOf } from '../../plan/state/hosts.js'
+import type { PlanFor } from '../../plan/step.js'
 import { compareWithShown } from '../../plan/steps/compare.js'
 import { planDigest, workFingerprint, isApprovedBy } from '../../plan/steps/digest.js'
 import { openTlsSteps } from '../../plan/tls/steps.js'
@@ -376,7 +377,7 @@ const requireCaInputs = (
 }
 
 const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {
-  const isTheirs = !inputs.desired.ownLayout && hosts.some(({ adopted, runBy }) => adopted ?? runBy)
+  const isTheirs = hosts.some((host) => keepsOtherLayout(inputs.desired, host))
   return !isTheirs || certifiedIn(stages).length > 0 || triesCertificates({ inputs }, stages)
 }
 

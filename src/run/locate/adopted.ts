@@ -18,6 +18,7 @@ import {
   wantedConfigs,
 } from '../../plan/locate/adopted-layout.js'
 import {
+  chooseClusterAtOtherPorts,
   chooseCluster,
   seemsMisaddressed,
   withAdvertisedUrls,
@@ -73,14 +74,19 @@ export const observeAdopted = async (
       return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, given)) }
     }),
   )
-  const choice = chooseCluster(searched, given, 'running or stopped')
-  const { operation, etcd } = run.inputs.desired
+  const { desired: request } = run.inputs
+  const { operation, etcd } = request
+  const matching = chooseCluster(searched, given, 'running or stopped')
   if (
-    choice.kind === 'several' ||
-    (choice.kind === 'none' && seemsMisaddressed(searched, given, etcd.peerPort))
+    matching.kind === 'several' ||
+    (matching.kind === 'none' && seemsMisaddressed(searched, given, etcd.peerPort))
   )
-    throw failureBeforeAnyChange(choice.facts)
-  if (choice.kind !== 'found') return undefined
+    throw failureBeforeAnyChange(matching.facts)
+  const choice =
+    matching.kind === 'none' && operation === 'deploy'
+      ? chooseClusterAtOtherPorts(searched, given, request)
+      : matching
+  if (choice?.kind !== 'found') return undefined
   const { etcds, model } = choice
   const hosts = await Promise.all(
     members.map((member, index) => {

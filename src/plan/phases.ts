@@ -1,0 +1,68 @@
+/** The order of a deploy. Each step of a run comes from the first phase that has work to do or refuses. */
+import type { Desired } from '../cluster/desired.js'
+import type { Observed } from '../cluster/observed.js'
+import { nextNameStep } from './certificates/common-name.js'
+import { withSourcesKept } from './members/networks.js'
+import * as changes from './phases/changes.js'
+import * as checks from './phases/checks.js'
+import { planOtherOperation } from './phases/other-operations.js'
+import { inputFor, type Phase, runState } from './phases/phase.js'
+import * as repairs from './phases/repairs.js'
+import * as roll from './phases/roll.js'
+import type { PlanOptions } from './plan.js'
+import type { PlanFor } from './step.js'
+import { withUsersLast } from './users/plan-users.js'
+import { withV2KeyChecks } from './warnings/v2-keys.js'
+
+/** `owns` lists the parts of the request that a phase applies. Checks and repairs apply none. */
+const PHASES: readonly Phase[] = [
+  // Interrupted work comes first, because it makes members look lost, or locks this run out.
+  { plan: repairs.finishDataMoves },
+  { plan: repairs.revertAuthenticationSwitch },
+  // Problems that no run can fix. Members may look stopped because of them.
+  { plan: checks.addressesAreUsable },
+  { plan: checks.containersStayUnchanged },
+  { plan: checks.caIsValid },
+  { plan: checks.tlsIsPossible },
+  { plan: checks.adoptedClusterIsComplete },
+  { plan: checks.membersCanStart },
+  { plan: checks.layoutAllowsRequest },
+  // Recovery. Only a forced rebuild may go ahead with diverged or cloned data.
+  { plan: repairs.forceNewCluster },
+  { plan: checks.dataIsConsistent },
+  { plan: repairs.startAtNewAddress },
+  { plan: repairs.startStoppedMembers },
+  { plan: repairs.renewRejectedCertificates },
+  { plan: repairs.renewCertificatesBeforeJoins },
+  { plan: repairs.replaceMemberWithStaleRaft },
+  // Requested changes. Members with plain HTTP skip the first until the last has given them TLS.
+  { plan: changes.changeLayout, owns: ['layout'] },
+  { plan: checks.addressesCanChange },
+  { plan: repairs.correctMemberList },
+  { plan: changes.settleLearnersAndLostMembers, owns: ['members', 'directories'] },
+  { plan: changes.moveData, owns: ['directories', 'members'] },
+  { plan: checks.dataIsInPlace },
+  { plan: roll.restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
+  { plan: changes.changeMembers, owns: ['members', 'directories'] },
+  { plan: roll.certifyNewAddresses, owns: ['members', 'release', 'directories'] },
+  { plan: roll.bootstrapOrRoll, owns: ['members', 'addresses', 'release', 'directories'] },
+  { plan: roll.enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
+]
+
+/** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
+export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanFor => {
+  const asked = withSourcesKept(inputs, observed)
+  const step = planOtherOperation(asked, observed, options.now) ?? planDeployStep(asked, observed, options)
+  return withUsersLast(withV2KeyChecks(checks.withLoginChecked(step, observed), observed), observed)
+}
+
+const planDeployStep = (asked: Desired, observed: Observed, options: PlanOptions): PlanFor => {
+  // While the members' common name changes, every phase heads for the next stop of that change.
+  const stop = nextNameStep(asked, observed)
+  const state = runState(stop?.desired ?? asked, observed, options)
+  for (const phase of PHASES) {
+    const step = phase.plan(inputFor(phase, state))
+    if (step) return checks.withPeerNamesChecked(step, asked, observed, stop)
+  }
+  throw new Error('no phase has planned a step')
+}

@@ -1,0 +1,59 @@
+/** The phases that change the layout, the data directories or the member list. None changes the release. */
+import type { Desired } from '../../cluster/desired.js'
+import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
+import { evidenceOf } from '../bootstrap/evidence.js'
+import { findDataMoves, planDataMoves } from '../members/move-data.js'
+import { planMembers } from '../members/plan-members.js'
+import { distrustsCa, learnerOf, planLearnersAndLostMembers } from '../members/unfinished.js'
+import { membershipChange } from '../members/who-joins-and-leaves.js'
+import { isLayoutPending, planNewLayout } from '../new-layout/new-layout.js'
+import { finalStep } from '../step.js'
+import { needsTlsBeforeLayout } from '../tls/steps.js'
+import { type PhaseInput, type PhasePlanner, stepFor, stepOf, withFlagsKept } from './phase.js'
+
+export const changeLayout: PhasePlanner = (input) => {
+  const { request, applicable, target, observed, now } = input
+  if (!isLayoutPending(request, observed)) return undefined
+  if (applicable && needsTlsBeforeLayout(applicable, observed)) return undefined
+  return stepOf(planNewLayout(withFlagsKept(target, input), request, observed, now))
+}
+
+/** `planMembers` gives new members the running release, and needs the requested one for its checks. */
+const withRequestedRelease = ({ target, request }: PhaseInput): Desired => ({
+  ...target,
+  release: request.release,
+})
+
+/** The health checks of an address change or a data move need every listed member to vote and serve. */
+export const settleLearnersAndLostMembers: PhasePlanner = (input) => {
+  const { target, observed, moved, now } = input
+  const isInTheWay =
+    (moved.length > 0 && moved.every(({ up }) => up)) || findDataMoves(target, observed).length > 0
+  return isInTheWay
+    ? stepOf(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
+    : undefined
+}
+
+/** It adds and removes no member, but its checks and its digest cover all that are requested. */
+export const moveData: PhasePlanner = (input) => {
+  const { observed } = input
+  const relocated = findDataMoves(input.target, observed)
+  if (relocated.length === 0) return undefined
+  const target = withFlagsKept(input.target, input)
+  return stepFor(planDataMoves(target, observed, relocated), target)
+}
+
+export const changeMembers: PhasePlanner = (input) => {
+  const { observed, now } = input
+  const target = withRequestedRelease(input)
+  const change = membershipChange(target, observed)
+  if (change === undefined) return undefined
+  const evidence = target.members.map((member) => evidenceOf(target, observed, member))
+  const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence })
+  if (refusal) return finalStep(refusal, target)
+  const planned = planMembers(target, observed, change, now)
+  // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
+  const learnerFirst =
+    distrustsCa(planned) && learnerOf(target, observed) && planLearnersAndLostMembers(target, observed, now)
+  return stepOf(learnerFirst || planned)
+}

@@ -1,0 +1,169 @@
+/**
+ * The parts of a request, and the current value of each. A phase's target has the requested value for the
+ * parts that the phase owns, and the current value for the others.
+ */
+import { standInAddress } from '../../cluster/addresses.js'
+import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
+import { isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { walFolder } from '../../cluster/places.js'
+import { socketsOf } from '../../etcd/settings/in-force.js'
+import { urlsInEffect } from '../../etcd/settings/tls.js'
+import { isUp } from '../checks/surplus-members.js'
+import { withSourcesKept } from '../members/networks.js'
+import { withOldAddresses } from '../members/new-address.js'
+import { startFlagsOf } from '../state/added-tls.js'
+import { type AdoptedMember, isAdopted } from '../state/adopted.js'
+import { managerOf } from '../state/current-member.js'
+import { listedAt } from '../state/member-list.js'
+import { findMovedMembers } from '../state/moved-members.js'
+import { presentMembers } from '../state/present-members.js'
+import { servedVersion } from '../state/versions.js'
+import { keptDirectories } from '../unset-inputs/kept-inputs.js'
+
+export type Part = 'layout' | 'addresses' | 'members' | 'directories' | 'release'
+
+/**
+ * The part that each field of a request belongs to. A phase that does not own the part never sees the
+ * requested value. `every` marks fields that all phases get: how a run works, and what goes into whichever
+ * unit or certificate a phase writes. A new field of `Desired` is a compile error until it is listed here.
+ */
+const PART_OF_FIELD = {
+  layout: 'layout',
+  layouts: 'layout',
+  givenLayout: 'layout',
+  ownLayout: 'layout',
+  leftOut: 'layout',
+  // Flags wait for a new layout, because they are meant for the unit that comes with it.
+  etcd: 'layout',
+  members: 'members',
+  leaving: 'members',
+  prune: 'members',
+  moveData: 'directories',
+  release: 'release',
+  certificates: 'every',
+  tls: 'every',
+  users: 'every',
+  authentication: 'every',
+  etcdUser: 'every',
+  operation: 'every',
+  mode: 'every',
+  force: 'every',
+  restore: 'every',
+  reboot: 'every',
+  destroy: 'every',
+  cancelRestore: 'every',
+  allowDowngrade: 'every',
+  allowV2Loss: 'every',
+  maxFsyncMs: 'every',
+  maxSnapshotAgeMs: 'every',
+  removeOldDataMs: 'every',
+  endpoints: 'every',
+  ssh: 'every',
+  health: 'every',
+  roll: 'every',
+  snapshot: 'every',
+  defrag: 'every',
+  expectPlan: 'every',
+} as const satisfies Record<keyof Desired, Part | 'every'>
+
+type FieldOf<P extends Part> = {
+  [F in keyof Desired]-?: (typeof PART_OF_FIELD)[F] extends P ? F : never
+}[keyof Desired]
+
+/** The current values of a part's fields. A part may also be stored inside the fields of another. */
+type Current<P extends Part> = Pick<Desired, FieldOf<P>> & Partial<Desired>
+
+const withCurrent = <P extends Part>(part: P, request: Desired, current: Current<P>): Desired => {
+  const others = Object.entries(request).filter(([field]) => PART_OF_FIELD[field as keyof Desired] !== part)
+  return { ...(Object.fromEntries(others) as Desired), ...current }
+}
+
+const CURRENT: {
+  readonly [P in Exclude<Part, 'layout'>]: (request: Desired, observed: Observed) => Current<P>
+} = {
+  addresses: (request, observed) => {
+    const moved = findMovedMembers(request, observed)
+    return moved.length === 0 ? {} : withSourcesKept(withOldAddresses(request, moved), observed)
+  },
+
+  members: ({ members, leaving = [] }, observed) => {
+    const { cluster } = observed
+    if (cluster === undefined) return { members }
+    const serves = ({ peerUrl }: Member): boolean => {
+      const row = listedAt(cluster, peerUrl)
+      return row !== undefined && isUp(observed, row)
+    }
+    return {
+      members: [...members.filter(({ peerUrl }) => listedAt(cluster, peerUrl)), ...leaving.filter(serves)],
+    }
+  },
+
+  directories: (request, { hosts }) => {
+    const kept = (leftOut: readonly KeptInput[]) =>
+      keptDirectories({ ...request, leftOut }, presentMembers(request, hosts))
+    const found = kept(KEPT_INPUTS)
+    // An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
+    const directories = walFolder(found) === walFolder(request.layout) ? kept(['data-dir']) : found
+    return { layout: { ...request.layout, ...directories } }
+  },
+
+  // An empty version keeps whatever each member runs.
+  release: ({ release }, { hosts, cluster }) => {
+    const running = new Set(hosts.flatMap((host) => servedVersion(host, cluster) || []))
+    const [version = ''] = release.version !== '' && running.size === 1 ? running : []
+    return { release: { ...release, version } }
+  },
+}
+
+/** Returns the current state, with the requested values for `parts`. `inCurrentLayout` does the layout. */
+export const withOnly = (parts: readonly Part[], request: Desired, observed: Observed): Desired => {
+  const reset = <P extends keyof typeof CURRENT>(target: Desired, part: P): Desired =>
+    parts.includes(part) ? target : withCurrent(part, target, CURRENT[part](target, observed))
+  // Addresses come first, because a member is found in the member list by its address.
+  return (['addresses', 'members', 'directories', 'release'] as const).reduce(reset, request)
+}
+
+/**
+ * Returns a request for a new layout without that layout, and without the release and flags that follow it.
+ * Undefined if any member has this action's unit: such a member is observed through its process while it
+ * waits for other paths, so its files can be read but not rewritten.
+ */
+export const inCurrentLayout = (request: Desired, { hosts }: Observed): Desired | undefined => {
+  const adopted = hosts.filter(isAdopted)
+  const [model] = adopted
+  if (model === undefined || hosts.some((host) => managerOf(host) === 'etcd-deploy')) return undefined
+  const { inherited, ...etcd } = request.etcd
+  const asTheyRun = (members: readonly Member[]): readonly Member[] =>
+    members.map((member) =>
+      withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model),
+    )
+  const appliesNow = (input: KeptInput): boolean =>
+    isGiven(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener')
+  return withCurrent('layout', request, {
+    layout: model.adopted.layout,
+    layouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
+    leftOut: KEPT_INPUTS.filter((input) => !appliesNow(input)),
+    etcd: { ...etcd, args: [] },
+    release: { ...request.release, version: '' },
+    members: asTheyRun(request.members),
+    ...(request.leaving && { leaving: asTheyRun(request.leaving) }),
+  })
+}
+
+/** Returns a member with the schemes that `host` advertises. Other listeners come with the new layout. */
+const withCurrentListeners = (member: Member, host: AdoptedMember): Member => {
+  const settings = startFlagsOf(host)
+  const inUse = (url: string, flag: 'advertise-client-urls' | 'initial-advertise-peer-urls'): string =>
+    withScheme(url, urlsInEffect(settings, flag).every(isPlainUrl) ? 'http' : 'https')
+  const { listen, ...withoutListen } = member
+  // Behind NAT, `listen=` says how to reach the member.
+  const isBehindNat =
+    standInAddress(member) !== undefined &&
+    !socketsOf(settings, 'listen-client-urls').some(({ address }) => address === member.address)
+  return {
+    ...(isBehindNat ? member : withoutListen),
+    clientUrl: inUse(member.clientUrl, 'advertise-client-urls'),
+    peerUrl: inUse(member.peerUrl, 'initial-advertise-peer-urls'),
+  }
+}

@@ -1,0 +1,120 @@
+/** The phases that bootstrap a cluster, or restart its members with another release, CA, address or settings. */
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { blocked } from '../blocked.js'
+import { planBootstrap } from '../bootstrap/bootstrap.js'
+import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
+import { judgeSituation } from '../bootstrap/situation.js'
+import { type ChangeOptions, planChange } from '../change/change.js'
+import { when } from '../findings.js'
+import { networkFindings } from '../members/networks.js'
+import {
+  movedWithoutCertificate,
+  refusalWithoutCertificate,
+  withNewAddresses,
+} from '../members/new-address.js'
+import { membershipChange, mustRestartFirst, refusalOfBootstrap } from '../members/who-joins-and-leaves.js'
+import { bringsMembersBack, type Plan } from '../plan.js'
+import { snapshotsMustWait } from '../release/raft-snapshots.js'
+import { membersIn } from '../stage.js'
+import { asInterim, finalStep, hasWork, interimStep, isIdle, type PlanFor } from '../step.js'
+import { type Waypoints, waypointsTo } from '../steps/waypoints.js'
+import { openTlsSteps, planTlsStep } from '../tls/steps.js'
+import {
+  NEW_TOKEN,
+  resolveRelease,
+  unknownFlagFindings,
+  withNewToken,
+} from '../unset-inputs/release-and-token.js'
+import { type PhaseInput, type PhasePlanner, withFlagsKept } from './phase.js'
+
+/** If this restart is refused, the membership change goes first, because it may remove the obstacle. */
+export const restartBeforeMembersChange: PhasePlanner = (input) => {
+  const { request, applicable = request, target, observed, moved, moving } = input
+  const change = membershipChange(applicable, withNewAddresses(observed, moved))
+  if (!change || !mustRestartFirst(target, observed, change, moving)) return undefined
+  // Members that leave afterwards must reach the restarted ones too.
+  if (networkFindings(target, observed).length > 0) return undefined
+  const step = planCluster(input)
+  return hasWork(step) ? asInterim(step) : undefined
+}
+
+/** Members connect from their new addresses as soon as the first has moved. */
+export const certifyNewAddresses: PhasePlanner = (input) => {
+  const uncertified = movedWithoutCertificate(input.observed, input.moved)
+  if (uncertified.length === 0) return undefined
+  const step = planCluster(input)
+  return isIdle(step) ? finalStep(refusalWithoutCertificate(uncertified), input.request) : asInterim(step)
+}
+
+export const bootstrapOrRoll: PhasePlanner = (input) => {
+  const { target, observed, moving } = input
+  const step = planCluster(input)
+  const needsTls = step.target.isFinal && openTlsSteps(target, observed).length > 0
+  if (needsTls && isIdle(step)) return undefined
+  // Once all have moved, certificates may lose the addresses that led to the old ones.
+  const hasSources = moving.length > 0 && target.members.some(({ sources }) => sources)
+  return needsTls || hasSources ? asInterim(step) : step
+}
+
+export const enableTls: PhasePlanner = (input) => {
+  const { target, observed, now } = input
+  const [step] = openTlsSteps(target, observed)
+  if (step === undefined) return undefined
+  // The previous phase had nothing to do, but only its target has the release and flags that members keep.
+  const { target: reached, logLines } = planCluster(input)
+  const { plan, desired } = planTlsStep(reached, withoutLeavingHosts(target, observed), step, now)
+  return { ...interimStep(plan, desired), logLines }
+}
+
+/** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */
+const planCluster = (input: PhaseInput): PlanFor => {
+  const { target, moving, now, newToken = NEW_TOKEN } = input
+  const refuse = (plan: Plan): PlanFor => finalStep(plan, target)
+  const observed = withoutLeavingHosts(target, input.observed)
+  const situation = judgeSituation(target, observed)
+  if (situation.kind === 'mixed') return refuse(blocked(situation.summary, { findings: situation.findings }))
+  const refusal = refusalOfClusterState(target, observed, situation)
+  if (refusal) return refuse(refusal)
+  const chosen = resolveRelease(target, observed, situation.kind)
+  if (!chosen.ok)
+    return refuse(blocked('version is not set, and the hosts do not show which release to keep', chosen))
+  const { release } = chosen
+  const logLines = when(chosen.logLine !== '' && input.request.release.version === '', chosen.logLine)
+  // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
+  const findings = target.release.version === '' ? unknownFlagFindings(target, release.version) : []
+  if (findings.length > 0)
+    return refuse(blocked(`etcd ${release.version} would not start with etcd-args`, { findings }))
+  if (situation.kind === 'existing') {
+    const waypoints = waypointsTo({ ...withFlagsKept(target, input), release }, observed, now)
+    return { ...planNextWaypoint(waypoints, observed, { now, moved: moving }), logLines }
+  }
+  const notFresh = situation.kind === 'fresh' ? refusalOfBootstrap(target, input.observed) : undefined
+  if (notFresh) return refuse(notFresh)
+  const withRealToken = withNewToken({ ...target, release }, newToken)
+  const plan = planBootstrap({ ...target, release }, observed, { now, kind: situation.kind, withRealToken })
+  return { ...finalStep(plan, withRealToken), logLines }
+}
+
+const withoutLeavingHosts = ({ members }: Desired, observed: Observed): Observed => ({
+  ...observed,
+  hosts: observed.hosts.filter((host) => members.some(({ name }) => name === host.member)),
+})
+
+/**
+ * Plans the change to the first waypoint (a release or a CA step on the way to the inputs) that is not
+ * reached yet, or to the last one if all are.
+ */
+const planNextWaypoint = (all: Waypoints, observed: Observed, options: ChangeOptions): PlanFor => {
+  for (let index = 0; ; index++) {
+    const [desired, waypoints] = [all[index]!, all.slice(index + 1)]
+    const plan = planChange(desired, observed, options, waypoints)
+    if (plan.kind === 'blocked') return finalStep(plan, desired)
+    if (plan.stages.length === 0 && waypoints.length > 0) continue
+    if (bringsMembersBack(plan)) return interimStep(plan, desired)
+    // Replan after the roll: it may unblock pending raft snapshots.
+    const savesNext = membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)
+    const isFinal = waypoints.length === 0 && !savesNext
+    return { plan, target: { ...desired, waypoints, isFinal }, logLines: [] }
+  }
+}

@@ -1,0 +1,56 @@
+/** What a host's member is now. Nothing here depends on what a run requests. */
+import type { HostObserved } from '../../cluster/observed-host.js'
+import { nextStartVariables, processVariables, type Variable } from '../../etcd/settings/environment.js'
+import { memoizeByObject, serviceSettings } from '../../etcd/settings/settings.js'
+import { type EtcdPlaces, findPlaces, placesIn, UNKNOWN_PLACES } from '../../etcd/unit/found-start.js'
+import { isOurUnit } from '../../etcd/unit/unit.js'
+
+/** The owner of a member's unit. This action changes `other-tool` through a drop-in, and `container` never. */
+export type Manager = 'etcd-deploy' | 'other-tool' | 'container'
+
+/** A member with the directories and URLs of its process, or else of its next start. */
+export interface CurrentMember extends EtcdPlaces {
+  readonly managedBy: Manager
+  /** It runs, or has data in its own directories. `hasMemberData` is about the requested ones. */
+  readonly holdsData: boolean
+}
+
+/** Returns the text of a host's unit without its drop-ins; empty if it has none. */
+export const unitTextOf = ({ adopted, service }: HostObserved): string =>
+  adopted?.units[0]?.unitText ?? service.unit?.text ?? ''
+
+/** Returns undefined if the host has neither a service nor a container for the member. */
+export const currentMemberOn = memoizeByObject((host: HostObserved): CurrentMember | undefined => {
+  const { adopted, runBy, process, service, unitHolds = [] } = host
+  if (!(adopted ?? runBy ?? process ?? service.unit) && service.loadState !== 'loaded') return undefined
+  return {
+    managedBy: runBy ? 'container' : isOurUnit(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
+    holdsData: process !== undefined || (adopted ? host.hasMemberData : unitHolds.length > 0),
+    ...(placesOf(host) ?? UNKNOWN_PLACES),
+  }
+})
+
+export const managerOf = (host: HostObserved): Manager | undefined => currentMemberOn(host)?.managedBy
+
+/** Checks whether a member of this action runs or has data, whichever directories the inputs name. */
+export const holdsDataOfUnit = (host: HostObserved): boolean => {
+  const current = currentMemberOn(host)
+  return current?.managedBy === 'etcd-deploy' && current.holdsData
+}
+
+const placesOf = (host: HostObserved): EtcdPlaces | undefined => {
+  const { adopted, process, service, environment } = host
+  if (adopted) {
+    const settings = serviceSettings(host)
+    const { dataDir, walDir } = adopted.layout
+    return { ...(settings ? placesIn(settings) : UNKNOWN_PLACES), dataDir, walDir }
+  }
+  if (process)
+    return findPlaces({ argv: process.argv, variables: byName(environment && processVariables(environment)) })
+  const unitText = service.unit?.text
+  if (unitText === undefined) return undefined
+  return findPlaces({ argv: [], unitText, variables: byName(environment && nextStartVariables(environment)) })
+}
+
+const byName = (variables: readonly Variable[] = []): Readonly<Record<string, string>> =>
+  Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]))

@@ -1,0 +1,27 @@
+import type { TargetState, Target } from '../cluster/target.js'
+import type { Plan } from './plan.js'
+
+/** A plan, and the target of its first step. */
+export interface PlanFor {
+  readonly plan: Plan
+  /** If the plan is blocked, the target is filled in only as far as it is known. */
+  readonly target: Target
+  /** Log lines that say what was chosen for inputs that are not set. */
+  readonly logLines: readonly string[]
+}
+
+/** Returns a step with which the run ends. */
+export const finalStep = (plan: Plan, desired: TargetState): PlanFor => ({
+  plan,
+  target: { ...desired, waypoints: [], isFinal: true },
+  logLines: [],
+})
+
+/** Marks a step as one after which the run observes the hosts and plans again. */
+export const asInterim = (step: PlanFor): PlanFor => ({ ...step, target: { ...step.target, isFinal: false } })
+
+export const interimStep = (plan: Plan, desired: TargetState): PlanFor => asInterim(finalStep(plan, desired))
+
+export const hasWork = ({ plan }: PlanFor): boolean => plan.kind === 'ready' && plan.stages.length > 0
+
+export const isIdle = ({ plan }: PlanFor): boolean => plan.kind === 'ready' && plan.stages.length === 0
