@@ -1,281 +1,311 @@
 /**
- * The kinds of refusal. Reports list them, and users match on them, so a released kind is never renamed or
- * given another meaning.
+ * The kinds of refusal, each with its remedy. Reports list them, and users match on them, so a released kind
+ * is never renamed or given another meaning.
  */
-export type FindingKind =
+import type { AdvisedRun } from '../failure.js'
+
+/**
+ * - `run`: a run with other inputs, which the finding describes in `advice`.
+ * - `wait`: the same run, later.
+ * - `manual`: a person must fix a host, or choose a value that only they can know.
+ */
+export type RemedyKind = 'run' | 'wait' | 'manual'
+
+/** A finding of a `manual` kind may still advise a run, if the state of the cluster allows one. */
+const REMEDIES = {
   // The cluster and its members
-  | 'alarm'
-  | 'change-unconfirmed'
-  | 'confirm-mismatch'
-  | 'confirm-missing'
-  | 'database-full'
-  | 'downtime-not-allowed'
-  | 'learner'
-  | 'leave-without-cluster'
-  | 'member-down'
-  | 'name-differs'
-  | 'near-quota'
-  | 'never-started'
-  | 'no-member-answers'
-  | 'no-quorum'
-  | 'not-a-member'
-  | 'not-in-hosts'
-  | 'old-members'
-  | 'only-old-members'
-  | 'peer-link-missing'
-  | 'peer-url-differs'
-  | 'prune-without-cluster'
-  | 'renewal-while-member-down'
-  | 'restart-while-member-down'
-  | 'restore-unfinished'
-  | 'ruled-out-by-inputs'
-  | 'several-clusters'
-  | 'several-peer-urls'
-  | 'split-cluster'
-  | 'unconfirmed-change'
-  | 'unexpected-cluster'
+  alarm: 'manual',
+  'change-unconfirmed': 'run',
+  'confirm-mismatch': 'manual',
+  'confirm-missing': 'manual',
+  'database-full': 'run',
+  'downtime-not-allowed': 'run',
+  learner: 'manual',
+  'leave-without-cluster': 'manual',
+  'member-down': 'manual',
+  'name-differs': 'manual',
+  'near-quota': 'manual',
+  'never-started': 'manual',
+  'no-member-answers': 'manual',
+  'no-quorum': 'manual',
+  'not-a-member': 'manual',
+  'not-in-hosts': 'manual',
+  'old-members': 'manual',
+  'only-old-members': 'manual',
+  'peer-link-missing': 'manual',
+  'peer-url-differs': 'manual',
+  'prune-without-cluster': 'manual',
+  'renewal-while-member-down': 'manual',
+  'restart-while-member-down': 'manual',
+  'restore-unfinished': 'manual',
+  'ruled-out-by-inputs': 'manual',
+  'several-clusters': 'manual',
+  'several-peer-urls': 'manual',
+  'split-cluster': 'manual',
+  'unconfirmed-change': 'run',
+  'unexpected-cluster': 'manual',
   // Hosts
-  | 'address-not-on-host'
-  | 'client-port-blocked'
-  | 'clock-skew'
-  | 'clock-skew-between-hosts'
-  | 'disk-not-mounted'
-  | 'fapolicyd-denies'
-  | 'folder-closed'
-  | 'group-missing'
-  | 'name-unresolved'
-  | 'no-inodes'
-  | 'no-space'
-  | 'no-systemd'
-  | 'noexec'
-  | 'not-writable'
-  | 'other-etcd'
-  | 'peer-unreachable'
-  | 'port-in-use'
-  | 'program-missing'
-  | 'release-not-for-machine'
-  | 'runner-clock-skew'
-  | 'selinux-type'
-  | 'systemd-too-old'
-  | 'uid-shared'
-  | 'unit-masked'
-  | 'unsafe-directory'
-  | 'unsupported-architecture'
-  | 'user-missing'
+  'address-not-on-host': 'manual',
+  'client-port-blocked': 'manual',
+  'clock-skew': 'manual',
+  'clock-skew-between-hosts': 'manual',
+  'disk-not-mounted': 'manual',
+  'fapolicyd-denies': 'manual',
+  'folder-closed': 'manual',
+  'group-missing': 'manual',
+  'name-unresolved': 'manual',
+  'no-inodes': 'manual',
+  'no-space': 'manual',
+  'no-systemd': 'manual',
+  noexec: 'manual',
+  'not-writable': 'manual',
+  'other-etcd': 'manual',
+  'peer-unreachable': 'manual',
+  'port-in-use': 'manual',
+  'program-missing': 'manual',
+  'release-not-for-machine': 'manual',
+  'runner-clock-skew': 'manual',
+  'selinux-type': 'manual',
+  'systemd-too-old': 'manual',
+  'uid-shared': 'manual',
+  'unit-masked': 'manual',
+  'unsafe-directory': 'manual',
+  'unsupported-architecture': 'manual',
+  'user-missing': 'manual',
   // Data on a host
-  | 'data-ahead-of-cluster'
-  | 'data-copied'
-  | 'data-damaged'
-  | 'data-diverged'
-  | 'data-missing'
-  | 'data-not-renamable'
-  | 'data-not-writable'
-  | 'data-of-incompletely-listed-member'
-  | 'data-of-non-voter'
-  | 'data-of-other-bootstrap'
-  | 'data-of-other-cluster'
-  | 'data-of-this-bootstrap'
-  | 'data-of-unlisted-member'
-  | 'data-of-unstarted-member'
-  | 'data-owner-unsafe'
-  | 'data-unreadable'
-  | 'directory-not-empty'
-  | 'has-data'
-  | 'log-deleted-while-running'
-  | 'log-missing'
-  | 'no-data'
-  | 'place-of-other-cluster'
-  | 'prepared-without-data'
+  'data-ahead-of-cluster': 'manual',
+  'data-copied': 'manual',
+  'data-damaged': 'manual',
+  'data-diverged': 'manual',
+  'data-missing': 'manual',
+  'data-not-renamable': 'manual',
+  'data-not-writable': 'manual',
+  'data-of-incompletely-listed-member': 'manual',
+  'data-of-non-voter': 'manual',
+  'data-of-other-bootstrap': 'manual',
+  'data-of-other-cluster': 'manual',
+  'data-of-this-bootstrap': 'manual',
+  'data-of-unlisted-member': 'manual',
+  'data-of-unstarted-member': 'manual',
+  'data-owner-unsafe': 'run',
+  'data-unreadable': 'wait',
+  'directory-not-empty': 'manual',
+  'has-data': 'manual',
+  'log-deleted-while-running': 'manual',
+  'log-missing': 'manual',
+  'no-data': 'manual',
+  'place-of-other-cluster': 'manual',
+  'prepared-without-data': 'manual',
   // Settings
-  | 'changed-below-drop-in'
-  | 'config-file'
-  | 'config-file-unreadable'
-  | 'config-file-variable'
-  | 'drop-in-overridden'
-  | 'drop-in-replaces-command'
-  | 'drop-in-sets-flags'
-  | 'edit-refused'
-  | 'edited-since-start'
-  | 'environment-file-missing'
-  | 'flag-from-variable'
-  | 'flag-has-no-key'
-  | 'flag-unknown-to-release'
-  | 'flag-unsafe'
-  | 'flag-value-rejected'
-  | 'force-flag-left'
-  | 'identity-flag-differs'
-  | 'listener-taken'
-  | 'service-user-differs'
-  | 'setting-dropped'
-  | 'start-wrapped'
-  | 'variable-conflicts-with-flag'
-  | 'variable-dropped'
+  'changed-below-drop-in': 'manual',
+  'config-file': 'manual',
+  'config-file-unreadable': 'manual',
+  'config-file-variable': 'manual',
+  'drop-in-overridden': 'manual',
+  'drop-in-replaces-command': 'manual',
+  'drop-in-sets-flags': 'manual',
+  'edit-refused': 'manual',
+  'edited-since-start': 'manual',
+  'environment-file-missing': 'manual',
+  'flag-from-variable': 'manual',
+  'flag-has-no-key': 'manual',
+  'flag-unknown-to-release': 'manual',
+  'flag-unsafe': 'manual',
+  'flag-value-rejected': 'manual',
+  'force-flag-left': 'manual',
+  'identity-flag-differs': 'manual',
+  'listener-taken': 'manual',
+  'service-user-differs': 'run',
+  'setting-dropped': 'manual',
+  'start-wrapped': 'manual',
+  'variable-conflicts-with-flag': 'manual',
+  'variable-dropped': 'manual',
   // Certificates and TLS
-  | 'ca-file-shared'
-  | 'ca-still-in-use'
-  | 'certificate-names-without-tls'
-  | 'client-named-like-members'
-  | 'different-ca'
-  | 'issuer-not-trusted'
-  | 'peer-name-list'
-  | 'peer-name-missing'
-  | 'peer-name-not-allowed'
-  | 'peer-name-set-elsewhere'
-  | 'peer-scheme-differs'
-  | 'source-address-rejected'
-  | 'tls-with-auto-tls'
-  | 'tls-with-ca-dir'
-  | 'tls-with-http-port'
-  | 'tls-with-unused-setting'
+  'ca-file-shared': 'manual',
+  'ca-still-in-use': 'manual',
+  'certificate-names-without-tls': 'manual',
+  'client-named-like-members': 'manual',
+  'different-ca': 'manual',
+  'issuer-not-trusted': 'manual',
+  'peer-name-list': 'run',
+  'peer-name-missing': 'run',
+  'peer-name-not-allowed': 'manual',
+  'peer-name-set-elsewhere': 'manual',
+  'peer-scheme-differs': 'manual',
+  'source-address-rejected': 'manual',
+  'tls-with-auto-tls': 'run',
+  'tls-with-ca-dir': 'run',
+  'tls-with-http-port': 'manual',
+  'tls-with-unused-setting': 'manual',
   // Releases
-  | 'archive-has-one-release'
-  | 'bootstrap-versions-differ'
-  | 'downgrade-enabled'
-  | 'downgrade-tool-missing'
-  | 'member-rows-incomplete'
-  | 'mixed-minors'
-  | 'raft-snapshots-needed'
-  | 'release-unreachable'
-  | 'snapshot-tool-missing'
-  | 'v2-keys-dropped'
-  | 'v2-switched-off'
-  | 'version-ambiguous'
+  'archive-has-one-release': 'manual',
+  'bootstrap-versions-differ': 'manual',
+  'downgrade-enabled': 'manual',
+  'downgrade-tool-missing': 'manual',
+  'member-rows-incomplete': 'run',
+  'mixed-minors': 'manual',
+  'raft-snapshots-needed': 'manual',
+  'release-unreachable': 'manual',
+  'snapshot-tool-missing': 'manual',
+  'v2-keys-dropped': 'manual',
+  'v2-switched-off': 'manual',
+  'version-ambiguous': 'manual',
   // Changes of members and addresses
-  | 'address-not-served'
-  | 'address-takes-loopback'
-  | 'archive-of-other-release'
-  | 'file-in-the-way'
-  | 'learner-during-move'
-  | 'leaving-host-has-other-data'
-  | 'leaving-member-moves'
-  | 'member-not-proven'
-  | 'model-not-copyable'
-  | 'move-target-exists'
-  | 'moved-under-other-name'
-  | 'name-in-use'
-  | 'new-address-not-in-certificate'
-  | 'new-ca-not-trusted'
-  | 'new-pair-not-issuable'
-  | 'no-data-to-move'
-  | 'no-model'
-  | 'old-address-during-move'
-  | 'old-address-not-in-certificate'
-  | 'peer-url-is-local'
-  | 'prerequisite-missing'
-  | 'source-address-not-in-certificate'
-  | 'too-few-voters-to-replace'
-  | 'unit-unfit-to-join'
-  | 'unreached-during-move'
+  'address-not-served': 'manual',
+  'address-takes-loopback': 'manual',
+  'archive-of-other-release': 'manual',
+  'file-in-the-way': 'manual',
+  'learner-during-move': 'run',
+  'leaving-host-has-other-data': 'manual',
+  'leaving-member-moves': 'run',
+  'member-not-proven': 'manual',
+  'model-not-copyable': 'manual',
+  'move-target-exists': 'manual',
+  'moved-under-other-name': 'manual',
+  'name-in-use': 'manual',
+  'new-address-not-in-certificate': 'run',
+  'new-ca-not-trusted': 'run',
+  'new-pair-not-issuable': 'manual',
+  'no-data-to-move': 'run',
+  'no-model': 'manual',
+  'old-address-during-move': 'run',
+  'old-address-not-in-certificate': 'run',
+  'peer-url-is-local': 'manual',
+  'prerequisite-missing': 'manual',
+  'source-address-not-in-certificate': 'manual',
+  'too-few-voters-to-replace': 'manual',
+  'unit-unfit-to-join': 'manual',
+  'unreached-during-move': 'manual',
   // Adopted clusters and new layouts
-  | 'adopted-addresses-differ'
-  | 'adopted-at-other-urls'
-  | 'adopted-ca-differs'
-  | 'adopted-member-moves'
-  | 'adopted-not-forceable'
-  | 'adopted-pair-not-renewable'
-  | 'adopted-without-data'
-  | 'adopted-without-unit'
-  | 'ca-dir-in-use'
-  | 'changes-container'
-  | 'container-stopped'
-  | 'dependent-of-former-service'
-  | 'drop-in-left-behind'
-  | 'edit-hidden'
-  | 'layout-locks-clients-out'
-  | 'layout-while-down'
-  | 'layout-with-directories'
-  | 'layout-with-learner'
-  | 'layout-with-members'
-  | 'layout-with-old-members'
-  | 'layout-with-other-ca'
-  | 'layout-with-other-name'
-  | 'layout-with-plain-http'
-  | 'layout-with-releases'
-  | 'layout-with-unlike-members'
-  | 'layout-with-urls'
-  | 'layout-without-ca'
-  | 'listener-not-kept'
-  | 'log-file-in-sandbox'
-  | 'metrics-port-in-use'
-  | 'needs-own-layout'
-  | 'runs-in-container'
-  | 'service-name-in-use'
-  | 'setting-not-copied'
-  | 'unit-would-come-back'
+  'adopted-addresses-differ': 'manual',
+  'adopted-at-other-urls': 'manual',
+  'adopted-ca-differs': 'manual',
+  'adopted-member-moves': 'manual',
+  'adopted-not-forceable': 'manual',
+  'adopted-pair-not-renewable': 'manual',
+  'adopted-without-data': 'manual',
+  'adopted-without-unit': 'manual',
+  'ca-dir-in-use': 'manual',
+  'changes-container': 'manual',
+  'container-stopped': 'manual',
+  'dependent-of-former-service': 'manual',
+  'drop-in-left-behind': 'manual',
+  'edit-hidden': 'manual',
+  'layout-locks-clients-out': 'run',
+  'layout-while-down': 'run',
+  'layout-with-directories': 'manual',
+  'layout-with-learner': 'run',
+  'layout-with-members': 'run',
+  'layout-with-old-members': 'run',
+  'layout-with-other-ca': 'manual',
+  'layout-with-other-name': 'run',
+  'layout-with-plain-http': 'run',
+  'layout-with-releases': 'run',
+  'layout-with-unlike-members': 'manual',
+  'layout-with-urls': 'manual',
+  'layout-without-ca': 'run',
+  'listener-not-kept': 'manual',
+  'log-file-in-sandbox': 'manual',
+  'metrics-port-in-use': 'manual',
+  'needs-own-layout': 'run',
+  'runs-in-container': 'manual',
+  'service-name-in-use': 'manual',
+  'setting-not-copied': 'manual',
+  'unit-would-come-back': 'run',
   // Recovery
-  | 'address-lost'
-  | 'binary-missing'
-  | 'database-ahead-of-log'
-  | 'force-not-needed'
-  | 'member-list-unknown'
-  | 'member-may-return'
-  | 'option-bring-members-back'
-  | 'option-force-new-cluster'
-  | 'option-restore-database'
-  | 'option-restore-snapshot'
-  | 'option-start-added-member'
-  | 'survivor-not-newest'
-  | 'survivor-unknown'
-  | 'unit-missing'
-  | 'unlisted-member-answers'
+  'address-lost': 'manual',
+  'binary-missing': 'manual',
+  'database-ahead-of-log': 'manual',
+  'force-not-needed': 'run',
+  'member-list-unknown': 'manual',
+  'member-may-return': 'manual',
+  'option-bring-members-back': 'manual',
+  'option-force-new-cluster': 'manual',
+  'option-restore-database': 'manual',
+  'option-restore-snapshot': 'manual',
+  'option-start-added-member': 'manual',
+  'survivor-not-newest': 'manual',
+  'survivor-unknown': 'manual',
+  'unit-missing': 'manual',
+  'unlisted-member-answers': 'manual',
   // Restart and reboot
-  | 'ca-edited'
-  | 'certificate-unusable'
-  | 'file-missing'
-  | 'host-shutting-down'
-  | 'is-jump-host'
-  | 'lost-at-boot'
-  | 'members-share-host'
-  | 'no-service'
-  | 'other-cluster-member-down'
-  | 'program-broken'
-  | 'program-changed'
-  | 'runs-the-action'
-  | 'service-down'
-  | 'service-not-enabled'
-  | 'unit-not-enabled'
+  'ca-edited': 'manual',
+  'certificate-unusable': 'run',
+  'file-missing': 'manual',
+  'host-shutting-down': 'wait',
+  'is-jump-host': 'manual',
+  'lost-at-boot': 'manual',
+  'members-share-host': 'manual',
+  'no-service': 'manual',
+  'other-cluster-member-down': 'manual',
+  'program-broken': 'manual',
+  'program-changed': 'manual',
+  'runs-the-action': 'manual',
+  'service-down': 'manual',
+  'service-not-enabled': 'manual',
+  'unit-not-enabled': 'manual',
   // Restore
-  | 'certificate-expired'
-  | 'certificate-needed'
-  | 'keys-exceed-quota'
-  | 'no-such-keys'
-  | 'not-ours-to-change'
-  | 'release-cannot-bump'
-  | 'restore-committed'
-  | 'restore-has-other-inputs'
-  | 'restore-host-unseen'
-  | 'restore-keeps-layout'
-  | 'restore-keeps-places'
-  | 'restore-keeps-release'
-  | 'restore-needs-service'
-  | 'restore-record-unreadable'
-  | 'snapshot-above-quota'
-  | 'snapshot-empty'
-  | 'snapshot-too-new'
-  | 'snapshot-too-old'
-  | 'unclear-prefix'
+  'certificate-expired': 'manual',
+  'certificate-needed': 'manual',
+  'keys-exceed-quota': 'manual',
+  'no-such-keys': 'manual',
+  'not-ours-to-change': 'manual',
+  'release-cannot-bump': 'manual',
+  'restore-committed': 'run',
+  'restore-has-other-inputs': 'manual',
+  'restore-host-unseen': 'manual',
+  'restore-keeps-layout': 'run',
+  'restore-keeps-places': 'manual',
+  'restore-keeps-release': 'run',
+  'restore-needs-service': 'manual',
+  'restore-record-unreadable': 'manual',
+  'snapshot-above-quota': 'manual',
+  'snapshot-empty': 'manual',
+  'snapshot-too-new': 'manual',
+  'snapshot-too-old': 'manual',
+  'unclear-prefix': 'manual',
   // Destroy
-  | 'destroy-container'
-  | 'destroy-fixed-data'
-  | 'destroy-mixed'
-  | 'destroy-shared-data'
-  | 'destroy-unknown-data'
-  | 'destroy-unknown-id'
-  | 'destroy-unlisted'
+  'destroy-container': 'manual',
+  'destroy-fixed-data': 'manual',
+  'destroy-mixed': 'manual',
+  'destroy-shared-data': 'manual',
+  'destroy-unknown-data': 'manual',
+  'destroy-unknown-id': 'manual',
+  'destroy-unlisted': 'manual',
   // Users
-  | 'authentication'
-  | 'certificates-name-nobody'
-  | 'members-name-lent'
-  | 'new-name-without-root'
-  | 'no-login-of-action'
-  | 'release-before-users'
-  | 'switch-unproven'
-  | 'user-is-the-action'
-  | 'user-takes-no-password'
-  | 'users-unread'
-  | HealthRuleKind
+  authentication: 'manual',
+  'certificates-name-nobody': 'manual',
+  'members-name-lent': 'manual',
+  'new-name-without-root': 'manual',
+  'no-login-of-action': 'manual',
+  'release-before-users': 'manual',
+  'switch-unproven': 'run',
+  'user-is-the-action': 'manual',
+  'user-takes-no-password': 'manual',
+  'users-unread': 'manual',
+} as const satisfies Record<string, RemedyKind>
+
+type Remedies = typeof REMEDIES
+
+/** The kinds whose findings must have `advice`. */
+export type KindWithRun = {
+  [Kind in keyof Remedies]: Remedies[Kind] extends 'run' ? Kind : never
+}[keyof Remedies]
+
+export type KindWithoutRun = Exclude<keyof Remedies, KindWithRun> | HealthRuleKind
+
+export type FindingKind = KindWithRun | KindWithoutRun
+
+export const remedyOf = ({
+  kind,
+  advice,
+}: {
+  readonly kind: FindingKind
+  readonly advice?: AdvisedRun
+}): RemedyKind =>
+  advice ? 'run' : ((REMEDIES as Partial<Record<FindingKind, RemedyKind>>)[kind] ?? 'manual')
 
 type HealthRuleKind = string & { readonly isOfHealthRule: true }
 
 /** A backup from `endpoints` is refused with the kinds of the health rules that failed. */
-export const healthRuleKind = (kind: string): FindingKind => kind as HealthRuleKind
+export const healthRuleKind = (kind: string): KindWithoutRun => kind as HealthRuleKind

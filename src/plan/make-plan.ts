@@ -3,7 +3,7 @@
  * and plan again until nothing is left. A forecast never blocks a repair.
  */
 import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
-import { clusterNamed, type ClusterObserved, type Observed } from '../cluster/observed.js'
+import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import type { TargetState, Target } from '../cluster/target.js'
 import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
 import { withHiddenEdits } from './adopted/hidden-edits.js'
@@ -150,20 +150,20 @@ const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan =>
 
 /** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
 const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
-  if (following.length === 0) return first.plan
-  const summaries = [first.plan.summary]
+  const { brief, followedBy = [], ...plan } = first.plan
+  const summaries = [plan.summary, ...followedBy]
   const steps = following.map(({ plan, target }, index) => {
     const previous = (following[index - 1] ?? first).target
     // The summary of a step names the waypoints that follow it.
     const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target))
-    const summary = isNamed ? describeWaypoint(previous, target) : summaryWithoutClusterId(plan)
-    if (!isNamed) summaries.push(summary)
+    const summary = isNamed ? describeWaypoint(previous, target) : (plan.brief ?? plan.summary)
+    if (!isNamed) summaries.push(summary, ...(plan.followedBy ?? []))
     return { ...firstStep(plan, target), summary }
   })
   return {
-    ...first.plan,
+    ...plan,
     summary: summaries.join('; then '),
-    steps: [firstStep(first.plan, first.target), ...steps],
+    ...(steps.length > 0 && { steps: [firstStep(plan, first.target), ...steps] }),
   }
 }
 
@@ -172,16 +172,14 @@ const isSameWaypoint = (a: TargetState, b: TargetState): boolean =>
   a.tlsStep === b.tlsStep &&
   a.certificates.caChange?.step === b.certificates.caChange?.step
 
-const summaryWithoutClusterId = ({ summary, clusterId }: ReadyPlan): string => {
-  const cluster = clusterNamed(clusterId)
-  return summary.replace(`change ${cluster}: `, '').replace(`${cluster}: `, '').replace(` ${cluster}`, '')
-}
-
 /**
  * Returns a plan's first step as it is shown and compared: `steps[0]` if it has steps, else the plan itself
  * without unit texts and with the release and members of `target`.
  */
-export const firstStep = ({ kind, units, steps, openEnd, ...step }: ReadyPlan, target: Target): RunStep =>
+export const firstStep = (
+  { kind, units, steps, openEnd, brief, followedBy, ...step }: ReadyPlan,
+  target: Target,
+): RunStep =>
   steps?.[0] ?? {
     ...step,
     version: target.release.version,

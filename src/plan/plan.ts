@@ -1,9 +1,10 @@
 import type { EtcdFlag } from '../cluster/desired.js'
 import { type Member, nameWithAddress } from '../cluster/member.js'
+import { clusterNamed } from '../cluster/observed.js'
 import type { MemberListed } from '../cluster/status/answers.js'
 import type { CaStep } from '../cluster/target.js'
 import type { AdvisedRun } from '../failure.js'
-import type { FindingKind } from './finding-kind.js'
+import type { KindWithoutRun, KindWithRun } from './finding-kind.js'
 import type { MemberSetup } from './member-setup.js'
 import { type Stage, membersIn, membersInNewLayout } from './stage.js'
 
@@ -20,24 +21,32 @@ export type About =
   /** An input of the action, by its name. */
   | { readonly kind: 'input'; readonly name: string }
 
-/** A problem that must be fixed before the first change. All findings are reported together. */
-export interface Finding {
-  readonly kind: FindingKind
-  readonly about: About
-  /** The problem, one clause. */
-  readonly problem: string
+/** The remedy of a finding, for people and for programs. */
+export interface Remedy {
   /** The remedy, one clause. */
   readonly next: string
   /** The run that `next` asks for, if the remedy is a run with other inputs. */
   readonly advice?: AdvisedRun
+}
+
+export type RunRemedy = Required<Remedy>
+
+/** A finding without its kind and subject. */
+export interface FindingFacts extends Remedy {
+  /** The problem, one clause. */
+  readonly problem: string
   /** The member's service is down, so its journal is shown with the failure. */
   readonly down?: boolean
 }
 
-/** The remedy of a finding, for people and for programs. */
-export type Remedy = Pick<Finding, 'next' | 'advice'>
+/** A finding before its subject is added. */
+export type HostFinding = FindingFacts &
+  ({ readonly kind: KindWithoutRun } | { readonly kind: KindWithRun; readonly advice: AdvisedRun })
 
-export const ALLOW_DOWNTIME: Remedy = {
+/** A problem that must be fixed before the first change. All findings are reported together. */
+export type Finding = HostFinding & { readonly about: About }
+
+export const ALLOW_DOWNTIME: RunRemedy = {
   next: 'set allow-downtime to true if that is acceptable',
   advice: { set: { 'allow-downtime': 'true' } },
 }
@@ -101,6 +110,10 @@ export interface ReadyPlan extends StepPlan {
   readonly kind: 'ready'
   /** The unit of every member as it will be. The text that was compared and shown is the one written. */
   readonly units: readonly PlannedUnit[]
+  /** `summary` without the cluster's name, for a step that follows another. `planRun` removes it. */
+  readonly brief?: string
+  /** Clauses for the work that follows `summary`. `planRun` moves them into the run's summary. */
+  readonly followedBy?: readonly string[]
   /** All steps in order, the first one included; absent if there is only one. */
   readonly steps?: readonly RunStep[]
   /** Why the plan cannot show what follows its last step, one clause; absent if it shows the whole run. */
@@ -194,6 +207,15 @@ export interface PlanOptions {
   /** The token for a new cluster, if neither the inputs nor the hosts have one; absent: a placeholder. */
   readonly newToken?: string
 }
+
+/** Returns the summary "cluster 8149bcdbc6aad324: WORK". */
+export const summaryOf = (
+  clusterId: string | undefined,
+  work: string,
+): Pick<ReadyPlan, 'summary' | 'brief'> => ({
+  summary: `${clusterNamed(clusterId)}: ${work}`,
+  brief: work,
+})
 
 export const aboutMembers = (...names: readonly string[]): About => ({ kind: 'members', names })
 

@@ -3,9 +3,11 @@ import { type ReportedFailure, failureText, errorClause, Failure } from '../fail
 import type { ClusterStatus } from '../health/status.js'
 import { problemTexts, type ReportedState, type RulesVerdict } from '../health/verdict.js'
 import { aspectTitle } from '../plan/blocked.js'
+import { type RemedyKind, remedyOf } from '../plan/finding-kind.js'
 import { planRun } from '../plan/make-plan.js'
 import { planKind } from '../plan/plan-kind.js'
 import {
+  type FindingFacts,
   allStages,
   bringsMembersBack,
   type Finding,
@@ -66,9 +68,11 @@ export interface LaterLeg {
 }
 
 /** A problem that must be fixed before the first change. */
-export type FindingDocument = Omit<Finding, 'about' | 'kind'> & {
+export type FindingDocument = FindingFacts & {
   /** The stable kebab-case name of the rule that found it. Only reports of earlier versions lack it. */
   readonly kind?: string
+  /** `run`: follow `advice`. `wait`: run again later. `manual`: a person must act. Earlier versions lack it. */
+  readonly remedy?: RemedyKind
   /** Member name, or what else it is about: several names, `the cluster`, an input. */
   readonly member: string
 }
@@ -76,6 +80,7 @@ export type FindingDocument = Omit<Finding, 'about' | 'kind'> & {
 const findingJson = ({ about, ...finding }: Finding): FindingDocument => ({
   member: subjectName(about),
   ...finding,
+  remedy: remedyOf(finding),
 })
 
 const KIND_IN_REPORT: Readonly<Record<PlanKind, PlanDocument['kind']>> = {

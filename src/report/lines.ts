@@ -49,14 +49,12 @@ const readyPlanLines = (plan: ReadyShown): readonly string[] => [
   ...(plan.openEnd === undefined ? [] : [`  note: ${describeOpenEnd(plan.openEnd)}`]),
 ]
 
-/** Returns each step of a run as its own plan, without repeated notes or later steps in its summary. */
+/** Returns each step of a run as its own plan, without repeated notes. */
 export const stepsToShow = (plan: ReadyShown): readonly ReadyShown[] =>
   stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
     const earlier = steps.slice(0, index).flatMap((other) => other.notes ?? [])
     const own = notes.filter((note) => !earlier.includes(note))
-    // The waypoints in a summary are shown as steps.
-    const summary = step.summary.split('; then ')[0]!
-    return { ...step, kind: 'ready', summary, ...(own.length > 0 && { notes: own }) }
+    return { ...step, kind: 'ready', ...(own.length > 0 && { notes: own }) }
   })
 
 /** Lists who is restarted in a whole run, and how often: "etcd-1 (2 times), etcd-2". */

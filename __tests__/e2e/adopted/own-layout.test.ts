@@ -80,6 +80,14 @@ for (const name of CHANGEABLE) {
   )
 }
 
+test('a stopped member is started before the layout changes', { timeout: MINUTES }, async () => {
+  const cluster = await adopt(lab, 'etcdadm')
+  await cluster.stop([3])
+  const { outputs } = await cluster.succeed('deploy', OWN)
+  expect(outputs).toMatchObject({ healthy: 'true', 'cluster-id': cluster.clusterId })
+  expect(await runsAs()).toEqual(thrice('etcd /opt/kube/bin/etcd'))
+})
+
 test(
   "both of kubespray's clusters become ours, and one is upgraded with its inherited flags",
   { tags: ['long'], timeout: MINUTES },

@@ -117,9 +117,10 @@ test(
 )
 
 test(
-  'its name, user, programs and certificates change in one rolling restart',
+  'its name, user, programs and certificates change in one rolling restart, once a stopped member is back',
   async () => {
     const before = await pids('etcd')
+    await lab.on(3, 'systemctl stop etcd-b')
     await whileWriting(moveElsewhere)
     expect(await unit('etcd-c')).toMatch(
       /User=other.*=\/opt\/c\/etcd .*=\/etc\/c\/ca.pem .*=\/srv\/wal\/wal .*metrics-urls=http:\/\/127.0.0.1:2381\s/s,

@@ -8,7 +8,7 @@ import { foreignSettings, startLine } from '../../etcd/unit/foreign-start.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import { type HostFinding, when } from '../findings.js'
-import { type AdoptedMember, fitsOwnLayout, orOwnLayout, startOf } from '../state/adopted.js'
+import { fitsOwnLayout, type AdoptedMember, orOwnLayout, startOf } from '../state/adopted.js'
 import { hiddenEditAdvice } from './hidden-edits.js'
 
 /** Returns a key's last value in a member's unit and drop-ins, in any section; empty if there is none. */
@@ -64,6 +64,7 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
       kind: 'needs-own-layout',
       problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${asked || 'none'}`,
       next: `leave ${input} out${orOwnLayout(host)}`,
+      advice: { set: fitsOwnLayout(host) ? { layout: 'own' } : { [input]: '' } },
     }))
 }
 

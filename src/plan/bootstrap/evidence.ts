@@ -6,7 +6,7 @@ import { logDirectory, unitName } from '../../cluster/places.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { runningSettings, type Settings, unitSettings } from '../../etcd/settings/settings.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
-import type { FindingKind } from '../finding-kind.js'
+import type { KindWithoutRun } from '../finding-kind.js'
 import {
   dormantOthers,
   conflictsWithMember,
@@ -43,11 +43,11 @@ export interface Evidence {
   readonly next?: string | undefined
   readonly advice?: Finding['advice'] | undefined
   /** The kind of its finding, if more is known than `FINDING_KINDS` says. */
-  readonly findingKind?: FindingKind
+  readonly findingKind?: KindWithoutRun
 }
 
 /** The kind of the finding that reports each kind of evidence. */
-export const FINDING_KINDS: Readonly<Record<Evidence['kind'], FindingKind>> = {
+export const FINDING_KINDS: Readonly<Record<Evidence['kind'], KindWithoutRun>> = {
   bare: 'no-data',
   marked: 'prepared-without-data',
   started: 'data-of-this-bootstrap',

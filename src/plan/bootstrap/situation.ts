@@ -7,7 +7,7 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 import { count } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
 import { deletedDataFindings } from '../checks/database.js'
-import type { FindingKind } from '../finding-kind.js'
+import type { KindWithoutRun } from '../finding-kind.js'
 import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { holdsDataOfUnit } from '../state/current-member.js'
@@ -31,7 +31,7 @@ interface HostState {
 }
 
 interface UnusableData {
-  readonly kind: FindingKind
+  readonly kind: KindWithoutRun
   readonly clause: string
   readonly next?: string
 }

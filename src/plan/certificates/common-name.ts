@@ -25,7 +25,7 @@ import { checkSubject } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
-import { aboutInput, type Finding, type Plan, type Remedy } from '../plan.js'
+import { aboutInput, type Finding, type Plan, type RunRemedy } from '../plan.js'
 import { peerCaOn } from '../state/hosts.js'
 import { mostCommon } from '../state/present-members.js'
 import { subjectOfCertificate } from './foreseen-certificate.js'
@@ -155,7 +155,7 @@ const describeName = (name: string): string => (name === '' ? 'no common name' :
 
 export const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
 
-const toAllow = (desired: Desired, value: string, purpose = ''): Remedy => ({
+const toAllow = (desired: Desired, value: string, purpose = ''): RunRemedy => ({
   next: `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`,
   advice: {
     set: {

@@ -218,7 +218,7 @@ const planQuorumRepair = (change: Assessment): ReadyPlan | undefined => {
   return {
     kind: 'ready',
     stages: stagesFor({ ...NO_WORK, desired, observed, later: releases, changes, skipsVerdict: true }),
-    summary: summariseChange({
+    ...summariseChange({
       clusterId: observed.cluster?.clusterId,
       changes,
       rolling: [],
@@ -307,7 +307,7 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   return {
     kind: 'ready',
     stages,
-    summary: summariseChange({
+    ...summariseChange({
       clusterId,
       changes,
       rolling,

@@ -14,7 +14,7 @@ import type { MemberChange } from '../changes.js'
 import { checkHost, restartFindings, restartNotes } from '../checks/checks.js'
 import { rejectedSourceCause } from '../checks/links.js'
 import { type Work, type WorkOnHost, storageNotes } from '../checks/space.js'
-import { type HostFinding, when, withSubject } from '../findings.js'
+import { type ManualFinding, when, withSubject } from '../findings.js'
 import { ALLOW_DOWNTIME, aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
 
 /**
@@ -25,7 +25,7 @@ export const differentCaCause = (
   { layout }: Pick<TargetState, 'layout'>,
   host: HostObserved,
   hosts: readonly HostObserved[],
-): Partial<HostFinding> => {
+): Partial<ManualFinding> => {
   const { files, process } = host
   const certificate = files.peerCertificate?.text ?? ''
   const trusts = (peer: HostObserved): boolean => isTrustedBy(certificate, peer.files.ca?.text ?? '')
@@ -60,7 +60,7 @@ const peerSchemeCause = (
   observed: Observed,
   change: MemberChange,
   changes: readonly MemberChange[],
-): Partial<HostFinding> => {
+): Partial<ManualFinding> => {
   const url = listedWithOtherScheme(observed, change)
   if (url === undefined || changes.filter((one) => listedWithOtherScheme(observed, one)).length < 2) return {}
   const [scheme, how] = isPlainUrl(url) ? ['http', 'with'] : ['https', 'without']

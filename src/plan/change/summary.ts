@@ -2,7 +2,7 @@ import { isDowngrade } from '../../cluster/version.js'
 import { count } from '../../text.js'
 import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
-import type { UpgradePlan } from '../plan.js'
+import type { ReadyPlan, UpgradePlan } from '../plan.js'
 
 export interface SummaryFacts {
   readonly clusterId: string | undefined
@@ -26,14 +26,10 @@ export const summariseChange = ({
   saving = 0,
   later = [],
   last = [],
-}: SummaryFacts): string => {
+}: SummaryFacts): Pick<ReadyPlan, 'summary' | 'brief' | 'followedBy'> => {
   const cluster = clusterId === undefined || clusterId === '' ? 'the cluster' : `cluster ${clusterId}`
   const old = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))]
   const from = old.filter((version) => version !== upgrade?.to).join(', ')
-  const verb =
-    upgrade === undefined
-      ? `change ${cluster}`
-      : `${isDowngrade(old, upgrade.to) ? 'downgrade' : 'upgrade'} ${cluster} from ${from} to ${upgrade.to}`
   const membersWith = (reasons: (change: MemberChange) => readonly string[]): number =>
     changes.filter((change) => reasons(change).length > 0).length
   const withoutRestart = [
@@ -46,10 +42,10 @@ export const summariseChange = ({
     rolling.length > 0,
     `restart ${rolling.length} of ${count(changes.length, 'member')}${rolling.length === 1 ? '' : ', one at a time'}`,
   )
-  const parts = [...restarts, ...withoutRestart]
-  const then = [...when(later.length > 0, `to ${later.join(' and ')} in the same way`), ...last]
-  return (
-    `${verb}: ${parts.join(', ')}${restarts.length === 0 ? ', without a restart' : ''}` +
-    then.map((what) => `; then ${what}`).join('')
-  )
+  const work = `${[...restarts, ...withoutRestart].join(', ')}${restarts.length === 0 ? ', without a restart' : ''}`
+  const followedBy = [...when(later.length > 0, `to ${later.join(' and ')} in the same way`), ...last]
+  if (upgrade === undefined) return { summary: `change ${cluster}: ${work}`, brief: work, followedBy }
+  const verb = isDowngrade(old, upgrade.to) ? 'downgrade' : 'upgrade'
+  const rest = `from ${from} to ${upgrade.to}: ${work}`
+  return { summary: `${verb} ${cluster} ${rest}`, brief: `${verb} ${rest}`, followedBy }
 }

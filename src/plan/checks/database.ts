@@ -3,14 +3,14 @@ import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { HostFinding } from '../findings.js'
+import type { ManualFinding } from '../findings.js'
 import type { Check } from './space.js'
 
 export const deletedDataFindings = (
   desired: Desired,
   observed: Observed,
   host: HostObserved,
-): readonly HostFinding[] =>
+): readonly ManualFinding[] =>
   host.deleted && host.process
     ? [
         {

@@ -3,6 +3,7 @@ import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import type { Remedy } from '../plan.js'
 import { deniesAccess } from './authentication.js'
 
 /**
@@ -55,13 +56,25 @@ const SUSPENSIONS = {
 export const describeFrozen = ({ process }: HostObserved): string =>
   process?.suspended ? SUSPENSIONS[process.suspended] : 'its process runs but does not answer'
 
-/** Returns the next step for a frozen member that this run does not revive. */
-export const adviceOnFrozen = (desired: Desired, observed: Observed, host: HostObserved): string => {
+/** Returns the remedy for a frozen member that this run does not revive. */
+export const remedyForFrozen = (desired: Desired, observed: Observed, host: HostObserved): Remedy => {
+  const canRevive = host.process?.suspended !== undefined || hostsToRevive(desired, observed).includes(host)
+  return canRevive && desired.operation !== 'restart' && !host.deleted
+    ? {
+        next: 'run operation restart, which revives that member first',
+        advice: { set: { operation: 'restart' }, isFirst: true },
+      }
+    : { next: manualRevival(desired, observed, host, canRevive) }
+}
+
+const manualRevival = (
+  desired: Desired,
+  observed: Observed,
+  host: HostObserved,
+  canRevive: boolean,
+): string => {
   const { serviceName } = layoutOf(desired, { name: host.member })
   const suspended = host.process?.suspended
-  const canRevive = suspended !== undefined || hostsToRevive(desired, observed).includes(host)
-  if (canRevive && desired.operation !== 'restart' && !host.deleted)
-    return 'run operation restart, which revives that member first'
   if (suspended === 'signal')
     return `run systemctl kill --signal=CONT ${serviceName} on that host to resume it`
   if (suspended === 'freezer') return 'thaw its cgroup; operation health prints the command'

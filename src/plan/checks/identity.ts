@@ -7,7 +7,7 @@ import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { listensForPeersOf, serviceSettings } from '../../etcd/settings/settings.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
-import type { FindingKind } from '../finding-kind.js'
+import type { KindWithoutRun } from '../finding-kind.js'
 import { type HostFinding, when } from '../findings.js'
 import {
   conflictsWithMember,
@@ -184,7 +184,7 @@ export const foreignDataFindings = (
   if (cluster === undefined || !host.hasMemberData) return []
   const listed = listedAt(cluster, member.peerUrl)
   const stopped = host.service.activeState !== 'active'
-  const report = (kind: FindingKind, why: string, next: string): readonly HostFinding[] => [
+  const report = (kind: KindWithoutRun, why: string, next: string): readonly HostFinding[] => [
     {
       kind,
       problem: `holds data in ${layout.dataDir}, but ${why}`,

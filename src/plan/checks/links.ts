@@ -11,7 +11,7 @@ import { readCertificate } from '../../pki/certificate.js'
 import { splitSansByKind } from '../../pki/der.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { isNameTurnedAway } from '../certificates/common-name.js'
-import { when } from '../findings.js'
+import { type ManualFinding, when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { startFlagsOf } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
@@ -176,9 +176,7 @@ export const linkFindings = (
  * If peers reject the member's source address, returns the kind, problem and advice that say so, to replace
  * those of a more general finding. Otherwise returns an empty object.
  */
-export const rejectedSourceCause = (
-  host: HostObserved,
-): Partial<Pick<Finding, 'kind' | 'problem' | 'next'>> => {
+export const rejectedSourceCause = (host: HostObserved): Partial<ManualFinding> => {
   const from = uncoveredSourceAddresses(host).join(', ')
   return from === ''
     ? {}

@@ -11,7 +11,7 @@ import { judgeClusterHealth } from '../../health/evaluate.js'
 import { describeEndpoint, type EndpointHealth, type HealthVerdict } from '../../health/verdict.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
-import { type FindingKind, healthRuleKind } from '../finding-kind.js'
+import { type KindWithoutRun, healthRuleKind } from '../finding-kind.js'
 import { ABOUT_CLUSTER, type Finding, type Plan } from '../plan.js'
 import { followerFirst } from '../stages/change.js'
 import { agreeingMajority, divergenceWarnings, restoreReleaseWarnings } from './backup.js'
@@ -107,7 +107,7 @@ const endpointFindings = (
   { verdict, cluster, denial }: BackupAtEndpoints,
   hasSource: boolean,
 ): readonly Finding[] => {
-  const finding = (kind: FindingKind, problem: string, next = ''): Finding => ({
+  const finding = (kind: KindWithoutRun, problem: string, next = ''): Finding => ({
     kind,
     about: ABOUT_CLUSTER,
     problem,

@@ -79,6 +79,7 @@ export const wholeClusterFindings = (
       about: aboutMembers(member),
       problem: says,
       next: OLD_MEMBERS_ADVICE,
+      advice: DEPLOY_FIRST,
     })),
   ]
 }
@@ -120,6 +121,7 @@ const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly
       about: aboutMembers(name),
       problem: `${cause}, and the cluster accepts no writes (the alarm NOSPACE)`,
       next: 'run defrag with recover-space: true, which compacts the history, defragments every member and disarms the alarm; plan-defrag with the same input shows the steps first',
+      advice: { set: { 'recover-space': 'true' } },
     }
   })
 }

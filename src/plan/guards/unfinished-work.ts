@@ -1,9 +1,8 @@
 /** The kinds of work that an interrupted run can leave on a host, and the refusals that they cause. */
 import type { Operation } from '../../cluster/operations.js'
 import { blockedIfAny } from '../blocked.js'
-import type { FindingKind } from '../finding-kind.js'
-import type { HostFinding } from '../findings.js'
-import { aboutMembers, type BlockedPlan, DEPLOY_FIRST } from '../plan.js'
+import type { KindWithRun } from '../finding-kind.js'
+import { type FindingFacts, aboutMembers, type BlockedPlan, DEPLOY_FIRST } from '../plan.js'
 import type { GuardedHost, GuardedState } from './state.js'
 import { refusalOfUnfinishedRestore } from './unfinished-restore.js'
 
@@ -21,11 +20,17 @@ export type BlockingWork = TimedWork | 'restore'
 export type UnfinishedWork = BlockingWork | 'bootstrap' | 'downgrade' | 'user-change' | 'stopped-dependents'
 
 /** Finding kinds are public, and `restore` and `destroy` were released with the second spelling. */
-const unconfirmedKind = (operation: Operation): FindingKind =>
+const unconfirmedKind = (operation: Operation): KindWithRun =>
   operation !== 'restore' && operation !== 'destroy' ? 'unconfirmed-change' : 'change-unconfirmed'
 
 const DETECTORS: Readonly<
-  Record<TimedWork, (host: GuardedHost, operation: Operation) => HostFinding | false | undefined>
+  Record<
+    TimedWork,
+    (
+      host: GuardedHost,
+      operation: Operation,
+    ) => (FindingFacts & { readonly kind: KindWithRun }) | false | undefined
+  >
 > = {
   'data-move': ({ moving }, operation) =>
     moving && {

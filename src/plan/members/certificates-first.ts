@@ -104,7 +104,7 @@ const planOnlyRenewals = (
   return {
     kind: 'ready',
     stages: stagesFor({ ...NO_WORK, desired, observed, changes, skipsVerdict: true }),
-    summary: summariseChange({ clusterId, changes, rolling: [], upgrade: undefined }),
+    ...summariseChange({ clusterId, changes, rolling: [], upgrade: undefined }),
     clusterId,
     notes,
     units: [],

@@ -1,7 +1,7 @@
 import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import { type Member, hasPeerUrl, isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
+import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { type FolderMove, walFolder } from '../../cluster/places.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { listensAt, runningSettings, serviceSettings } from '../../etcd/settings/settings.js'
@@ -16,7 +16,7 @@ import { remedyWithoutData } from '../checks/surplus-members.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { when, withSubject } from '../findings.js'
-import { aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
+import { summaryOf, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
 import { NO_WORK, type Relocated } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
@@ -174,7 +174,10 @@ export const planDataMoves = (
       skipsVerdict: true,
       relocated,
     }),
-    summary: `${clusterNamed(clusterId)}: move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`,
+    ...summaryOf(
+      clusterId,
+      `move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`,
+    ),
     notes: [
       'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
     ],
@@ -302,7 +305,10 @@ export const planAddressCorrection = (
     clusterId,
     units: [],
     stages: stagesFor({ ...NO_WORK, desired, observed, unlisted, skipsVerdict: true }),
-    summary: `${clusterNamed(clusterId)}: correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,
+    ...summaryOf(
+      clusterId,
+      `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`,
+    ),
     notes: ['no member is restarted for that'],
   }
 }

@@ -1,12 +1,12 @@
 import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
+import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { type AtOdds, findRaftMismatch } from '../../cluster/status/raft-members.js'
 import { blocked } from '../blocked.js'
 import type { Joining, MembershipChange } from '../changes.js'
-import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { summaryOf, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { listedAt, remedyAtOldPort } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { withOldAddresses } from './new-address.js'
@@ -86,7 +86,10 @@ export const planOutdatedListRepair = (
     ...planned,
     plan: {
       ...planned.plan,
-      summary: `${clusterNamed(cluster.clusterId)}: replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'uses an outdated member list'}`,
+      ...summaryOf(
+        cluster.clusterId,
+        `replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'uses an outdated member list'}`,
+      ),
       notes: [
         `a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
       ],

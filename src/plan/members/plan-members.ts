@@ -1,6 +1,6 @@
 import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
-import { type Observed, clusterNamed, hasDowngradeNote } from '../../cluster/observed.js'
+import { type Observed, hasDowngradeNote } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { renderUnit } from '../../etcd/unit/unit.js'
@@ -20,13 +20,14 @@ import { differencesOf } from '../differences/differences.js'
 import { when, withSubject } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import {
+  summaryOf,
   ALLOW_DOWNTIME,
   aboutInput,
   aboutMembers,
   type Finding,
   type Plan,
   type PlannedUnit,
-  type Remedy,
+  type RunRemedy,
 } from '../plan.js'
 import { enabledDowngradeFindings } from '../release/downgrade.js'
 import { followerFirst } from '../stages/change.js'
@@ -176,7 +177,7 @@ const trustFindings = (
   desired: Desired,
   observed: Observed,
   member: Member,
-  remedy: Remedy,
+  remedy: RunRemedy,
 ): readonly Finding[] => {
   const { files } = hostOf(observed, member)
   const distrusted = droppedCaNames(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
@@ -192,7 +193,7 @@ const trustFindings = (
  * If a joining member is already listed (lost, or not voting yet), no restart can install a CA, so the advice
  * is to deploy once with the previous CA.
  */
-const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): Remedy => {
+const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): RunRemedy => {
   const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
   if (listed.length === 0) {
     return {
@@ -315,7 +316,7 @@ export const planMembers = (
         snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
         membership: { ...change, firstStarts },
       }),
-      summary: `${clusterNamed(cluster.clusterId)}: ${description.summary}`,
+      ...summaryOf(cluster.clusterId, description.summary),
       quorum: description.quorum,
       notes: [
         ...joining.flatMap(({ member }) => storageNotes(hostOf(observed, member), layoutOf(desired, member))),

@@ -6,7 +6,7 @@
  */
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
-import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
 import { formatName } from '../../pki/der.js'
 import { count } from '../../text.js'
@@ -22,7 +22,7 @@ import { differencesOf } from '../differences/differences.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { when, withSubject } from '../findings.js'
-import { aboutMembers, type Aspect, type Plan } from '../plan.js'
+import { summaryOf, aboutMembers, type Aspect, type Plan } from '../plan.js'
 import { limitChangesUntilRaftSnapshots } from '../release/raft-snapshots.js'
 import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
@@ -118,7 +118,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
       snapshotOn,
       skipsVerdict: true,
     }),
-    summary: `${clusterNamed(clusterId)}: restart ${count(changes.length, 'member')} in a new layout, one at a time`,
+    ...summaryOf(clusterId, `restart ${count(changes.length, 'member')} in a new layout, one at a time`),
     quorum: voters.quorum,
     units: changes.map(({ member, unit }) => ({ member: member.name, settled: unit })),
     files: changes.map(({ host, unit }) => unitChange(target, host, unit)),

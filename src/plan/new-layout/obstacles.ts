@@ -14,9 +14,9 @@ import { pendingEditFindings } from '../differences/pending-edits.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
-import { ABOUT_CLUSTER, aboutMembers, type Finding, OLD_URLS_FIRST, type Remedy } from '../plan.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding, OLD_URLS_FIRST, type RunRemedy } from '../plan.js'
 import { startFlagsOf } from '../state/added-tls.js'
-import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
+import { fitsOwnLayout, type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { listedAt } from '../state/member-list.js'
@@ -24,7 +24,7 @@ import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, maybeSecret } from '../state/present-members.js'
 import { listUnits } from '../warnings/dependents.js'
 
-const SEPARATELY: Remedy = {
+const SEPARATELY: RunRemedy = {
   next: 'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run',
   advice: {
     set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': '' },
@@ -40,7 +40,7 @@ const FINISH_FIRST = 'some members have the new service-name already: first fini
  * name, because a run without `service-name` would not find them all. It also comes before new URLs for
  * another tool's members, which can get them only in this action's layout.
  */
-const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' | 'urls', Remedy> => {
+const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' | 'urls', RunRemedy> => {
   const { statuses = [] } = observed.cluster ?? {}
   const serving = stayingAndLeavingMembers(desired).filter(({ name }) =>
     statuses.some(({ member }) => member === name),
@@ -254,6 +254,7 @@ const trustObstacles = (
         ? SEPARATELY
         : {
             next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
+            ...(fitsOwnLayout(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
           }),
     }),
     ...when(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {

@@ -7,6 +7,7 @@ import { planAddressCorrection } from '../members/move-data.js'
 import { withNewAddresses } from '../members/new-address.js'
 import { planOutdatedListRepair } from '../members/outdated-list.js'
 import { planUnfinishedMoves } from '../members/unfinished.js'
+import { isLayoutPending } from '../new-layout/new-layout.js'
 import { planForceNewCluster } from '../recovery/force.js'
 import { planStartElsewhere } from '../recovery/start-elsewhere.js'
 import { planStart } from '../recovery/stopped.js'
@@ -19,8 +20,9 @@ export const finishDataMoves: PhasePlanner = ({ request, observed }) =>
 export const revertAuthenticationSwitch: PhasePlanner = ({ request, observed }) =>
   stepFor(planUnprovenSwitch(observed), request)
 
-export const forceNewCluster: PhasePlanner = ({ applicable, observed }) =>
-  applicable && stepOf(planForceNewCluster(applicable, observed))
+/** With a new layout ahead, the run would stop before the other members have rejoined. */
+export const forceNewCluster: PhasePlanner = ({ request, observed }) =>
+  isLayoutPending(request, observed) ? undefined : stepOf(planForceNewCluster(request, observed))
 
 /** The quorum may need a stopped member whose old address is gone. */
 export const startAtNewAddress: PhasePlanner = (input) => {

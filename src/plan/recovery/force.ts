@@ -5,7 +5,7 @@ import { blocked } from '../blocked.js'
 import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS } from '../bootstrap/evidence.js'
 import { reworkFindings } from '../checks/checks.js'
 import { when } from '../findings.js'
-import { aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
+import { summaryOf, aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { databaseAheadFinding } from '../state/database-ahead.js'
@@ -63,6 +63,7 @@ export const survivorFindings = (
         about: aboutMembers(...enough.members),
         problem: `still hold their data, and ${enough.quorum} of them are a quorum: the cluster can recover without losing data`,
         next: 'remove force-new-cluster and run again; if a member has damaged data, move it aside on that host first',
+        advice: { set: { 'force-new-cluster': '', confirm: '', 'gone-members': '' } },
       },
     ]
   }
@@ -219,7 +220,10 @@ export const planForceNewCluster = (
         skipsVerdict: true,
         force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
       }),
-      summary: `${clusterNamed(standing.clusterId)}: rebuild it from ${force.member}, and rename and keep the data of the other members`,
+      ...summaryOf(
+        standing.clusterId,
+        `rebuild it from ${force.member}, and rename and keep the data of the other members`,
+      ),
       notes: [describeLostWrites(standing.missing), 'the other hosts then rejoin with empty data'],
     },
   }

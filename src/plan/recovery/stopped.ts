@@ -16,7 +16,7 @@ import { unprovenMemberFindings } from '../members/adopted.js'
 import { membershipChange } from '../members/who-joins-and-leaves.js'
 import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
-import { aboutMembers, type Finding, type Plan } from '../plan.js'
+import { DEPLOY_FIRST, aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
@@ -210,6 +210,7 @@ export const planStart = (desired: Desired, observed: Observed, now: Date): Plan
     units: [],
     stages: stagesFor({ ...NO_WORK, desired, observed, stopped, skipsVerdict: true }),
     summary: `start ${count(members.length, 'stopped member')} of ${clusterNamed(clusterId)}`,
+    brief: `start ${count(members.length, 'stopped member')}`,
     ...(warnings.length > 0 && { warnings }),
   }
 }
@@ -223,7 +224,9 @@ export const withAdviceToDeploy = (plan: Plan, desired: Desired, observed: Obser
   return {
     ...plan,
     findings: plan.findings.map((finding) =>
-      isStarted(finding) ? { ...finding, next: 'operation deploy starts it with its data' } : finding,
+      isStarted(finding)
+        ? { ...finding, next: 'operation deploy starts it with its data', advice: DEPLOY_FIRST }
+        : finding,
     ),
   }
 }

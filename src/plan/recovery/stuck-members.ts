@@ -4,7 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { describeFinding, blocked } from '../blocked.js'
 import { deletedDataFindings } from '../checks/database.js'
-import { adviceOnFrozen, describeFrozen, frozenHosts } from '../checks/frozen.js'
+import { remedyForFrozen, describeFrozen, frozenHosts } from '../checks/frozen.js'
 import { withSubject } from '../findings.js'
 import { aboutMembers, type Finding, type Plan, subjectName } from '../plan.js'
 import { membersIn } from '../stage.js'
@@ -39,7 +39,7 @@ const frozenMemberFinding = (desired: Desired, observed: Observed, host: HostObs
   kind: 'member-down',
   about: aboutMembers(host.member),
   problem: describeFrozen(host),
-  next: adviceOnFrozen(desired, observed, host),
+  ...remedyForFrozen(desired, observed, host),
   down: true,
 })
 
@@ -47,5 +47,5 @@ const withFrozenCause = (finding: Finding, desired: Desired, observed: Observed)
   const host = frozenHosts(observed).find(({ member }) => member === subjectName(finding.about))
   if (host === undefined || !DOWN_KINDS.includes(finding.kind)) return finding
   const problem = host.process?.suspended ? `${finding.problem}; ${describeFrozen(host)}` : finding.problem
-  return { ...finding, problem, next: adviceOnFrozen(desired, observed, host) }
+  return { ...finding, problem, ...remedyForFrozen(desired, observed, host) }
 }

@@ -200,6 +200,7 @@ export const incompleteMemberListFindings = (
       about: aboutMembers(member),
       problem: `is down, and the member list in its database is incomplete, so it would not start on ${desired.release.version}`,
       next: `deploy ${lowestServedVersion(observed)} first, which starts it so that the list can be completed; then deploy this version`,
+      advice: { set: { version: lowestServedVersion(observed) }, isFirst: true },
     }))
 
 /**

@@ -15,6 +15,7 @@ import { refusedEditFindings } from '../checks/edits.js'
 import { isCutOff } from '../checks/links.js'
 import type { WorkOnHost } from '../checks/space.js'
 import { type HostFinding, when } from '../findings.js'
+import { DEPLOY_FIRST } from '../plan.js'
 import { bootFactsOf, pendingRelease } from '../stages/restart-turns.js'
 import { hostOf, peerCaOn } from '../state/hosts.js'
 
@@ -135,6 +136,7 @@ const unusableTlsFindings = (
     kind: 'certificate-unusable',
     problem: 'its certificate has expired, does not match its key, or is trusted by no member',
     next: 'run deploy, which renews it without a restart',
+    advice: DEPLOY_FIRST,
   })
 }
 

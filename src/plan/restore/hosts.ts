@@ -220,6 +220,7 @@ export const unchangeableFindings = ({
         kind: 'restore-keeps-layout',
         problem: 'has an adopted layout, which a restore does not change',
         next: 'leave layout out, and deploy with it afterwards',
+        advice: { set: { layout: '' } },
       }),
     ])
   })
@@ -381,6 +382,7 @@ const adoptedRestoreFindings = (
       kind: 'restore-keeps-release',
       problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
       next: 'leave version out and deploy it afterwards, or replace etcd and its tools on that host with that release',
+      advice: { set: { version: '' } },
     }),
   ]
 }

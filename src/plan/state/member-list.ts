@@ -2,14 +2,14 @@ import { type Desired, layoutOf, stayingAndLeavingMembers } from '../../cluster/
 import { type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
-import type { FindingKind } from '../finding-kind.js'
+import type { KindWithoutRun } from '../finding-kind.js'
 import { when } from '../findings.js'
 import type { About, Remedy } from '../plan.js'
 
 /** One difference between the member list and `hosts`. `detail` is a clause about its subject. */
 export interface MembershipDifference {
   /** The kind of the finding that reports this difference. */
-  readonly kind: FindingKind
+  readonly kind: KindWithoutRun
   readonly about: About
   readonly detail: string
   /** The remedy, if it is not a change of `hosts`. */

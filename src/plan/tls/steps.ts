@@ -7,7 +7,7 @@
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
-import { clusterNamed, type Observed } from '../../cluster/observed.js'
+import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TlsStep } from '../../cluster/target.js'
 import { socketsOf } from '../../etcd/settings/in-force.js'
 import { serviceSettings } from '../../etcd/settings/settings.js'
@@ -17,7 +17,7 @@ import { blockedIfAny } from '../blocked.js'
 import { planChange } from '../change/change.js'
 import { when, withSubject } from '../findings.js'
 import { withNewAddresses } from '../members/new-address.js'
-import { aboutInput, aboutMembers, type Plan } from '../plan.js'
+import { summaryOf, aboutInput, aboutMembers, type Plan } from '../plan.js'
 import { membersIn } from '../stage.js'
 import { startFlagsOf } from '../state/added-tls.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
@@ -107,8 +107,8 @@ export const planTlsStep = (
   const clientEffects = hostsToSecure(desired, observed)
     .filter(({ member }) => restarted.includes(member))
     .flatMap((host) => effectsOnClients(desired, host).map((effect) => `${host.member}: ${effect}`))
-  const summary = `${clusterNamed(plan.clusterId)}: restart ${count(restarted.length, 'member')} ${PURPOSES[step]}`
-  return { desired, plan: { ...plan, summary, ...(clientEffects.length > 0 && { clientEffects }) } }
+  const summary = summaryOf(plan.clusterId, `restart ${count(restarted.length, 'member')} ${PURPOSES[step]}`)
+  return { desired, plan: { ...plan, ...summary, ...(clientEffects.length > 0 && { clientEffects }) } }
 }
 
 /**

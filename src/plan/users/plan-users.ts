@@ -108,10 +108,9 @@ const withUsersWork = (plan: ReadyPlan, work: UsersPlan, { cluster }: Observed):
   return {
     ...said,
     stages: [...plan.stages, ...work.stages.filter(isNew)],
-    summary:
-      plan.stages.length === 0
-        ? `change ${clusterNamed(cluster?.clusterId)}: ${work.summary}`
-        : `${plan.summary}; then ${work.summary}`,
+    ...(plan.stages.length === 0
+      ? { summary: `change ${clusterNamed(cluster?.clusterId)}: ${work.summary}`, brief: work.summary }
+      : { followedBy: [...(plan.followedBy ?? []), work.summary] }),
   }
 }
 

@@ -1,0 +1,75 @@
+import { describe, expect, test } from 'vitest'
+import type { Desired } from '../../src/cluster/desired.js'
+import { remedyOf } from '../../src/plan/finding-kind.js'
+import { makePlan, planRun } from '../../src/plan/make-plan.js'
+import { withOnly } from '../../src/plan/phases/parts.js'
+import { membersIn } from '../../src/plan/stage.js'
+import { planJson } from '../../src/report/json.js'
+import { memberAt } from '../pki/members.js'
+import { blockedOf, readyOf } from './acts.js'
+import { options, planOf, situation } from './adopted/plain-world.js'
+import * as w from './world.js'
+
+describe('the target of a phase', () => {
+  const [one, two, three] = w.members
+  const request: Desired = {
+    ...w.desired,
+    members: [one!, two!, memberAt('10.0.0.4')],
+    leaving: [three!],
+    prune: true,
+    release: { ...w.desired.release, version: '9.9.9' },
+    layout: { ...w.desired.layout, dataDir: '/srv/new' },
+    moveData: true,
+  }
+  const statuses = w.names.map((member) => ({
+    member,
+    version: '3.5.30',
+    storageVersion: '',
+    isLeader: false,
+  }))
+  const observed = w.world([...w.convergedWorld.hosts, w.bareHost(request.members[2]!)], {
+    cluster: { ...w.cluster, statuses },
+  })
+  const current = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
+
+  test('is the current state if the phase owns nothing', () =>
+    expect(withOnly([], request, observed)).toEqual(current))
+
+  test.each([
+    ['members', { members: request.members, leaving: request.leaving, prune: true }],
+    ['release', { release: request.release }],
+    ['directories', { layout: request.layout, moveData: true }],
+  ] as const)('has only the requested %s if the phase owns that', (part, fields) =>
+    expect(withOnly([part], request, observed)).toEqual({ ...current, ...fields }),
+  )
+})
+
+describe('before a new layout', () => {
+  test('members get TLS without the release and flags that were requested with it', () => {
+    const release = { ...w.desired.release, version: '3.5.33' }
+    const etcd = { ...w.desired.etcd, args: [{ name: 'max-txn-ops', value: '256' }] }
+    const { target } = planRun(...situation({ ownLayout: true, tls: 'only', release, etcd }), options)
+    expect(target).toMatchObject({ tlsStep: 'listen', release: { kept: true }, etcd: { args: [] } })
+    expect(target.ownLayout).toBeUndefined()
+  })
+
+  test('a stopped member is started', () => {
+    const [asked, seen] = situation({ ownLayout: true }, { clients: 'https', peers: 'https' })
+    const last = seen.hosts[2]!
+    const service = { ...last.service, activeState: 'inactive', subState: 'dead', mainPid: 0 }
+    const observed = {
+      ...seen,
+      hosts: seen.hosts.with(2, { ...last, process: undefined, listeners: [], service }),
+      cluster: { ...seen.cluster!, statuses: seen.cluster!.statuses!.slice(0, 2) },
+    }
+    expect(membersIn(readyOf(makePlan(asked, observed, options)).stages, 'start')).toEqual([last.member])
+  })
+})
+
+test('a finding has the remedy run exactly if it advises one', () => {
+  const refusal = blockedOf(planOf({ ownLayout: true }))
+  expect(planJson(refusal).findings[0]).toMatchObject({ remedy: 'run', advice: { set: { layout: '' } } })
+  expect(remedyOf({ kind: 'not-in-hosts' })).toBe('manual')
+  expect(remedyOf({ kind: 'not-in-hosts', advice: { set: { prune: 'true' } } })).toBe('run')
+  expect(remedyOf({ kind: 'host-shutting-down' })).toBe('wait')
+})
