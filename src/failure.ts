@@ -10,8 +10,20 @@ export interface AdvisedRun {
   readonly isFirst?: true
 }
 
+/** The advice of a failure, with the same advice as data. Only `next` is reported. */
+export interface NextStep {
+  readonly next: string
+  /**
+   * The run that the CLI prints as a command; `{}` is the same run again. Null if the step needs other inputs
+   * or warns against a run, so that a caller who appends "run again" must not add a command either.
+   */
+  readonly nextRun?: AdvisedRun | null | undefined
+  /** If `next` ends by asking to run again: the words before that, which may be empty. */
+  readonly fixFirst?: string | undefined
+}
+
 /** The facts that a reader of the job log needs. Every field is a clause without a full stop. */
-export interface FailureFacts {
+export interface FailureFacts extends Omit<NextStep, 'next'> {
   /** The thing that failed: "cannot connect over SSH". */
   readonly what: string
   /** The host, member or endpoint concerned: "etcd-10.0.0.1 (10.0.0.1:22)". */
@@ -42,7 +54,7 @@ export interface FailureFacts {
 }
 
 /** One of several things that have failed. */
-export type Problem = Pick<FailureFacts, 'what' | 'where' | 'why' | 'state' | 'next' | 'advice'>
+export type Problem = Pick<FailureFacts, 'what' | 'where' | 'why' | 'state' | 'next' | 'nextRun' | 'advice'>
 
 /** The next step of a failure whose items each have their own. */
 export const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again'
@@ -56,6 +68,43 @@ export const errorChain = (error: unknown): readonly Error[] =>
 /** The next step after an interrupted run. */
 export const RUN_AGAIN = 'run again: the next run continues from here'
 
+export const RESUME: NextStep = { next: RUN_AGAIN, nextRun: {}, fixFirst: '' }
+
+export const RETRY: NextStep = { next: 'run again', nextRun: {}, fixFirst: '' }
+
+export const retryAfter = (fix: string): NextStep => ({
+  next: `${fix}, then run again`,
+  nextRun: {},
+  fixFirst: fix,
+})
+
+/** Has no command, because only the user can choose the new values. */
+export const retryWithOtherInputs = (change: string): NextStep => ({ ...retryAfter(change), nextRun: null })
+
+export const runOf = (operation: string, inputs?: AdvisedRun['set']): AdvisedRun => ({
+  set: { operation, ...inputs },
+})
+
+export const stepIn = ({
+  next,
+  nextRun,
+  fixFirst,
+}: Partial<NextStep> | FailureFacts): NextStep | undefined =>
+  next === undefined ? undefined : { next, nextRun, fixFirst }
+
+/** Joins steps without repeating any. The first step that has a run, or rules one out, decides the command. */
+export const joinSteps = (steps: readonly NextStep[]): NextStep => ({
+  next: [...new Set(steps.map(({ next }) => next))].join('; '),
+  nextRun: steps.find(({ nextRun }) => nextRun !== undefined)?.nextRun,
+})
+
+/** Replaces some facts, and drops the data that belonged to a replaced sentence. */
+export const replaceFacts = (facts: FailureFacts, more: Partial<FailureFacts> = {}): FailureFacts => ({
+  ...facts,
+  ...('next' in more && { nextRun: undefined, fixFirst: undefined }),
+  ...more,
+})
+
 /** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
 export class Failure extends Error {
   readonly facts: FailureFacts
@@ -68,7 +117,7 @@ export class Failure extends Error {
 
   /** Returns a copy with some facts replaced, such as a cause that was found later. */
   withFacts(more: Partial<FailureFacts>): Failure {
-    return new Failure({ ...this.facts, ...more })
+    return new Failure(replaceFacts(this.facts, more))
   }
 
   /** Returns a copy with a state that only the caller knows, appended to any existing one. */
@@ -106,7 +155,10 @@ export const errorClause = (error: unknown): string => {
 }
 
 /** The facts of a failure that are shown and reported. */
-export type ReportedFailure = Omit<FailureFacts, 'cause' | 'causes' | 'problems' | 'isDiagnosed'>
+export type ReportedFailure = Omit<
+  FailureFacts,
+  'cause' | 'causes' | 'problems' | 'isDiagnosed' | 'nextRun' | 'fixFirst'
+>
 
 export const failureFacts = (error: unknown): ReportedFailure => {
   if (!(error instanceof Failure)) return { what: withoutStop(errorSentence(error)) }

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { ROLL_RULES } from '../../src/engine/engine.js'
 import type { RollPolicy, ClusterDriver } from '../../src/engine/port.js'
-import { cancelledBefore, rollFailure, thenRunAgain } from '../../src/engine/stop.js'
+import { cancelledBefore, causeFacts, rollFailure, thenRunAgain } from '../../src/engine/stop.js'
 import { createState } from '../../src/engine/work.js'
+import { Failure, RETRY, RESUME, retryAfter, runOf } from '../../src/failure.js'
 
 const member = (name: string, unconfirmed: boolean, roll = true) => ({
   name,
@@ -29,6 +30,17 @@ describe('what a roll that stopped says of its members', () => {
     expect(failure.result.untouched).toEqual(['etcd-2'])
     expect(failure.message).toMatchInlineSnapshot(
       `"the run was cancelled before the rolling restart began; no member was updated; still unconfirmed from an earlier run: etcd-1; not touched: etcd-2; run again: the next run continues from here."`,
+    )
+  })
+
+  it('advises the same run again, or a diagnosis if a member is slow', () => {
+    const work = workOn(member('etcd-1', false))
+    expect(cancelledBefore(work, 'it began').facts.nextRun).toEqual({})
+    const failure = rollFailure(work, { what: 'it failed' })
+    expect(failure.facts.nextRun).toEqual({})
+    expect(failure.withFacts({ next: 'start sshd' }).facts.nextRun).toBeUndefined()
+    expect(rollFailure({ ...work, slowMember: 'etcd-1' }, { what: 'it failed' }).facts.nextRun).toEqual(
+      runOf('diagnose'),
     )
   })
 
@@ -67,7 +79,16 @@ describe('what a roll that stopped says of its members', () => {
   })
 })
 
-it.each(['free some space', 'free some space, then run again', 'run again'])(
-  'says "run again" once after "%s"',
-  (next) => expect(thenRunAgain(next).split('run again')).toHaveLength(2),
+it.each([{ next: 'free some space' }, retryAfter('free some space'), RETRY, RESUME])(
+  'says "run again" once after $next',
+  (step) => {
+    expect(thenRunAgain(step).next.split('run again')).toHaveLength(2)
+    expect(thenRunAgain(step).nextRun).toEqual({})
+  },
 )
+
+it.each([runOf('plan'), null])('keeps the run %j of a step that it extends', (nextRun) => {
+  expect(causeFacts(new Failure({ what: 'failed', why: 'a reason', next: 'fix it', nextRun })).nextRun).toBe(
+    nextRun,
+  )
+})

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { type AdvisedRun, Failure } from '../../src/failure.js'
+import { Failure, runOf } from '../../src/failure.js'
 import { inputFailure } from '../../src/inputs/table.js'
 import { blockedFailure, blocked } from '../../src/plan/blocked.js'
 import { aboutMembers, type Finding } from '../../src/plan/plan.js'
 import { layOutError } from '../../src/report/error-layout.js'
-import { advisedRunOf, type CommandFor } from '../../src/report/next-run.js'
+import type { CommandFor } from '../../src/report/next-run.js'
 import { makeRedactor } from '../../src/report/redact.js'
 import { combineHostFailures } from '../../src/ssh/session.js'
 import { expectSameFacts } from '../e2e/support/error-layout.js'
@@ -38,7 +38,8 @@ const unreachable = (number: number, why = `refused by 10.0.0.${number}:22`): Fa
 describe('the layout of an error', () => {
   it('has a line for each fact, and one for the command', () => {
     const facts = { where: 'n2', what: 'not healthy', why: 'etcd exited', state: 'n2 was rolled back' }
-    expect(shown(new Failure({ ...facts, next: 'run operation: backup' }))).toMatchInlineSnapshot(`
+    expect(shown(new Failure({ ...facts, next: 'run operation: backup', nextRun: runOf('backup') })))
+      .toMatchInlineSnapshot(`
       "Error: n2: not healthy.
         Cause: etcd exited.
         State: n2 was rolled back.
@@ -123,22 +124,4 @@ describe('the layout of an error', () => {
       'no.\n  Cause: ***.\n  - ***',
     )
   })
-})
-
-it.each<[string, AdvisedRun | undefined]>([
-  ['fix this problem and run again: the next run continues', {}],
-  ['run operation: backup, and then operation: deploy', { set: { operation: 'backup' } }],
-  ['run operation plan-defrag again', { set: { operation: 'plan-defrag' } }],
-  [
-    'run defrag with recover-space: true, which compacts',
-    { set: { operation: 'defrag', 'recover-space': 'true' } },
-  ],
-  ['run deploy with the version that you want', undefined],
-  ['run deploy with version: 3.5.30', undefined],
-  ['set version to 3.5.30, then run again', undefined],
-  ['run operation restore to bring it back', undefined],
-  ['do not run deploy', undefined],
-  ['start sshd', undefined],
-])('the next step "%s" asks for the run %j', (next, run) => {
-  expect(advisedRunOf({ what: '', next })).toEqual(run)
 })

@@ -22,7 +22,7 @@ import {
 import { parseLeases } from '../etcd/api/transactions.js'
 import { mainLoggedError } from '../etcd/exit-reason.js'
 import { listenPeerUrls } from '../etcd/flags/flags.js'
-import { errorClause, Failure } from '../failure.js'
+import { errorClause, Failure, RETRY, retryAfter, retryWithOtherInputs } from '../failure.js'
 import { revokeOverConnection } from '../host/restore-leases.js'
 import { askClosedMember, CLOSED_EXITED, revokeLeasesWithEtcdctl, whileClosed } from '../host/restore.js'
 import type { Site } from '../host/site.js'
@@ -114,8 +114,8 @@ const trialStartCommand = (
 const restoreCheckFailure = (
   why: string,
   where?: string,
-  next = 'check the disks of the hosts (dmesg), then run again',
-): Failure => new Failure({ what: 'the restored members failed their check', where, why, next })
+  step = retryAfter('check the disks of the hosts (dmesg)'),
+): Failure => new Failure({ what: 'the restored members failed their check', where, why, ...step })
 
 /**
  * Runs etcdctl with `words` against one restored member for at most `ms`, and returns the parsed reply or the
@@ -132,7 +132,7 @@ const askRestoredMember = async <T>(
   throw restoreCheckFailure(
     `etcd exited: ${mainLoggedError(result.stderr) || 'it logged no reason'}`,
     one.member.name,
-    'fix that, then run again',
+    retryAfter('fix that'),
   )
 }
 
@@ -146,7 +146,7 @@ const requireRestoredAnswer = async <T>(
 ): Promise<T> => {
   const answer = await askRestoredMember(one, words, parse, wholeDatabaseTimeoutMs(start))
   if (answer.ok) return answer.value
-  throw restoreCheckFailure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, 'run again')
+  throw restoreCheckFailure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, RETRY)
 }
 
 /** The replies are in the order of the members. */
@@ -180,11 +180,9 @@ const waitForRestoredStatus = async (start: ClosedStart, one: ClosedMember): Pro
   const observe = () => askRestoredMember(one, STATUS, readStatus, 3000)
   const status = await pollUntil(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal })
   if (status.ok) return status.value
-  throw restoreCheckFailure(
-    `it did not join the others: ${status.reason}`,
-    one.member.name,
-    'check that the peer port is open between the hosts, or raise health-timeout',
-  )
+  throw restoreCheckFailure(`it did not join the others: ${status.reason}`, one.member.name, {
+    next: 'check that the peer port is open between the hosts, or raise health-timeout',
+  })
 }
 
 /**
@@ -245,7 +243,7 @@ const clearDowngradeAndAlarms = async (
     throw restoreCheckFailure(
       `without its history the database still holds ${inMebibytes(size)}, and the quota is ${inMebibytes(quota)}`,
       undefined,
-      'raise --quota-backend-bytes, then run again',
+      retryWithOtherInputs('raise --quota-backend-bytes'),
     )
   say(`the database holds ${inMebibytes(size)}, and all alarms are disarmed`)
 }
@@ -298,7 +296,7 @@ const revokeLeases = async (start: ClosedStart): Promise<void> => {
     const complaint = await revokeLeasesFromAllHosts(start, left)
     left = await listLeases(start)
     const why = `${left.length} of ${count(all.length, 'lease')} could not be revoked: ${complaint}`
-    if (left.length > 0) throw restoreCheckFailure(why, undefined, 'run again')
+    if (left.length > 0) throw restoreCheckFailure(why, undefined, RETRY)
   }
   say(`revoked ${count(all.length, 'lease')}, and no member has one left`)
 }

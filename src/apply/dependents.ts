@@ -76,8 +76,8 @@ export const waitingForDependentUnits =
       for (const host of waiting) {
         const { site, leftDown } = host
         const down = await startDependentUnits(context, { site, units: leftDown })
-        const next = thenRunAgain(adviceOnUnitsLeftDown(site.layout.serviceName))
-        if (down.length > 0) return { why: `on ${site.member}, ${down.join(', ')}`, next }
+        const step = thenRunAgain({ next: adviceOnUnitsLeftDown(site.layout.serviceName) })
+        if (down.length > 0) return { why: `on ${site.member}, ${down.join(', ')}`, ...step }
         waiting.delete(host)
       }
       return undefined

@@ -2,7 +2,7 @@
 import { firstStartPaths } from '../cluster/facts/paths.js'
 import { folderOf } from '../cluster/places.js'
 import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/unit/rewrite-start.js'
-import { Failure } from '../failure.js'
+import { Failure, RETRY } from '../failure.js'
 import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
 import { ensureDirectories, ensureUser, putFiles } from '../host/files.js'
 import type { Copy, MemberSetup, NewFile } from '../plan/member-setup.js'
@@ -115,7 +115,7 @@ const copyEnvironmentFiles = async (
   return environmentFiles.map((file) => {
     const found = read.find(({ path, isUnsafe }) => path === file.path && !isUnsafe)
     if (!found)
-      throw new Failure({ what: `${file.path} was removed during this run`, where: model, next: 'run again' })
+      throw new Failure({ what: `${file.path} was removed during this run`, where: model, ...RETRY })
     const content = replaceFlagValues(found.content, flags)
     return { ...file, content: etcdctlPair ? withEtcdctlPair(content, etcdctlPair) : content }
   })

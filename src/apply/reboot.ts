@@ -1,5 +1,5 @@
 /** Takes a host through a reboot: from the request until the run has its connection and its locks back. */
-import { errorClause, Failure } from '../failure.js'
+import { errorClause, Failure, retryAfter } from '../failure.js'
 import { LOCKED_BY_OTHER, type RunLock } from '../host/lock.js'
 import { readBootState, requestReboot } from '../host/restarts.js'
 import type { AuditEntry } from '../host/service.js'
@@ -63,14 +63,16 @@ export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> =
   }
   const missing = await untilAborted(wait(), signal).catch((error: unknown) => {
     if (!signal.aborted) throw error
-    const next = 'wait until it is back, then run again'
-    throw new Failure({ what: 'it is rebooting', why: 'the run has stopped waiting for it', next })
+    const step = retryAfter('wait until it is back')
+    throw new Failure({ what: 'it is rebooting', why: 'the run has stopped waiting for it', ...step })
   })
   if (missing === undefined) return
   throw new Failure({
     what: 'it is not back',
     why: `it is not back after ${formatAge(timeoutMs)} (${missing})`,
-    next: 'check its console, and raise reboot-timeout if it only needs longer; wait until its member is healthy, then run again',
+    ...retryAfter(
+      'check its console, and raise reboot-timeout if it only needs longer; wait until its member is healthy',
+    ),
     kinds: ['host-not-back'],
   })
 }
@@ -93,7 +95,7 @@ const lockAgain = async (locks: readonly RunLock[], signal: AbortSignal): Promis
     if (!isHeldByOther(error)) throw error
     throw error.withFacts({
       why: `it is back, but another run has locked it first (${error.facts.why})`,
-      next: 'wait for that run, then run again',
+      ...retryAfter('wait for that run'),
       kinds: ['lock-taken'],
     })
   }

@@ -1,6 +1,6 @@
 import { peerAddressOf } from '../cluster/addresses.js'
 import { portOf } from '../cluster/member.js'
-import { Failure, errorSentence } from '../failure.js'
+import { Failure, errorSentence, retryAfter } from '../failure.js'
 import { serviceState, type ServiceState } from '../host/service.js'
 import { OpenFailure } from '../ssh/port.js'
 import { servedSerial } from '../ssh/tls.js'
@@ -28,7 +28,7 @@ export const correctAndCheckServing = async (
       where: member.name,
       why: errorSentence(error),
       state: 'it was not restarted, and no host after it was corrected',
-      next: 'check that the user that etcd runs as can read the key, then run again',
+      ...retryAfter('check that the user that etcd runs as can read the key'),
       member: member.name,
     })
   })

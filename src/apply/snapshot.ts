@@ -28,7 +28,7 @@ import {
   healthAnswer,
 } from '../etcd/api/replies.js'
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/storage/data.js'
-import { Failure } from '../failure.js'
+import { Failure, type NextStep, RETRY, retryAfter, runOf } from '../failure.js'
 import { runEtcdctl } from '../host/etcdctl.js'
 import { explainStderr } from '../host/refusal.js'
 import { type ScratchRefusal, withNewSnapshotRestored } from '../host/scratch-member.js'
@@ -120,13 +120,13 @@ type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
  */
 export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Promise<string> => {
   const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot
-  const fail = (why: string, next: string, kinds?: readonly string[]): Failure =>
+  const fail = (why: string, step: NextStep, kinds?: readonly string[]): Failure =>
     new Failure({
       kinds,
       what: TEST_FAILED,
       where: site.member,
       why,
-      next,
+      ...step,
       state: 'no member was touched',
     })
   const hashAt = async (at: string): Promise<Answer<HashKvEntry>> =>
@@ -140,16 +140,17 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
   const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(NEWEST)
   const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision)
   const [member, at] = isNewest ? [newest, NEWEST] : [known, revision]
-  if (!member.ok) throw fail(`its member returned no hash of its keys: ${member.reason}`, 'run again')
+  if (!member.ok) throw fail(`its member returned no hash of its keys: ${member.reason}`, RETRY)
   const { compactRevision } = member.value
-  const explain = ({ why, isRejected, next }: ScratchRefusal): Failure => {
+  const explain = ({ why, isRejected, step }: ScratchRefusal): Failure => {
     if (!isRejected) {
-      const otherwise = verify === 'restore' ? 'or set snapshot-verify to digest' : 'then run again'
-      return fail(`it could not be tested: ${why}`, next ?? `fix that, ${otherwise}`)
+      const otherwise =
+        verify === 'restore' ? { next: 'fix that, or set snapshot-verify to digest' } : retryAfter('fix that')
+      return fail(`it could not be tested: ${why}`, step ?? otherwise)
     }
     return isDamagedSnapshotError(why)
-      ? fail(`etcd does not start on it: ${why}`, DAMAGED_NEXT, [DAMAGED])
-      : fail(`etcd does not start on it: ${why}`, 'check the disk there (dmesg), then run again')
+      ? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_NEXT }, [DAMAGED])
+      : fail(`etcd does not start on it: ${why}`, retryAfter('check the disk there (dmesg)'))
   }
   const request = { path: saved, pair: await scratchPair(), stepMs, explain }
   const restored = await withNewSnapshotRestored(site, request, async (etcdctl) => {
@@ -160,10 +161,14 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
   const scratch = restored.ok ? restored.value[0] : undefined
   if (scratch === undefined) {
     const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason
-    throw explain({ why, isRejected: false, next: undefined })
+    throw explain({ why, isRejected: false, step: undefined })
   }
   const differs = restoreDifference(member.value, scratch, at)
-  if (differs !== undefined) throw fail(differs, 'run again, and run health, which compares all members')
+  if (differs !== undefined)
+    throw fail(differs, {
+      next: 'run again, and run health, which compares all members',
+      nextRun: runOf('health'),
+    })
   return at === NEWEST ? scratch.revision : revision
 }
 
@@ -198,11 +203,11 @@ export const requireSnapshotMatchesMember = async (
   { before, after }: AnswersAround,
 ): Promise<string | undefined> => {
   const { site, access, saved, revision, verify, stepMs } = snapshot
-  const fail = (what: string, why: string, next: string): Failure =>
-    new Failure({ what, where: site.member, why, state: 'no member was touched', next })
+  const fail = (what: string, why: string, step: NextStep): Failure =>
+    new Failure({ what, where: site.member, why, state: 'no member was touched', ...step })
   const valueOrThrow = <T>(answer: Answer<T>): T => {
     if (answer.ok) return answer.value
-    throw fail('cannot check the snapshot against the data of its member', answer.reason, 'run again')
+    throw fail('cannot check the snapshot against the data of its member', answer.reason, RETRY)
   }
   const compacted = async (): Promise<string> => {
     const result = await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, NEWEST))
@@ -221,7 +226,9 @@ export const requireSnapshotMatchesMember = async (
   throw fail(
     'the snapshot does not match the data of its member',
     age.wrong,
-    `check whether another program writes to ${folderOf(folderOf(saved))} or has replaced etcdctl on that host, then run again`,
+    retryAfter(
+      `check whether another program writes to ${folderOf(folderOf(saved))} or has replaced etcdctl on that host`,
+    ),
   )
 }
 
@@ -287,7 +294,7 @@ const mustBeHealthy = async (site: Site, access: EtcdctlAccess): Promise<void> =
     where: site.member,
     why,
     state: UNTOUCHED,
-    next: 'bring that member back, then run again',
+    ...retryAfter('bring that member back'),
     member: site.member,
   })
 }
@@ -338,8 +345,9 @@ export const takeSnapshot = async (
       where: site.member,
       why: withoutQuotedRecord(answer.reason),
       state: UNTOUCHED,
-      next: explainStderr(answer.reason)?.next ?? 'check the disk and the journal there, then run again',
-      ...(isDamagedSnapshotError(answer.reason) && { next: DAMAGED_NEXT, kinds: [DAMAGED] }),
+      ...(isDamagedSnapshotError(answer.reason)
+        ? { next: DAMAGED_NEXT, kinds: [DAMAGED] }
+        : (explainStderr(answer.reason)?.step ?? retryAfter('check the disk and the journal there'))),
     })
   }
   try {

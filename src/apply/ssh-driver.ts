@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { hasPeerUrl, type Member, portOf } from '../cluster/member.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
-import { adviceOnAuthenticationError, type MemberListed } from '../cluster/status/answers.js'
+import { type MemberListed, stepOnAuthenticationError } from '../cluster/status/answers.js'
 import { findRaftMismatch } from '../cluster/status/raft-members.js'
 import type { Successor, ClusterDriver, WriteGap } from '../engine/port.js'
 import {
@@ -17,7 +17,7 @@ import {
 } from '../etcd/api/etcdctl.js'
 import { toAnswer, parseMemberList } from '../etcd/api/replies.js'
 import { NO_EXIT_REASON, type ExitReason } from '../etcd/exit-reason.js'
-import { Failure } from '../failure.js'
+import { Failure, type NextStep, retryAfter } from '../failure.js'
 import { countLastingSources } from '../host/connections.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import { preloadDatabase } from '../host/read-ahead.js'
@@ -43,8 +43,8 @@ import { sshHealthHosts } from './health-hosts.js'
 import { observeOverSsh } from './observe-members.js'
 import { readStatusOn } from './snapshot.js'
 
-const defragmentFailure = (name: string, why: string, next?: string): Failure =>
-  new Failure({ what: 'cannot defragment it', where: name, why, next })
+const defragmentFailure = (name: string, why: string, step?: NextStep): Failure =>
+  new Failure({ what: 'cannot defragment it', where: name, why, ...step })
 
 /** Throws Failure unless a member's new database file would fit, because etcd exits on a full disk. */
 const requireRoomOn = async (site: Site, { name, clientUrl }: Member): Promise<void> => {
@@ -57,7 +57,7 @@ const requireRoomOn = async (site: Site, { name, clientUrl }: Member): Promise<v
     throw defragmentFailure(
       name,
       `${dataDir} has ${inMebibytes(free)} free, and ${inMebibytes(need)} are needed, because etcd writes the new database beside the old one`,
-      'free some space there',
+      { next: 'free some space there' },
     )
   }
 }
@@ -73,7 +73,7 @@ export const defragmentOn = async (
 ): Promise<string | undefined> => {
   const command = defrag({ endpoint: clientUrl, commandTimeoutMs: timeoutMs })
   const answer = toAnswer(await untilAborted(runEtcdctl(site, command), wake), () => undefined)
-  if (!answer.ok) throw defragmentFailure(name, answer.reason, adviceOnAuthenticationError(answer.reason))
+  if (!answer.ok) throw defragmentFailure(name, answer.reason, stepOnAuthenticationError(answer.reason))
   const unsynced = await syncDatabase(site, dataDirAt(site))
   return (
     unsynced &&
@@ -98,7 +98,7 @@ export const moveLeadership = async (
       where: from.name,
       why,
       state: 'no member was restarted for it',
-      next: adviceOnAuthenticationError(why) ?? 'check the health of both members, then run again',
+      ...(stepOnAuthenticationError(why) ?? retryAfter('check the health of both members')),
     })
 
   const moved = toAnswer(await runEtcdctl(site, moveLeader(access, to.id)), () => undefined)
@@ -192,7 +192,7 @@ const memberListChangeFailure = ({ member }: MemberAccess, why: string): Failure
     what: 'cannot change the member list',
     where: member.name,
     why,
-    next: adviceOnAuthenticationError(why) ?? 'check the health of the members, then run again',
+    ...(stepOnAuthenticationError(why) ?? retryAfter('check the health of the members')),
   })
 
 export interface SshDriverOptions {

@@ -1,5 +1,5 @@
-import { DIVERGED_NEXT, hashPaceFor } from '../cluster/status/divergence.js'
-import { errorClause } from '../failure.js'
+import { hashPaceFor, DIVERGED_STEP } from '../cluster/status/divergence.js'
+import { errorClause, type NextStep } from '../failure.js'
 import { judgeCluster, judgeMember, judgeSameData } from './gates.js'
 import {
   notYet,
@@ -121,7 +121,7 @@ export const requireSameData = async (
   const { driver, policy } = work
   enterPhase(work, '', 'compare data')
   let why = ''
-  let next: string | undefined
+  let step: NextStep | undefined
   for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
     if (work.signal.aborted) throw cancelledBefore(work, `the data was compared ${when}`)
     if (attempt > 0) await driver.sleep(policy.pollMs * attempt, work.signal)
@@ -138,14 +138,18 @@ export const requireSameData = async (
       if (verdict.ok) return true
       why = describeRefusal(verdict)
       if (verdict.final) {
-        next = DIVERGED_NEXT
+        step = DIVERGED_STEP
         break
       }
     } catch (error) {
       why = errorClause(error)
     }
   }
-  throw rollFailure(work, { what: `could not verify that the members have the same data ${when}`, why, next })
+  throw rollFailure(work, {
+    what: `could not verify that the members have the same data ${when}`,
+    why,
+    ...step,
+  })
 }
 
 /**

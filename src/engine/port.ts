@@ -12,6 +12,7 @@ import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/status/an
 import type { HashPace, KeysHash } from '../cluster/status/divergence.js'
 import type { MendsLinks } from '../cluster/status/peer-links.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
+import type { NextStep } from '../failure.js'
 import type { MemberSignals } from '../health/signals.js'
 
 export interface MemberView {
@@ -187,7 +188,7 @@ export interface ClusterDriver {
    * Starts the units that an earlier run could not bring back on other hosts than the member's, and describes
    * those that stay down. Absent if no host has such units.
    */
-  dependentsLeftDown?(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
+  dependentsLeftDown?(member: string): Promise<(NextStep & { readonly why: string }) | undefined>
   /** If absent, health is not compared before and after a restart. */
   readonly health?: HealthHosts
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */

@@ -74,15 +74,16 @@ export const revertIfRegressed = async (work: EngineState, pending: PendingChang
   // A member whose data files are gone would not start again, so only the end of its turn stops the run.
   if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing')) return
   await persistBaseline(work, watch)
-  const { what, why, kinds, next } = regressionFacts(work, watch, regressions)
+  const { what, why, kinds, next, nextRun } = regressionFacts(work, watch, regressions)
   const failure = await revertAndExplain(work, pending, { what, why })
-  if (work.signal.aborted || failure.result.reverted === undefined) throw failure.withFacts({ kinds, next })
+  if (work.signal.aborted || failure.result.reverted === undefined)
+    throw failure.withFacts({ kinds, next, nextRun })
   if (remainingRegressions(regressions, await compareHealthNow(work, watch), isOwn).length > 0)
-    throw failure.withFacts({ kinds, next, why: `${why}; the rollback did not fix that` })
+    throw failure.withFacts({ kinds, next, nextRun, why: `${why}; the rollback did not fix that` })
   await dropBaseline(work, watch.member)
   throw failure.withFacts({
     kinds,
-    next: thenRunAgain('the rollback fixed the problem, so correct the change that caused it'),
+    ...thenRunAgain({ next: 'the rollback fixed the problem, so correct the change that caused it' }),
   })
 }
 
@@ -239,7 +240,8 @@ const regressionFacts = (
   { member }: HealthWatch,
   regressions: readonly HealthFinding[],
 ) => {
-  const { next } = regressions.find(({ isRootCause }) => isRootCause) ?? regressions[0]!
+  const cause = regressions.find(({ isRootCause }) => isRootCause) ?? regressions[0]!
+  const { next, nextRun } = thenRunAgain(cause.next === '' ? { next: 'fix this problem' } : cause)
   const marker = work.driver.health!.markerPath(member)
   return {
     what: `a new problem appeared after its ${wordsForTask(work.task).act}`,
@@ -247,7 +249,8 @@ const regressionFacts = (
     shown: true,
     why: regressions.map(causeWithEvidence).join('; '),
     kinds: [...new Set(regressions.map(({ kind }) => kind))],
-    next: `${thenRunAgain(next || 'fix this problem')}; if the new state is intended, first run on that host as root: rm ${marker}`,
+    next: `${next}; if the new state is intended, first run on that host as root: rm ${marker}`,
+    nextRun,
   }
 }
 

@@ -126,6 +126,7 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
     why: await whyUnhealthy(work, member, verdict.reason, view),
     state: 'this run changed none of its files, so it has nothing to roll back',
     next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
+    nextRun: {},
   })
 }
 
@@ -142,7 +143,7 @@ const finishAndCloseTurn = async (work: EngineState, hosts: RestartHosts, member
     ...stop,
     what: 'services that ran before the reboot are still down',
     why: down.why,
-    next: thenRunAgain(down.next),
+    ...thenRunAgain(down),
     kinds: ['service-down'],
   })
 }

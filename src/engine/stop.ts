@@ -1,4 +1,16 @@
-import { Failure, type FailureFacts, errorSentence, RUN_AGAIN, withoutStop } from '../failure.js'
+import {
+  Failure,
+  type FailureFacts,
+  errorSentence,
+  RUN_AGAIN,
+  withoutStop,
+  type NextStep,
+  RESUME,
+  runOf,
+  replaceFacts,
+  joinSteps,
+  stepIn,
+} from '../failure.js'
 import type { RollTask, RollResult } from './port.js'
 import { remainingMembers, type EngineState } from './work.js'
 
@@ -129,12 +141,12 @@ export class RollFailure extends Failure {
   }
 
   override withFacts(more: Partial<FailureFacts>): RollFailure {
-    return new RollFailure({ ...this.facts, ...more }, this.result, this.cancelled)
+    return new RollFailure(replaceFacts(this.facts, more), this.result, this.cancelled)
   }
 }
 
 /** The facts about why a roll stops. */
-export interface Stop {
+export interface Stop extends Omit<NextStep, 'next'> {
   readonly what: string
   /** The member that the message names and whose journal is shown. */
   readonly member?: string | undefined
@@ -157,7 +169,7 @@ export interface Stop {
   readonly cause?: unknown
 }
 
-const FIX_AND_RUN_AGAIN = `fix this problem and ${RUN_AGAIN}`
+const FIX_AND_RESUME: NextStep = { next: `fix this problem and ${RUN_AGAIN}`, nextRun: {} }
 
 /** Builds the failure to throw, which also lists the members that are done, reverted and not touched. */
 export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
@@ -180,10 +192,7 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
     unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
   ].filter((clause) => clause !== undefined)
-  const slow =
-    work.slowMember === undefined || cancelled
-      ? ''
-      : `${work.slowMember} answers but does not keep up, and operation: diagnose shows whether its disk or a link is slow; `
+  const step = stepIn(stop) ?? (cancelled ? RESUME : FIX_AND_RESUME)
   return new RollFailure(
     {
       what,
@@ -193,12 +202,19 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
       cause,
       kinds: stop.kinds,
       member: stop.blames ?? (stop.shown ? undefined : member),
-      next: slow + (stop.next ?? (cancelled ? RUN_AGAIN : FIX_AND_RUN_AGAIN)),
+      ...(work.slowMember === undefined || cancelled
+        ? step
+        : joinSteps([diagnoseSlowMember(work.slowMember), step])),
     },
     { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched },
     cancelled,
   )
 }
+
+const diagnoseSlowMember = (member: string): NextStep => ({
+  next: `${member} answers but does not keep up, and operation: diagnose shows whether its disk or a link is slow`,
+  nextRun: runOf('diagnose'),
+})
 
 export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
   rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true })
@@ -207,15 +223,21 @@ export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
  * Returns the advice ending in "run again: the next run continues from here", without saying "run again"
  * twice.
  */
-export const thenRunAgain = (next: string): string =>
-  next === 'run again' ? RUN_AGAIN : `${next.replace(/,? then run again$/, '')}, then ${RUN_AGAIN}`
+export const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }: NextStep): NextStep => ({
+  next: fixFirst === '' ? RUN_AGAIN : `${fixFirst}, then ${RUN_AGAIN}`,
+  nextRun,
+  fixFirst,
+})
 
 /**
  * Extracts reason, state and advice from the error of a step, as fields for `rollFailure`. Unless it is a
  * Failure with both reason and advice, its whole message becomes the reason.
  */
-export const causeFacts = (cause: unknown): Pick<Stop, 'state' | 'next'> & { readonly why: string } => {
-  const { why, next, state } = cause instanceof Failure ? cause.facts : {}
-  if (why === undefined || next === undefined) return { why: errorSentence(cause) }
-  return { why, state, next: thenRunAgain(next) }
+export const causeFacts = (
+  cause: unknown,
+): Pick<Stop, 'state' | keyof NextStep> & { readonly why: string } => {
+  const { why, state } = cause instanceof Failure ? cause.facts : {}
+  const step = cause instanceof Failure ? stepIn(cause.facts) : undefined
+  if (why === undefined || step === undefined) return { why: errorSentence(cause) }
+  return { why, state, ...thenRunAgain(step) }
 }

@@ -1,7 +1,7 @@
 // Members take turns in one place: restarts, defragmentation and membership changes all go through
 // `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
-import { errorClause } from '../failure.js'
+import { errorClause, retryAfter, runOf } from '../failure.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { withMembershipCheck } from './old-members.js'
@@ -152,6 +152,7 @@ export const stopIfCancelledOrWritesStalled = (work: EngineState): void => {
   throw rollFailure(work, {
     what: `writes stopped for ${formatDuration(longest)}, longer than max-write-gap allows (${formatDuration(policy.maxWriteGapMs)})`,
     next: 'find the cause (operation: diagnose) or raise max-write-gap, then run again: the next run continues from here',
+    nextRun: runOf('diagnose'),
   })
 }
 
@@ -252,7 +253,7 @@ export const finishTurn = async (work: EngineState, member: string): Promise<voi
 /** The facts of a failure because units that depend on etcd are down. */
 export const DEPENDENTS_DOWN = {
   what: 'units that were stopped with etcd are still down',
-  next: 'read the journal of each unit there (journalctl -u UNIT) and start it, then run again',
+  ...retryAfter('read the journal of each unit there (journalctl -u UNIT) and start it'),
   kinds: ['dependent-unit-down'],
 } as const
 

@@ -1,5 +1,6 @@
 import type { Layout } from '../cluster/desired.js'
 import { folderOf, logDirectory, hasForeignDirectories, walFolder } from '../cluster/places.js'
+import { RETRY, retryAfter } from '../failure.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
 import { explainStderr, runScript, commandFailure } from './refusal.js'
@@ -37,6 +38,7 @@ export const forceNewCluster = async (
   const afterStart = {
     state: 'its data is still there, with a copy from before this attempt next to it',
     next: 'fix the error that etcd reports, then run again with the same inputs',
+    nextRun: {},
     // The member's name lets the diagnosis add etcd's own error from the journal.
     member: site.member,
   }
@@ -60,12 +62,12 @@ export const forceNewCluster = async (
       21: {
         why: `its data could not be copied first: ${stderr.trim()}`,
         state: 'the member is unchanged',
-        next: explainStderr(stderr)?.next ?? 'remove that cause, then run again',
+        ...(explainStderr(stderr)?.step ?? retryAfter('remove that cause')),
       },
       24: {
         why: 'its log has changed since it was read, or cannot be written',
         ...afterStart,
-        next: 'run again',
+        ...RETRY,
       },
       22: { why: 'etcd did not start as a single-member cluster', ...afterStart },
       23: {

@@ -5,6 +5,7 @@
 import type { HomeState, MemberHome } from '../cluster/data/destroy.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
 import { STATE_DIR, UNIT_DIR } from '../cluster/places.js'
+import { retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
 import { fromBase64, linesIn } from './etcdctl.js'
@@ -137,7 +138,7 @@ export const disposeOfData = async (
     failures: {
       21: {
         why: `a process uses ${home.dataDir} again`,
-        next: 'stop whatever starts etcd there, then run again',
+        ...retryAfter('stop whatever starts etcd there'),
       },
     },
   })

@@ -3,6 +3,7 @@
  * own.
  */
 import type { PathFact, PathQuestion } from '../cluster/facts/paths.js'
+import { RETRY } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64 } from './etcdctl.js'
 import { runScript } from './refusal.js'
@@ -55,7 +56,7 @@ export const putEntries = async (session: HostSession, entries: readonly EntryTo
       ...(kind === 'file' && { stdin }),
       timeoutMs: 60_000,
       failures: {
-        24: { why: 'the transfer was cut off', next: 'run again' },
+        24: { why: 'the transfer was cut off', ...RETRY },
       },
     })
   }

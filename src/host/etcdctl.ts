@@ -1,4 +1,5 @@
 import { PassThrough, type Readable, type Writable } from 'node:stream'
+import type { NextStep, AdvisedRun } from '../failure.js'
 import type { CommandResult } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import { commandAt, passwordLine, withEndpointAsAsked } from './as-member.js'
@@ -183,9 +184,8 @@ const timeoutMessage = ({ code }: Pick<CommandResult, 'code'>, timeoutMs: number
   EXITS_TIMED_OUT.includes(code) ? `\nError: no answer within ${formatDuration(timeoutMs)}\n` : ''
 
 /** The reason why an installed program could not be started, and the advice. Each is a clause. */
-export interface CannotRun {
+export interface CannotRun extends NextStep {
   readonly why: string
-  readonly next: string
 }
 
 /**
@@ -194,13 +194,14 @@ export interface CannotRun {
  */
 export const explainExecError = (message: string, binDir: string): CannotRun | undefined => {
   const found = REASONS.find(({ pattern }) => pattern.test(message))
-  return found && { why: `${found.why} (${message})`, next: found.next(binDir) }
+  return found && { why: `${found.why} (${message})`, next: found.next(binDir), nextRun: found.nextRun }
 }
 
 const REASONS: readonly {
   readonly pattern: RegExp
   readonly why: string
   readonly next: (binDir: string) => string
+  readonly nextRun?: AdvisedRun
 }[] = [
   {
     pattern: /permission denied|operation not permitted/i,
@@ -229,6 +230,7 @@ const REASONS: readonly {
     pattern: /text file busy/i,
     why: 'another process is writing to its etcd binary',
     next: () => 'run again when that process has finished',
+    nextRun: {},
   },
 ]
 

@@ -7,7 +7,7 @@ import {
   unitPath,
   overridePaths,
 } from '../cluster/places.js'
-import { Failure } from '../failure.js'
+import { Failure, RETRY, retryAfter } from '../failure.js'
 import type { Command, HostSession } from '../ssh/port.js'
 import { linesIn, fromBase64 } from './etcdctl.js'
 import { describeHost, commandFailure, runScript } from './refusal.js'
@@ -68,8 +68,8 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
     21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
     22: { why: `its directory ${folderOf(path)} does not exist`, state: OLD_KEPT },
     23: { state: OLD_KEPT },
-    24: { why: 'the transfer was cut off', state: OLD_KEPT, next: 'run again' },
-    25: { state: 'files named before it may already be the new ones', next: 'run again' },
+    24: { why: 'the transfer was cut off', state: OLD_KEPT, ...RETRY },
+    25: { state: 'files named before it may already be the new ones', ...RETRY },
   })
 }
 
@@ -239,12 +239,12 @@ export const putUnit = async (site: Site, text: string, unitDir?: string): Promi
     what: `cannot write ${path}`,
     failures: ({ stderr }) => ({
       23: { state: OLD_UNIT_KEPT },
-      24: { why: 'the transfer was cut off', state: OLD_UNIT_KEPT, next: 'run again' },
+      24: { why: 'the transfer was cut off', state: OLD_UNIT_KEPT, ...RETRY },
       25: { state: 'the new unit is in place, but may be gone after a power loss; no service was restarted' },
       26: {
         why: `systemctl daemon-reload failed: ${stderr.trim()}`,
         state: 'the new unit is in place, and no service was restarted',
-        next: 'run systemctl daemon-reload there, then run again',
+        ...retryAfter('run systemctl daemon-reload there'),
       },
     }),
   })
@@ -264,7 +264,7 @@ export const ensureUser = async (session: HostSession, user: string): Promise<bo
     failures: {
       21: {
         why: 'the host has neither useradd nor adduser',
-        next: `create the user ${user}, then run again`,
+        ...retryAfter(`create the user ${user}`),
       },
     },
   })

@@ -1,6 +1,6 @@
 import type { CheckedFile, EtcdCandidate, FoundService, WantedFile } from '../cluster/observed-host.js'
 import { type EtcdProcess, UNIT_DIR } from '../cluster/places.js'
-import { Failure } from '../failure.js'
+import { Failure, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { processArguments } from './as-member.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
@@ -17,7 +17,7 @@ export const unsearchedFailure = ({ member, target }: HostSession, unsearched: r
     what: 'cannot tell whether the host has an etcd',
     where: `${member} (${target})`,
     why: `reading its ${unsearched.join(' and ')} took too long`,
-    next: 'check its load, and whether a process or a file system hangs there, then run again',
+    ...retryAfter('check its load, and whether a process or a file system hangs there'),
     kinds: ['search-incomplete'],
   })
 

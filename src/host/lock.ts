@@ -105,6 +105,7 @@ const explainLockError = (session: HostSession, serviceName: string, error: unkn
     where,
     why: describeHolder(holder[1] ?? ''),
     next: 'wait for it to finish, then run again; its lock is released when it ends, at most a minute after it loses its network',
+    nextRun: {},
   })
 }
 

@@ -1,5 +1,6 @@
 /** Lists and deletes the data that was set aside on a host. */
 import { STATE_DIR } from '../cluster/places.js'
+import { retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
@@ -67,7 +68,7 @@ export const removeOldFolder = async (
     timeoutMs: 600_000,
     what: `cannot delete ${path}`,
     failures: {
-      21: { why: 'a restore or a change of its member is unfinished', next: 'finish that, then run again' },
+      21: { why: 'a restore or a change of its member is unfinished', ...retryAfter('finish that') },
       22: { why: 'it is a link or a mount point', next: 'inspect it, and remove it manually' },
     },
   })

@@ -1,5 +1,5 @@
-import { adviceOnAuthenticationError } from '../cluster/status/answers.js'
-import { Failure, type FailureFacts } from '../failure.js'
+import { stepOnAuthenticationError } from '../cluster/status/answers.js'
+import { Failure, type FailureFacts, type NextStep, retryAfter, runOf, replaceFacts } from '../failure.js'
 import type { CommandResult, HostSession, Command } from '../ssh/port.js'
 
 export const describeHost = (session: HostSession): string => `${session.member} (${session.target})`
@@ -11,33 +11,35 @@ const EXPOSED = 29
 
 /** The state after EXPOSED: a script checks all its paths before it changes anything. */
 const NOTHING_DONE = 'nothing was changed by this step'
-const EXPOSED_ADVICE =
-  'find out who changed the owner or mode of that directory; operation: plan shows how to fix it'
+const EXPOSED_STEP: NextStep = {
+  next: 'find out who changed the owner or mode of that directory; operation: plan shows how to fix it',
+  nextRun: runOf('plan'),
+}
 
-const DISK_REASONS: readonly (readonly [RegExp, string, string])[] = [
+const DISK_REASONS: readonly (readonly [RegExp, string, NextStep])[] = [
   [
     /no space left on device/i,
     'no space left on the disk',
-    'free some space there (df -h, df -i), then run again',
+    retryAfter('free some space there (df -h, df -i)'),
   ],
-  [/disk quota exceeded/i, 'the disk quota is used up', 'free some space there, then run again'],
+  [/disk quota exceeded/i, 'the disk quota is used up', retryAfter('free some space there')],
   [
     /read-only file system/i,
     'the file system is read-only',
-    'mount it writable, or choose another directory',
+    { next: 'mount it writable, or choose another directory' },
   ],
   [
     /permission denied|operation not permitted/i,
     'permission denied, even for root',
-    'look for an immutable flag (lsattr) or a security policy there',
+    { next: 'look for an immutable flag (lsattr) or a security policy there' },
   ],
   [
     /but not mounted/,
     'its disk is missing',
-    'mount it, then run again; if that disk is gone, correct /etc/fstab',
+    { next: 'mount it, then run again; if that disk is gone, correct /etc/fstab', nextRun: {} },
   ],
-  [/input\/output error/i, 'the disk reports an input/output error', 'check `dmesg` there'],
-  [/not found$/im, 'a required command is missing', 'install it there'],
+  [/input\/output error/i, 'the disk reports an input/output error', { next: 'check `dmesg` there' }],
+  [/not found$/im, 'a required command is missing', { next: 'install it there' }],
 ]
 
 /**
@@ -58,12 +60,14 @@ export const commandFailure = (
       where: describeHost(session),
       why: lastLines,
       state: state ?? NOTHING_DONE,
-      next: EXPOSED_ADVICE,
+      ...EXPOSED_STEP,
     })
   }
   const reason = explainStderr(stderr)
   const why = reason ? `${reason.why} (${lastLines})` : lastLines || `exit status ${code}`
-  return new Failure({ what, where: describeHost(session), why, state, next: reason?.next, ...known[code] })
+  return new Failure(
+    replaceFacts({ what, where: describeHost(session), why, state, ...reason?.step }, known[code]),
+  )
 }
 
 /**
@@ -72,11 +76,11 @@ export const commandFailure = (
  */
 export const explainStderr = (
   stderr: string,
-): { readonly why: string; readonly next: string } | undefined => {
-  const advice = adviceOnAuthenticationError(stderr)
-  if (advice !== undefined) return { why: "etcd's authentication refuses it", next: advice }
-  const [, why, next] = DISK_REASONS.find(([pattern]) => pattern.test(stderr)) ?? []
-  return why === undefined || next === undefined ? undefined : { why, next }
+): { readonly why: string; readonly step: NextStep } | undefined => {
+  const onLogin = stepOnAuthenticationError(stderr)
+  if (onLogin !== undefined) return { why: "etcd's authentication refuses it", step: onLogin }
+  const [, why, step] = DISK_REASONS.find(([pattern]) => pattern.test(stderr)) ?? []
+  return why === undefined || step === undefined ? undefined : { why, step }
 }
 
 /** A command that must succeed, with what to say if it does not. */

@@ -8,7 +8,7 @@ import { randomBytes } from 'node:crypto'
 import { createReadStream, type ReadStream } from 'node:fs'
 import { Readable } from 'node:stream'
 import { releaseName, STORE, STATE_DIR, folderOf } from '../cluster/places.js'
-import { Failure } from '../failure.js'
+import { Failure, RETRY } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { explainExecError, linesIn } from './etcdctl.js'
 import { describeHost, runScript, type FailuresByExitCode } from './refusal.js'
@@ -145,7 +145,7 @@ const uploadFailures = ({ binDir, arch }: ReleaseArchive, errorLine: string): Fa
     why: `the archive that arrived is not the one asked for: ${errorLine}`,
     next: 'check the archive, download-base-url and archive-sha256',
   },
-  22: { why: `the upload of the archive was cut off: ${errorLine}`, next: 'run again' },
+  22: { why: `the upload of the archive was cut off: ${errorLine}`, ...RETRY },
   24: { why: `the archive does not contain ${errorLine}`, next: 'use an official etcd release archive' },
   25: explainExecError(errorLine, binDir) ?? {
     why: `its etcd does not run on this host: ${errorLine}`,
@@ -170,7 +170,11 @@ export const activateRelease = async (session: HostSession, place: ReleasePlace)
     args: [place.binDir, STORE, releaseName(place.version, place.sha256)],
     timeoutMs: 30_000,
     failures: ({ stderr }) => ({
-      21: { why: `${releasePath(place)} is not there`, next: 'run again: that uploads the archive again' },
+      21: {
+        why: `${releasePath(place)} is not there`,
+        next: 'run again: that uploads the archive again',
+        nextRun: {},
+      },
       22: {
         why: `${stderr.trim()} is a directory`,
         next: 'move it away: the binary of that name belongs there',

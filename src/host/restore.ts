@@ -88,6 +88,7 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
     what: `the record of an earlier restore in ${STATE_DIR} cannot be read`,
     where: member,
     next: 'use the version of the action that wrote it, or see docs/backup.md#an-interrupted-restore',
+    nextRun: {},
   })
 }
 
@@ -270,6 +271,7 @@ export const openRestored = (
       21: {
         why: `its new data in ${site.layout.dataDir} is missing, or is not the data that was verified`,
         next: 'mount its disk and run again; if the disk is lost, see docs/backup.md#an-interrupted-restore',
+        nextRun: {},
       },
     },
   )

@@ -8,6 +8,7 @@ import {
   STORE,
   overridePaths,
 } from '../cluster/places.js'
+import { RETRY, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { putFiles, type FileToPut } from './files.js'
 import { runScript } from './refusal.js'
@@ -204,13 +205,14 @@ export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
       21: {
         why: 'the rollback timer is not running',
         state: 'the member was not touched',
-        next: 'see the journal of that host (journalctl -t etcd-deploy), then run again',
+        ...retryAfter('see the journal of that host (journalctl -t etcd-deploy)'),
       },
-      22: { why: 'no files are staged on the host', state: 'the member was not touched', next: 'run again' },
+      22: { why: 'no files are staged on the host', state: 'the member was not touched', ...RETRY },
       23: {
         why: `the release ${stderr.trim()} is missing, or has changed since it was verified`,
         state: 'the member was not touched',
         next: 'run again: that uploads the archive again',
+        nextRun: {},
       },
       25: {
         why: `${stderr.trim()} is a directory`,

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/data/snapshots.js'
 import { type EtcdProcess, folderOf, type Toolkit } from '../cluster/places.js'
-import { Failure } from '../failure.js'
+import { Failure, type NextStep, retryAfter } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
 import { loggedIn, memberPrefix, passwordLine, toolkitOf } from './as-member.js'
@@ -66,23 +66,23 @@ export interface ScratchRefusal {
   /** True if etcd does not accept the snapshot, and the host is not to blame. */
   readonly isRejected: boolean
   /** The advice, if the cause is a known one on the host. */
-  readonly next: string | undefined
+  readonly step: NextStep | undefined
 }
 
 const refusalIn = ({ facts }: Failure): ScratchRefusal => {
   const said = visibleLine(facts.why ?? '', 500)
-  const next = said.includes('MiB are needed')
-    ? 'free some space there, then run again'
-    : explainStderr(said)?.next
+  const step = said.includes('MiB are needed')
+    ? retryAfter('free some space there')
+    : explainStderr(said)?.step
   const [, rejection] = said.split('rejected: ')
   return {
     why: withoutQuotedRecord(rejection ?? said),
-    isRejected: rejection !== undefined && next === undefined,
-    next,
+    isRejected: rejection !== undefined && step === undefined,
+    step,
   }
 }
 
-const explainForRestore = ({ why, isRejected, next }: ScratchRefusal, failure: Failure): Failure =>
+const explainForRestore = ({ why, isRejected, step }: ScratchRefusal, failure: Failure): Failure =>
   isRejected
     ? failure.withFacts({
         why: `etcd rejects it (${why})`,
@@ -90,7 +90,7 @@ const explainForRestore = ({ why, isRejected, next }: ScratchRefusal, failure: F
           ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (operation snapshots lists them)'
           : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from operation: backup or etcdctl snapshot save',
       })
-    : failure.withFacts({ why, next })
+    : failure.withFacts({ why, ...step })
 
 /** The host deletes the temporary directory after `work`, even if the run dies. */
 const withFolder = <T>(

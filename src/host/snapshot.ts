@@ -7,7 +7,7 @@ import type { ReadableStream } from 'node:stream/web'
 import { candidateSnapshotNames, SNAPSHOT_PATTERNS, type StoredSnapshot } from '../cluster/data/snapshots.js'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes } from '../cluster/sizes.js'
-import { errorClause, Failure } from '../failure.js'
+import { errorClause, Failure, RETRY, retryAfter } from '../failure.js'
 import { ignoreInGit } from '../git.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
@@ -57,7 +57,7 @@ export interface CheckedSnapshot {
 export const checkSnapshot = async (session: HostSession, saved: string): Promise<CheckedSnapshot> => {
   const broken = {
     why: 'the file does not match the checksum that etcd sent with it: it was damaged during or after the write to disk',
-    next: 'check that disk (dmesg), then run again',
+    ...retryAfter('check that disk (dmesg)'),
   }
   const { stdout } = await runScript(session, {
     label: 'check the snapshot',
@@ -219,9 +219,9 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
       where: describeHost(session),
       why,
       state: `the file on the host is untouched, and nothing is left at ${to}`,
-      next: RUNNER_ERROR.test(why)
-        ? 'free some space on this machine, or choose another directory'
-        : (explainStderr(why)?.next ?? 'run again'),
+      ...(RUNNER_ERROR.test(why)
+        ? { next: 'free some space on this machine, or choose another directory' }
+        : (explainStderr(why)?.step ?? RETRY)),
       cause: error,
     })
   }

@@ -3,7 +3,7 @@ import { PassThrough } from 'node:stream'
 import type { ChosenSnapshot, SnapshotFileFacts, SnapshotListed } from '../cluster/data/snapshots.js'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
-import { Failure } from '../failure.js'
+import { Failure, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { describeHost, runScript } from './refusal.js'
 import sh from './sh.json'
@@ -171,11 +171,11 @@ const receiveSnapshot = async (
     failures: ({ stderr }) => ({
       21: {
         why: `${folderOf(path)} has ${inMebibytes(Number(stderr.trim()))} free, the snapshot needs ${inMebibytes(size)}`,
-        next: 'free some space there, then run again',
+        ...retryAfter('free some space there'),
       },
       22: {
         why: `the copy does not have the SHA-256 ${sha256}`,
-        next: `make sure that nothing writes to ${snapshot.path}, then run again`,
+        ...retryAfter(`make sure that nothing writes to ${snapshot.path}`),
       },
     }),
   })

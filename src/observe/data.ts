@@ -4,7 +4,7 @@ import {
   type Answer,
   type HashKvEntry,
   type StatusEntry,
-  adviceOnAuthenticationError,
+  stepOnAuthenticationError,
 } from '../cluster/status/answers.js'
 import {
   divergenceIn,
@@ -22,7 +22,7 @@ import {
 } from '../cluster/status/divergence.js'
 import { endpointHashKv, type EtcdctlAccess, type RunEtcdctl } from '../etcd/api/etcdctl.js'
 import { hashKvAnswer } from '../etcd/api/replies.js'
-import { Failure } from '../failure.js'
+import { Failure, retryAfter } from '../failure.js'
 import { NEWEST } from './ask.js'
 
 /** A member that serves. */
@@ -289,6 +289,6 @@ const noHashFailure = (members: readonly HashSource[], answers: readonly Answer<
     what: 'cannot compare the data of the members',
     where: members[failed]?.name,
     why: reason,
-    next: adviceOnAuthenticationError(reason ?? '') ?? 'check the health of that member, then run again',
+    ...(stepOnAuthenticationError(reason ?? '') ?? retryAfter('check the health of that member')),
   })
 }

@@ -1,6 +1,6 @@
 /** Reads the keys of a snapshot or of a running cluster. Only one page is in memory. */
 import { ALL_KEYS, type KeyRange, type SnapshotContents, type StoredKey } from '../cluster/keys/keys.js'
-import { adviceOnAuthenticationError, type StatusEntry } from '../cluster/status/answers.js'
+import { type StatusEntry, stepOnAuthenticationError } from '../cluster/status/answers.js'
 import { endpointStatus, type EtcdctlAccess, type EtcdctlResult } from '../etcd/api/etcdctl.js'
 import { etcdctlError, parseEndpointHashKv, parseEndpointStatus } from '../etcd/api/replies.js'
 import {
@@ -66,7 +66,7 @@ const outputOf = ({ name, where }: KeyStore, result: EtcdctlResult): string => {
     what: `cannot read the keys of ${name}`,
     where,
     why,
-    next: adviceOnAuthenticationError(why),
+    ...stepOnAuthenticationError(why),
   })
 }
 

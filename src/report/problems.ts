@@ -15,7 +15,7 @@ const INVALID_INPUTS = /^(\d+ invalid inputs?); ([^:\n]+):?$/
 /** Masks secrets first, because they would no longer match once their text is split or indented. */
 export const errorParts = (error: unknown, redact: (text: string) => string): ErrorParts => {
   const masked = <T>(data: T): T => redactAll(data, { redact, redactName: redact })
-  const { what, where, why = '', state, next, advice, each = [] } = masked(failureFacts(error))
+  const { what, where, why = '', state, next, nextRun, advice, each = [] } = masked(shownFacts(error))
   const [head = '', ...listed] = what.split('\n- ')
   const inputs = INVALID_INPUTS.exec(head)
   const known = new Map(masked(problemsByText(error)))
@@ -25,10 +25,16 @@ export const errorParts = (error: unknown, redact: (text: string) => string): Er
     causes: splitCauses(why, error instanceof Failure ? masked(error.facts.causes) : undefined),
     state: state ?? inputs?.[2],
     next,
+    nextRun,
     advice,
     items: [...(inputs ? listed : []), ...each].map((text) => known.get(text) ?? splitSubject(text)),
   }
 }
+
+const shownFacts = (error: unknown) => ({
+  ...failureFacts(error),
+  nextRun: error instanceof Failure ? error.facts.nextRun : undefined,
+})
 
 /** Callers may have extended or replaced `why` since `causes` was set. */
 const splitCauses = (why: string, causes: readonly string[] = []): readonly string[] => {
@@ -41,7 +47,7 @@ const problemsByText = (error: unknown): readonly (readonly [string, Problem])[]
   if (error instanceof AggregateError) return error.errors.flatMap(problemsByText)
   if (!(error instanceof Failure)) return []
   const { each = [], problems = [], cause } = error.facts
-  const own = each.length === 0 ? [[error.message, failureFacts(error)] as const] : []
+  const own = each.length === 0 ? [[error.message, shownFacts(error)] as const] : []
   return [...own, ...problems, ...problemsByText(cause)]
 }
 
@@ -55,8 +61,8 @@ const splitSubject = (text: string): Problem => {
 
 /** Merges problems that are equal, or that differ only in the name and address of their host. */
 export const mergeProblems = (problems: readonly Problem[]): readonly Problem[] => {
-  const keyOf = ({ where, what, why, state, next, advice }: Problem): string =>
-    JSON.stringify([where === undefined, what, why, state, next, advice])
+  const keyOf = ({ where, what, why, state, next, nextRun, advice }: Problem): string =>
+    JSON.stringify([where === undefined, what, why, state, next, nextRun, advice])
   const merged = (all: readonly Problem[], generalize: (problem: Problem) => Problem): readonly Problem[] =>
     groupBy(all, (problem) => keyOf(generalize(problem))).map((group) => {
       const hosts = new Set(group.map(({ where }) => where))

@@ -3,7 +3,7 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../cluster/observed.js'
 import { isRestartOperation, OPERATIONS } from '../cluster/operations.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
-import { Failure } from '../failure.js'
+import { Failure, retryWithOtherInputs } from '../failure.js'
 import type { Site } from '../host/site.js'
 import type { RecentReads } from '../observe/cluster.js'
 import { observe } from '../observe/observe.js'
@@ -112,7 +112,7 @@ const workLocked = async (
   throw new Failure({
     what: 'the service that runs the members changed during this run',
     state: 'this run changed nothing',
-    next: 'set service-name, then run again',
+    ...retryWithOtherInputs('set service-name'),
   })
 }
 

@@ -59,6 +59,7 @@ const withAdviceOnLoss = (failure: unknown, advice: string | undefined): unknown
   advice && failure instanceof Failure && isUnreachable(failure)
     ? failure.withFacts({
         next: `${failure.facts.next}; if that host is permanently lost, ${advice}`,
+        nextRun: failure.facts.nextRun,
       })
     : failure
 
@@ -262,6 +263,7 @@ const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLo
     where: `${member} (${target})`,
     why: 'the connection or the process that held it ended',
     next: `make sure that no other run is active and that the host is reachable, then ${RUN_AGAIN}`,
+    nextRun: {},
   })
 
 /** Work on the hosts. `run` has the members' real names and URLs, and `cleanupSites` survive a cancel. */

@@ -206,12 +206,14 @@ const explainThrottling = (said: string, address: string) =>
     ? {
         why: `sshd at ${address} accepts no more connections for now: too many logins are pending (it printed: ${said})`,
         next: 'run again in a minute; if it happens again, raise MaxStartups in the sshd_config of that host',
+        nextRun: {},
       }
     : {
         why: `sshd at ${address} refuses connections from here for now (it printed: ${said}), as it does after failed logins (PerSourcePenalties) and when too many logins are pending (MaxStartups)`,
         next:
           'if logins were refused before, correct the key or the user first; then run again in a few minutes, or add the address of this machine to ' +
           'PerSourcePenaltyExemptList in the sshd_config of that host, whose log has the reason',
+        nextRun: {},
       }
 
 const explainHangUp = (

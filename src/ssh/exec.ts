@@ -1,5 +1,5 @@
 import { Readable, type Writable } from 'node:stream'
-import { Failure } from '../failure.js'
+import { Failure, type NextStep } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import type { Execution } from './execution.js'
@@ -31,7 +31,10 @@ export interface ExecContext {
 
 const UNKNOWN_STATE = 'it is not known whether it took effect'
 const NOT_STARTED_STATE = 'it was not started'
-const NEXT = 'check the host and its network, then run again: every run checks the state of the host first'
+const CHECK_HOST: NextStep = {
+  next: 'check the host and its network, then run again: every run checks the state of the host first',
+  nextRun: {},
+}
 
 /** Returns the failure of a command that was started and whose outcome is unknown. */
 export const unknownOutcomeFailure = (
@@ -45,7 +48,7 @@ export const unknownOutcomeFailure = (
     where: context.where,
     why,
     state: UNKNOWN_STATE,
-    next: NEXT,
+    ...CHECK_HOST,
     cause,
   })
 
@@ -75,13 +78,13 @@ const sendCommandLine = async (
   const mark = newOutputDelimiter()
   const limit = kind === 'lines' || kind === 'live' ? {} : { limitMs: command.timeoutMs }
   const line = commandLine(command, { sudo, mark, kind, ...limit })
-  const notStarted = (why: string, next = NEXT): Failure =>
+  const notStarted = (why: string, step = CHECK_HOST): Failure =>
     new Failure({
       what: `could not ${command.label}`,
       where: context.where,
       why,
       state: NOT_STARTED_STATE,
-      next,
+      ...step,
     })
   const releaseSlot = await pool.sessions.take(command.timeoutMs)
   if (!releaseSlot) {
@@ -101,10 +104,9 @@ const sendCommandLine = async (
   } catch (error) {
     releaseSlot()
     if (isRefusedCommand(error)) {
-      throw notStarted(
-        'its SSH server refuses to run commands',
-        'let this login run commands there: it may be for file transfers or forwarding only',
-      )
+      throw notStarted('its SSH server refuses to run commands', {
+        next: 'let this login run commands there: it may be for file transfers or forwarding only',
+      })
     }
     if (error instanceof SessionRefused) {
       const further =
@@ -113,7 +115,7 @@ const sendCommandLine = async (
           : ''
       throw notStarted(
         `sshd kept refusing a new session for ${formatDuration(error.waitedMs)} (${error.message})${further}`,
-        'set MaxSessions 10 or more in its sshd_config',
+        { next: 'set MaxSessions 10 or more in its sshd_config' },
       )
     }
     const why = error instanceof Error ? error.message : String(error)

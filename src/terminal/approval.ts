@@ -137,6 +137,7 @@ const inWordsOfApproval = (error: unknown): unknown =>
         what: 'the required change is not in the plan that was shown',
         why: error.facts.why && 'the hosts or the cluster have changed since',
         next: 'run the command again, to see the new plan',
+        nextRun: {},
       })
     : error
 

@@ -1,6 +1,6 @@
 import { tlsFilePaths, unitPath } from '../../cluster/places.js'
 import { thenRunAgain } from '../../engine/stop.js'
-import { Failure, errorSentence } from '../../failure.js'
+import { Failure, errorSentence, stepIn } from '../../failure.js'
 import { retireRemovedMember } from '../../host/data.js'
 import {
   removeBootstrapMarker,
@@ -119,10 +119,8 @@ export const requireWalOnceActive = async (
   } catch (error) {
     await Promise.allSettled(guarding)
     if (error === signal.reason || !(error instanceof Failure)) throw withState(error, `the ${STARTED}`)
-    const { next } = error.facts
-    throw error
-      .withState(`the other ${STARTED}`)
-      .withFacts(next === undefined ? {} : { next: thenRunAgain(next) })
+    const step = stepIn(error.facts)
+    throw error.withState(`the other ${STARTED}`).withFacts(step ? thenRunAgain(step) : {})
   }
   await awaitAll(guarding, { signal }).catch((error: unknown) => {
     throw withState(error, `the ${STARTED}`)

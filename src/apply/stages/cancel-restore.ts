@@ -3,7 +3,7 @@
  * dies in between leaves the same work to the next one.
  */
 import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/data/restore-record.js'
-import { errorSentence, Failure } from '../../failure.js'
+import { errorSentence, Failure, runOf, stepIn } from '../../failure.js'
 import { putOldDataBack, readRestoreTraces } from '../../host/restore.js'
 import { serviceState } from '../../host/service.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
@@ -45,7 +45,10 @@ export const cancelRestore = async (
     if (!(error instanceof Failure)) throw error
     throw error.withFacts({
       state: 'the restore is not cancelled on all hosts yet, and nothing of it is committed',
-      next: error.facts.next ?? 'run deploy with cancel-restore: true again, which continues from here',
+      ...(stepIn(error.facts) ?? {
+        next: 'run deploy with cancel-restore: true again, which continues from here',
+        nextRun: runOf('deploy', { 'cancel-restore': 'true' }),
+      }),
     })
   })
 }

@@ -1,6 +1,6 @@
 import { timeForDatabase, inMebibytes } from '../../cluster/sizes.js'
 import { parseAlarms } from '../../cluster/status/alarms.js'
-import { adviceOnAuthenticationError, type StatusEntry } from '../../cluster/status/answers.js'
+import { type StatusEntry, stepOnAuthenticationError } from '../../cluster/status/answers.js'
 import { DEFRAGMENT_RULES, defragmentEngine } from '../../engine/defragment.js'
 import {
   compactCommand as compactTo,
@@ -10,7 +10,7 @@ import {
 } from '../../etcd/api/etcdctl.js'
 import { toAnswer } from '../../etcd/api/replies.js'
 import { quotaFor } from '../../etcd/settings/quota.js'
-import { Failure, type FailureFacts } from '../../failure.js'
+import { Failure, type FailureFacts, type NextStep, RESUME, runOf } from '../../failure.js'
 import { etcdctlOn, runEtcdctl } from '../../host/etcdctl.js'
 import { measureCommitLatency } from '../../observe/health/commit-probe.js'
 import type { StageItems } from '../../plan/stage.js'
@@ -59,7 +59,7 @@ const compactThrough = async (context: ApplyContext, host: HostContext, revision
       why: answer.reason,
       state:
         'no member was defragmented, and the alarm NOSPACE is still raised; if the compaction has begun, etcd finishes it',
-      next: adviceOnAuthenticationError(answer.reason) ?? 'run again: the next run continues from here',
+      ...(stepOnAuthenticationError(answer.reason) ?? RESUME),
       member: member.name,
     })
   }
@@ -94,12 +94,11 @@ export const disarmNoSpaceAlarm = async (
     if (dbSize >= quota) throw stillFullFailure(name, { dbSize, dbSizeInUse, quota })
   }
   const other = parseAlarms(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE')
-  if (other)
-    throw disarmFailure({ why: `the alarm ${other.alarm} has been raised as well`, next: RUN_HEALTH })
+  if (other) throw disarmFailure({ why: `the alarm ${other.alarm} has been raised as well`, ...RUN_HEALTH })
   const requestMs = requestTimeoutMs(desired, context.observed.hosts)
   const access = { endpoint: host.member.clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) }
   const answer = toAnswer(await runEtcdctl(host.site, alarmDisarm(access)), () => undefined)
-  if (!answer.ok) throw disarmFailure({ where: host.member.name, why: answer.reason, next: RUN_AGAIN })
+  if (!answer.ok) throw disarmFailure({ where: host.member.name, why: answer.reason, ...RESUME })
   await Promise.all(hosts.map((each) => context.audit(each, 'alarm NOSPACE disarmed')))
   await measureCommitLatency({
     endpoint: host.member.clientUrl,
@@ -111,8 +110,10 @@ export const disarmNoSpaceAlarm = async (
   say('the alarm NOSPACE is disarmed, and a key was written: the cluster accepts writes again')
 }
 
-const RUN_HEALTH = 'run operation: health, which explains that alarm'
-const RUN_AGAIN = 'run again: the next run continues from here'
+const RUN_HEALTH: NextStep = {
+  next: 'run operation: health, which explains that alarm',
+  nextRun: runOf('health'),
+}
 
 const disarmFailure = (facts: Omit<FailureFacts, 'what' | 'state'>): Failure =>
   new Failure({
@@ -131,15 +132,18 @@ const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness
   disarmFailure({
     where: name,
     why: `its database still holds ${inMebibytes(dbSize)} of a quota of ${inMebibytes(quota)}, of which ${inMebibytes(dbSizeInUse)} are in use`,
-    next:
-      dbSizeInUse < quota / 2
-        ? RUN_AGAIN
-        : 'delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run etcdctl alarm disarm and ' +
-          'deploy with a larger --quota-backend-bytes in etcd-args',
+    ...(dbSizeInUse < quota / 2
+      ? RESUME
+      : {
+          next:
+            'delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run etcdctl alarm disarm and ' +
+            'deploy with a larger --quota-backend-bytes in etcd-args',
+          nextRun: {},
+        }),
   })
 
 const requireStatusBeforeDisarm = async ({ member, site }: HostContext): Promise<StatusEntry> => {
   const answer = await readStatusOn(site, { endpoint: member.clientUrl })
-  if (!answer.ok) throw disarmFailure({ where: member.name, why: answer.reason, next: RUN_AGAIN })
+  if (!answer.ok) throw disarmFailure({ where: member.name, why: answer.reason, ...RESUME })
   return answer.value
 }

@@ -6,7 +6,7 @@ import { hasDowngradeNote } from '../../cluster/observed.js'
 import { minorOf } from '../../cluster/version.js'
 import { downgradeEnable } from '../../etcd/api/etcdctl.js'
 import { isDowngradeEnabledIn } from '../../etcd/storage/database.js'
-import { Failure } from '../../failure.js'
+import { Failure, retryAfter } from '../../failure.js'
 import { readMemberRows } from '../../host/data.js'
 import { writeDowngradeNote } from '../../host/files.js'
 import { downgradeTarget, goesBackAMinor } from '../../plan/release/downgrade.js'
@@ -147,6 +147,6 @@ const awaitEndByLeader = async (
     what: 'a downgrade of the cluster is still enabled',
     why: `the leader has not ended it within ${formatDuration(pollOptions.timeoutMs)}`,
     state: 'the cluster keeps serving, but accepts no new members',
-    next: 'run downgrade cancel with an etcdctl of 3.6, then run again',
+    ...retryAfter('run downgrade cancel with an etcdctl of 3.6'),
   })
 }

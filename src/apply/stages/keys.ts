@@ -8,7 +8,7 @@ import {
   type PrefixSurvey,
   sampleWithKey,
 } from '../../cluster/keys/keys.js'
-import { adviceOnAuthenticationError } from '../../cluster/status/answers.js'
+import { stepOnAuthenticationError } from '../../cluster/status/answers.js'
 import { etcdctlError } from '../../etcd/api/replies.js'
 import {
   type GuardedPut,
@@ -17,7 +17,7 @@ import {
   parseWritten,
   putTransaction,
 } from '../../etcd/api/transactions.js'
-import { Failure } from '../../failure.js'
+import { Failure, runOf } from '../../failure.js'
 import type { KeyStores } from '../../observe/compare-keys.js'
 import { keysIn, type KeyStore } from '../../observe/keys.js'
 import type { KeysToWrite } from '../../plan/stages/keys.js'
@@ -81,10 +81,11 @@ const tryPutTransaction = async (
   if (result.stderr.includes('requested lease not found')) return 'expired'
   if (isTransactionTooLarge(result.stderr) || result.stderr.includes('unknown flag')) return 'tooLarge'
   const why = visibleLine(etcdctlError(result))
-  const next =
-    adviceOnAuthenticationError(why) ??
-    'check the cluster with operation: health, then run again to write the rest'
-  throw new Failure({ what: 'cannot write the keys', where, why, next })
+  const step = stepOnAuthenticationError(why) ?? {
+    next: 'check the cluster with operation: health, then run again to write the rest',
+    nextRun: runOf('health'),
+  }
+  throw new Failure({ what: 'cannot write the keys', where, why, ...step })
 }
 
 /**

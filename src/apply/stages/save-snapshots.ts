@@ -1,4 +1,4 @@
-import { type Answer, type StatusEntry, adviceOnAuthenticationError } from '../../cluster/status/answers.js'
+import { type Answer, type StatusEntry, stepOnAuthenticationError } from '../../cluster/status/answers.js'
 import { sameRaftMembers } from '../../cluster/status/raft-members.js'
 import { formatVersion, minorOf, parseVersion } from '../../cluster/version.js'
 import {
@@ -10,7 +10,7 @@ import {
 } from '../../etcd/api/etcdctl.js'
 import { toAnswer } from '../../etcd/api/replies.js'
 import { snapshotIndex, membersInSnapshot } from '../../etcd/storage/wal.js'
-import { errorClause, Failure, type FailureFacts } from '../../failure.js'
+import { errorClause, Failure, type FailureFacts, RETRY, retryAfter } from '../../failure.js'
 import { runEtcdctl } from '../../host/etcdctl.js'
 import { removeDowngradeNote, writeDowngradeNote } from '../../host/files.js'
 import { readRaftSnapshot } from '../../host/raft-members.js'
@@ -82,7 +82,7 @@ const enableBriefly = async (saver: SavingMember, before: string): Promise<void>
   throw raftSnapshotFailure({
     where: saver.name,
     why: `the temporary downgrade to ${minorOf(before)} that triggers them could not be enabled: ${answer.reason}`,
-    next: adviceOnAuthenticationError(answer.reason) ?? 'run again',
+    ...(stepOnAuthenticationError(answer.reason) ?? RETRY),
   })
 }
 
@@ -142,7 +142,7 @@ export const waitForEachMember = async (
   throw raftSnapshotFailure({
     where: namesOf(late),
     why: `${why}, after ${formatDuration(pollOptions.timeoutMs)}`,
-    next: adviceOnAuthenticationError(why) ?? 'check the journals of all members, then run again',
+    ...(stepOnAuthenticationError(why) ?? retryAfter('check the journals of all members')),
     member: late[0]?.name,
   }).withFacts(what === undefined ? {} : { what })
 }
@@ -183,6 +183,7 @@ export const cancelDowngrade = async (
     why: `this action enabled it, and could not cancel it: ${why}`,
     state: 'the cluster keeps serving, but accepts no new members',
     next: 'run again, which cancels it first, or run etcdctl downgrade cancel on a member',
+    nextRun: {},
   })
 }
 
@@ -284,7 +285,7 @@ const requireStatusBeforeSave = async (saver: SavingMember): Promise<StatusEntry
   throw raftSnapshotFailure({
     where: saver.name,
     why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
-    next: adviceOnAuthenticationError(answer.reason) ?? 'bring it back, then run again',
+    ...(stepOnAuthenticationError(answer.reason) ?? retryAfter('bring it back')),
     member: saver.name,
   })
 }

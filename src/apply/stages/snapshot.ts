@@ -1,8 +1,8 @@
 import { mkdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import type { SourceCompared } from '../../cluster/data/snapshots.js'
-import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../../cluster/status/divergence.js'
-import { Failure } from '../../failure.js'
+import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
+import { Failure, retryAfter } from '../../failure.js'
 import { fetchFile } from '../../host/snapshot.js'
 import { answeringFirst, compareSnapshotSource, memberQueriesAt } from '../../observe/snapshot-source.js'
 import { membersIn, type StageItems } from '../../plan/stage.js'
@@ -53,7 +53,7 @@ const requireSameDataAsOthers = async (
     what: `cannot take a snapshot: ${DIVERGED}`,
     why: describeDivergence(compared.divergence),
     state: 'no member was touched',
-    next: DIVERGED_NEXT,
+    ...DIVERGED_STEP,
     kinds: ['data-diverged'],
   })
 }
@@ -73,7 +73,7 @@ const takeAndLogSnapshot = async (
       where: member.name,
       why: answer.reason,
       state: 'no member was touched',
-      next: 'check that member, then run again',
+      ...retryAfter('check that member'),
       member: member.name,
     })
   }

@@ -150,9 +150,9 @@ const startFailure = (ended: readonly Started[], hasQuorum: boolean): Failure =>
     where: namesOfHosts(ended.map(({ host }) => host)),
     why: ended[0]?.why,
     state: KEEP_RUNNING,
-    next: thenRunAgain(
-      `read the last lines of its journal in the log (journalctl -u ${ended[0]?.host.site.layout.serviceName}) and fix the reported error`,
-    ),
+    ...thenRunAgain({
+      next: `read the last lines of its journal in the log (journalctl -u ${ended[0]?.host.site.layout.serviceName}) and fix the reported error`,
+    }),
     member: ended[0]?.host.member.name,
   })
 
@@ -161,8 +161,8 @@ const noQuorumFailure = (context: ApplyContext, hosts: readonly HostContext[]): 
     what: `etcd was started but does not serve after ${formatDuration(timeToJoin(context))} (health-timeout)`,
     where: namesOfHosts(hosts),
     state: KEEP_RUNNING,
-    next: thenRunAgain(
-      `read the last lines of the journal in the log (journalctl -u ${hosts[0]?.site.layout.serviceName}), and check that the peer port is open between the hosts`,
-    ),
+    ...thenRunAgain({
+      next: `read the last lines of the journal in the log (journalctl -u ${hosts[0]?.site.layout.serviceName}), and check that the peer port is open between the hosts`,
+    }),
     member: hosts[0]?.member.name,
   })

@@ -2,7 +2,7 @@
 import { type Credential, roleOfUser } from '../../cluster/auth/users.js'
 import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/api/replies.js'
 import { grantWords, revokeWords } from '../../etcd/api/users.js'
-import { errorClause, Failure } from '../../failure.js'
+import { errorClause, Failure, retryAfter, retryWithOtherInputs } from '../../failure.js'
 import { removeUsersNote, writeUsersNote } from '../../host/files.js'
 import { describeHost } from '../../host/refusal.js'
 import { type Call, endSwitch, runEtcdctlCalls, switchOnWithTimer } from '../../host/users.js'
@@ -213,8 +213,8 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     ...(membersIn(context.plan.stages, 'authentication').length > 0 ? lending : []),
   ]
   if (each.length > 0) {
-    const next = "look for the cause in these members' settings and journals, then run again"
-    throw new Failure({ what: 'not every login works as declared', next, each, kinds: ['login-failed'] })
+    const step = retryAfter("look for the cause in these members' settings and journals")
+    throw new Failure({ what: 'not every login works as declared', ...step, each, kinds: ['login-failed'] })
   }
   const untried = tried.filter(({ gatewayUntried }) => gatewayUntried !== undefined)
   if (untried.length > 0) {
@@ -265,6 +265,6 @@ const confirmSwitch = async (context: UsersContext, host: HostContext): Promise<
     what: `the logins were not verified within ${formatDuration(timerSeconds(context) * 1000)}`,
     where: describeHost(host.site),
     state: await undoAndDescribe(context, host),
-    next: 'raise health-timeout, then run again',
+    ...retryWithOtherInputs('raise health-timeout'),
   })
 }

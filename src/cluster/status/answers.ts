@@ -1,3 +1,5 @@
+import type { NextStep } from '../../failure.js'
+
 /** The result of a question to etcd: its answer, or the reason why there is none. */
 export type Answer<T> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly reason: string }
@@ -208,10 +210,16 @@ export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: str
   }
 }
 
-export const adviceOnAuthenticationError = (text: string): string | undefined => {
+/** Only a rejected token can go away without a change of the login or of etcd's users. */
+export const stepOnAuthenticationError = (text: string): NextStep | undefined => {
   const refusal = authenticationRefusal(text)
-  return refusal && authenticationAdvice(refusal, '')
+  return (
+    refusal && { next: authenticationAdvice(refusal, ''), nextRun: refusal.cause === 'token' ? {} : null }
+  )
 }
+
+export const adviceOnAuthenticationError = (text: string): string | undefined =>
+  stepOnAuthenticationError(text)?.next
 
 const quoteForDisplay = (user: string): string =>
   /^[\w.:@-]+$/.test(user) ? user : `'${user.replaceAll("'", `'\\''`)}'`

@@ -2,6 +2,7 @@
  * Equal IDs do not guarantee equal data: a cluster that was bootstrapped twice can share all of them.
  * Statuses that contradict each other show a divergence at no extra cost. HashKV detects the other cases.
  */
+import type { NextStep } from '../../failure.js'
 import { groupBy } from '../group-by.js'
 import type { StatusEntry } from './answers.js'
 
@@ -51,6 +52,8 @@ export const DIVERGED = 'the members hold different data'
 export const DIVERGED_NEXT =
   'do not restart, remove or replace any member: take a snapshot of each of them first (etcdctl snapshot save), then decide which copy is right; ' +
   'docs/troubleshooting.md, "The members hold different data", shows how'
+
+export const DIVERGED_STEP: NextStep = { next: DIVERGED_NEXT, nextRun: null }
 
 /**
  * Describes in one clause what each group of diverged members holds: "etcd-1 hashes to 77 at revision 61,

@@ -1,3 +1,4 @@
+import { type NextStep, runOf } from '../../failure.js'
 import { minorOf } from '../version.js'
 import type { MemberListed } from './answers.js'
 
@@ -93,6 +94,8 @@ export const findRaftMismatch = (
 
 export const OLD_MEMBERS_ADVICE =
   'run deploy, which repairs it; until then, do not restart, add or remove any member'
+
+export const OLD_MEMBERS_STEP: NextStep = { next: OLD_MEMBERS_ADVICE, nextRun: runOf('deploy') }
 
 const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
   const joinNames = (rows: readonly MemberListed[]): string =>

@@ -7,14 +7,14 @@ import { pipeline } from 'node:stream/promises'
 import { DAMAGED, DAMAGED_NEXT, judgeSnapshotRevision, MIN_SAVE_RATE } from '../../apply/snapshot.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../../cluster/data/snapshots.js'
 import { timeForBytes, timeForDatabase } from '../../cluster/sizes.js'
-import { adviceOnAuthenticationError, type Answer } from '../../cluster/status/answers.js'
+import { type Answer, stepOnAuthenticationError } from '../../cluster/status/answers.js'
 import { compareMinors } from '../../cluster/version.js'
 import { endpointHashKv, type RunEtcdctl, snapshotSave } from '../../etcd/api/etcdctl.js'
 import { hashKvAnswer, toAnswer } from '../../etcd/api/replies.js'
 import { byteOrderMismatch } from '../../etcd/storage/byte-order.js'
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../../etcd/storage/data.js'
 import { isBigEndianSnapshot, snapshotFileProblem } from '../../etcd/storage/snapshot-file.js'
-import { errorClause, Failure } from '../../failure.js'
+import { errorClause, Failure, RETRY } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import { requireRunnerSpace, storeOnRunner } from '../../host/snapshot.js'
 import { askEndpoint, NEWEST, probeRootAccess, runAndParse, STATUS } from '../../observe/ask.js'
@@ -146,12 +146,12 @@ const streamSnapshot = async (
   source: EndpointHealth,
 ): Promise<void> => {
   const { name, endpoint, dbSize, version } = source
-  const fail = (what: string, why: string, next = 'run again'): Failure =>
-    new Failure({ what, where: name, why, state: NO_FILE, next })
+  const fail = (what: string, why: string, step = RETRY): Failure =>
+    new Failure({ what, where: name, why, state: NO_FILE, ...step })
   const valueOf = async <T>(what: string, asked: Promise<Answer<T>>): Promise<T> => {
     const answer = await untilAborted(asked, run.signal)
     if (answer.ok) return answer.value
-    const failure = fail(what, withoutQuotedRecord(answer.reason), adviceOnAuthenticationError(answer.reason))
+    const failure = fail(what, withoutQuotedRecord(answer.reason), stepOnAuthenticationError(answer.reason))
     throw isDamagedSnapshotError(answer.reason)
       ? failure.withFacts({ next: DAMAGED_NEXT, kinds: [DAMAGED] })
       : failure
@@ -167,11 +167,9 @@ const streamSnapshot = async (
   const witness = dataSourceAt(etcdctl, source)
   const after = await valueOf(NOT_COMPARED, witness.status())
   if (after.memberId !== source.memberId)
-    throw fail(
-      NOT_COMPARED,
-      `another member answers at ${endpoint} now`,
-      "list each member's own URL in endpoints",
-    )
+    throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
+      next: "list each member's own URL in endpoints",
+    })
 
   run.live.set('checking the snapshot')
   const { facts } = await openSnapshotFile({ path, identities: [], signal: run.signal })
@@ -179,7 +177,9 @@ const streamSnapshot = async (
   if (problem !== undefined) throw fail('the snapshot download is incomplete', problem.why)
   const mismatch = byteOrderMismatch(isBigEndianSnapshot(facts), machine())
   if (mismatch)
-    throw fail('cannot verify the snapshot on this machine', mismatch, 'set hosts instead of endpoints')
+    throw fail('cannot verify the snapshot on this machine', mismatch, {
+      next: 'set hosts instead of endpoints',
+    })
   const { revision } = await valueOf(
     'the snapshot cannot be read back',
     runAndParse(readSnapshot, snapshotStatus(version, path), (result) =>

@@ -3,7 +3,7 @@ import { carryOut, removeAbandonedFiles } from '../../apply/carry-out.js'
 import { withState } from '../../apply/context.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { Target } from '../../cluster/target.js'
-import { Failure, kindsOf, FIX_LISTED_PROBLEMS } from '../../failure.js'
+import { Failure, kindsOf, FIX_LISTED_PROBLEMS, retryAfter } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { releaseWarning } from '../../inputs/etcd.js'
 import {
@@ -259,7 +259,7 @@ export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
     if (times === MAX_ATTEMPTS) {
       throw new Failure({
         what: 'the planned changes were made, but the same changes are still needed',
-        next: 'check the journals of all members, then run again',
+        ...retryAfter('check the journals of all members'),
       })
     }
     done.set(essence, times + 1)

@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events'
-import { Failure, RUN_AGAIN } from '../../failure.js'
+import { Failure, RUN_AGAIN, RESUME, stepIn } from '../../failure.js'
 import type { PatientReason } from '../../time/abort.js'
 import type { Progress } from '../run.js'
 
@@ -25,7 +25,7 @@ const MAX_LISTENERS = 100
 /** The failure of a run that a signal cancelled. */
 export class Cancelled extends Failure {
   constructor(why?: string) {
-    super({ what: 'the run was cancelled', why, next: RUN_AGAIN })
+    super({ what: 'the run was cancelled', why, ...RESUME })
   }
 }
 
@@ -155,7 +155,7 @@ export const abortedRunFailure = (
     why: `${why}${progress?.at ?? 'before it began'}`,
     state: known ?? (progress?.changed ? undefined : 'nothing was changed on any host'),
     // Running a restore again is only one of its ways on.
-    next: (facts?.kinds?.includes('restore-unfinished') ? facts.next : ended.next) ?? RUN_AGAIN,
+    ...(stepIn(facts?.kinds?.includes('restore-unfinished') ? facts : ended) ?? RESUME),
     each,
     kinds: facts?.kinds,
     advice: facts?.advice,

@@ -6,7 +6,7 @@ import { hasPeerUrl, quorumOf } from '../../cluster/member.js'
 import { logDirectory, unitName } from '../../cluster/places.js'
 import { exitReasonInJournal, type ExitReason } from '../../etcd/exit-reason.js'
 import { redactWords } from '../../etcd/settings/hidden.js'
-import { Failure, type FailureFacts } from '../../failure.js'
+import { Failure, type FailureFacts, type NextStep, runOf } from '../../failure.js'
 import { raisedAlarms } from '../../health/advice.js'
 import { describeServiceDown, isStoppedCleanly } from '../../health/service-state.js'
 import type { HealthVerdict } from '../../health/verdict.js'
@@ -149,11 +149,7 @@ const memberToShow = (run: Run, member: string, down: readonly DownMember[]): st
 }
 
 /** Adds to a failure's reason why members are down. Advice for those members, if any, replaces its own. */
-const withCauses = (
-  run: Run,
-  { why, next }: FailureFacts,
-  down: readonly DownMember[],
-): Partial<FailureFacts> => {
+const withCauses = (run: Run, { why }: FailureFacts, down: readonly DownMember[]): Partial<FailureFacts> => {
   const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site)
   const lost = groupBy(refused, ({ layout }) => `${layout.serviceName} ${logDirectory(layout)}`).map(
     describeRefusedStart,
@@ -163,7 +159,7 @@ const withCauses = (
   )
   return {
     why: [why, ...causes].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
-    next: adviceForDown(run, down) ?? next,
+    ...adviceForDown(run, down),
   }
 }
 
@@ -174,9 +170,12 @@ const describeRefusedStart = (sites: readonly Site[]): string =>
 const adviceForDown = (
   { inputs, progress: { verdict } }: Run,
   down: readonly DownMember[],
-): string | undefined => {
+): NextStep | undefined => {
   if (down.some(({ kind }) => kind === 'refused')) {
-    return 'mount the disk and start the service there; if the disk is permanently lost, operation plan shows what to do for each host'
+    return {
+      next: 'mount the disk and start the service there; if the disk is permanently lost, operation plan shows what to do for each host',
+      nextRun: runOf('plan'),
+    }
   }
   const allStopped = down.length > 0 && down.every(({ kind }) => kind === 'stopped')
   // Without a quorum the advice depends on the data of all members, and the failure has it already.
@@ -187,14 +186,20 @@ const adviceForDown = (
   }
   // Started by hand, the etcd of a host that has not joined would only exit.
   if (verdict.members.length > 0 && !down.every(isListed) && wouldDeployStart(down, verdict))
-    return 'operation deploy adds the hosts that are not voters yet, and starts the members that are stopped'
+    return {
+      next: 'operation deploy adds the hosts that are not voters yet, and starts the members that are stopped',
+      nextRun: runOf('deploy'),
+    }
   const start = systemctlOn(
     'start',
     down.map(({ site }) => site),
   )
   return wouldDeployStart(down, verdict)
-    ? `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`
-    : `run ${start}: deploy starts no member while an alarm is raised or the members' data differs`
+    ? {
+        next: `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`,
+        nextRun: runOf('deploy'),
+      }
+    : { next: `run ${start}: deploy starts no member while an alarm is raised or the members' data differs` }
 }
 
 /** Shows a member's service status and journal, with the lines of `lastStart`, in the log and page. */

@@ -1,4 +1,4 @@
-import { Failure, type FailureFacts, kindsOf } from '../../failure.js'
+import { Failure, type FailureFacts, kindsOf, runOf } from '../../failure.js'
 import { cannotBeJudged } from '../../health/advice.js'
 import type { Site } from '../../host/site.js'
 import { observe } from '../../observe/observe.js'
@@ -37,7 +37,10 @@ const lostQuorumAdvice = async (
   const observed = await observe({ ...desired, members }, sites)
   const started = startedByDeploy(desired, observed, startedAt)
   if (started.length > 0) {
-    return { next: `operation deploy starts ${started.join(', ')} with the data that is there` }
+    return {
+      next: `operation deploy starts ${started.join(', ')} with the data that is there`,
+      nextRun: runOf('deploy'),
+    }
   }
   const options = recoveryOptions(desired, observed)
   if (options.length === 0) return {}

@@ -4,7 +4,7 @@ import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type Discovery, USUAL_PEER_PORT } from '../../cluster/places.js'
-import { Failure, type FailureFacts } from '../../failure.js'
+import { Failure, type FailureFacts, FIX_LISTED_PROBLEMS } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { findDestroyed } from '../../host/destroy.js'
 import { runEtcdctl } from '../../host/etcdctl.js'
@@ -111,7 +111,7 @@ export const requireToolkits = (
   const needsAll = desired.operation === 'defrag' || isRestartOperation(desired.operation)
   if (each.length > 0 && (needsAll || !sites.some(canQuery))) {
     const what = 'etcd is running, but a binary or certificate to query it is missing'
-    throw failureBeforeAnyChange({ what, next: 'fix the problems listed here, then run again', each })
+    throw failureBeforeAnyChange({ what, next: FIX_LISTED_PROBLEMS, each })
   }
   for (const line of each) ci.warning(`${line}; the other hosts are used`)
 }
