@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import type { Latency } from '../../src/cluster/status/diagnosis.js'
 import { allFindings, findCauses } from '../../src/health/causes.js'
 import type { HealthFinding } from '../../src/health/finding.js'
+import type { HealthKind } from '../../src/health/kind.js'
 import { HEALTH_RULES } from '../../src/health/rules.js'
 import { examined, holding, type Illness, MIB, QUICK } from '../cluster/examination.fixture.js'
 import { diagnosisOn } from './diagnosis.fixture.js'
@@ -144,7 +145,7 @@ it('notes a few changes of the leader, and blames none on slowness that may be a
   )
 })
 
-const found = (kind: string, cause = `a problem of kind ${kind}`): HealthFinding => ({
+const found = (kind: HealthKind, cause = `a problem of kind ${kind}`): HealthFinding => ({
   kind,
   severity: 'error',
   members: ['c'],

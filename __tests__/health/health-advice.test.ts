@@ -6,6 +6,7 @@ import {
   HOST_MAY_BE_OFF,
   firstDownEndpoint,
 } from '../../src/health/advice.js'
+import type { HealthKind } from '../../src/health/kind.js'
 import { problemKindOfError } from '../../src/health/rules/serving.js'
 import type { EndpointHealth, HealthVerdict } from '../../src/health/verdict.js'
 import { verdictOn } from './signals.fixture.js'
@@ -35,7 +36,7 @@ const ill = (error: string, alarms: readonly string[] = []): EndpointHealth => (
   alarms,
   down: alarms.length === 0,
 })
-const verdict = (kinds: readonly string[], ...endpoints: readonly EndpointHealth[]): HealthVerdict => ({
+const verdict = (kinds: readonly HealthKind[], ...endpoints: readonly EndpointHealth[]): HealthVerdict => ({
   healthy: false,
   endpoints,
   problems: kinds.map((kind) => ({ kind, text: 'x' })),

@@ -1,3 +1,4 @@
+import type { HealthKind } from '../../src/health/kind.js'
 import type { EndpointHealth, HealthVerdict } from '../../src/health/verdict.js'
 import { aboutMembers, type BlockedPlan, type ReadyPlan } from '../../src/plan/plan.js'
 import type { Outcome } from '../../src/report/outcome.js'
@@ -130,5 +131,5 @@ export const outcome = (more: Partial<Outcome> = {}): Outcome => ({
   ...more,
 })
 
-export const problemsOfKind = (kind: string, texts: readonly string[]) =>
+export const problemsOfKind = (kind: HealthKind, texts: readonly string[]) =>
   texts.map((text) => ({ kind, text }))

@@ -7,6 +7,7 @@ import {
 } from '../cluster/status/answers.js'
 import { DIVERGED_NEXT } from '../cluster/status/divergence.js'
 import { OLD_MEMBERS_ADVICE } from '../cluster/status/raft-members.js'
+import type { HealthKind } from './kind.js'
 import { NO_SESSION } from './metrics-port.js'
 import { type HealthProblem, type HealthVerdict, type EndpointHealth, problemTexts } from './verdict.js'
 
@@ -120,7 +121,7 @@ const rootCauseAdvice = ({ findings }: HealthVerdict): string => {
 export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContext): string => {
   if (verdict.divergence !== undefined) return DIVERGED_NEXT
   if (worksWithOldMembers(verdict)) return OLD_MEMBERS_ADVICE
-  const hasProblem = (kind: string): boolean => verdict.problems.some((problem) => problem.kind === kind)
+  const hasProblem = (kind: HealthKind): boolean => verdict.problems.some((problem) => problem.kind === kind)
   const alarms = raisedAlarms(verdict).map(({ alarm }) => alarm)
   const onLogin = adviceOnAuthenticationError(problemTexts(verdict.problems).join('\n'))
   if (onLogin !== undefined) return onLogin

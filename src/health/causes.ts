@@ -18,7 +18,7 @@ import {
 import { count } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { DIAGNOSE_SLOWNESS, CUT_OFF_ADVICE } from './advice.js'
-import type { HealthFinding } from './finding.js'
+import type { HealthFinding, ReportedFinding } from './finding.js'
 import { findingAmong } from './metrics.js'
 import { isWeighty, RECOVER } from './rules/database.js'
 import { ON_TRANSFERS } from './rules/leader-changes.js'
@@ -311,7 +311,7 @@ export const findCauses = (
 export const allFindings = (
   { findings, alarms }: Diagnosis,
   health: readonly HealthFinding[],
-): readonly HealthFinding[] => {
+): readonly ReportedFinding[] => {
   const errors = [
     'member-down',
     'no-leader',
@@ -322,7 +322,7 @@ export const allFindings = (
     ...health,
     ...findings
       .filter(({ kind }) => !health.some((finding) => diagnosisKind(finding) === kind))
-      .map((cause): HealthFinding => ({
+      .map((cause): ReportedFinding => ({
         ...cause,
         severity: errors.includes(cause.kind) ? 'error' : 'warning',
       })),

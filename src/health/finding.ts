@@ -1,23 +1,15 @@
-/** Something that a health rule has found. */
-export interface HealthFinding {
-  /** Public, and stable while the problem lasts. docs/health.md lists the kinds. */
-  readonly kind: string
-  /** An error fails the check. A warning does so only with `fail-on: warning`. */
-  readonly severity: 'error' | 'warning'
-  /** Their names, or URLs at `endpoints`. Empty for the whole cluster. */
-  readonly members: readonly string[]
-  /** What is wrong and where, as a clause. */
-  readonly cause: string
-  /** The figures that show it. */
-  readonly evidence?: string
-  /** What to do, as a clause. Empty if `cause` includes that. */
-  readonly next: string
-  /** It is the reason for other errors, so a failed check gives this advice instead of theirs. */
-  readonly isRootCause?: boolean
+import type { HealthKind } from './kind.js'
+import type { HealthFinding as ReportedFinding } from './reported-finding.js'
+
+/** A finding as reports have it. Its kind is any string, because later releases add kinds. */
+export type { ReportedFinding }
+
+export interface HealthFinding extends ReportedFinding {
+  readonly kind: HealthKind
 }
 
-export const causeWithEvidence = ({ cause, evidence }: HealthFinding): string =>
+export const causeWithEvidence = ({ cause, evidence }: ReportedFinding): string =>
   evidence ? `${cause} (${evidence})` : cause
 
-export const findingMessage = (finding: HealthFinding): string =>
+export const findingMessage = (finding: ReportedFinding): string =>
   [causeWithEvidence(finding), finding.next].filter(Boolean).join(': ')

@@ -3,6 +3,7 @@
  * tell a current problem from an old one. The difference between two readings, the window, can.
  */
 import type { MetricsRead } from '../etcd/api/vital-signs.js'
+import type { HealthKind } from './kind.js'
 import {
   type CheckedMember,
   type HealthRule,
@@ -23,7 +24,7 @@ export const MINUTE_MS = 60_000
 export const metricsRule = (rule: Omit<MemberRule<MetricsSignal>, 'signal'>): HealthRule =>
   memberRule({ ...rule, signal: ({ metrics }) => metrics })
 
-export const withoutMetrics = (kind: string, subject: string, input: RuleInput): readonly Unchecked[] =>
+export const withoutMetrics = (kind: HealthKind, subject: string, input: RuleInput): readonly Unchecked[] =>
   uncheckedWithoutSignal({ kind, subject, signal: ({ metrics }) => metrics }, input)
 
 /** Checks whether there has been an event every `everyMs`, on average since the member's start. */

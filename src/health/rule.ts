@@ -1,6 +1,7 @@
 import { groupBy } from '../cluster/group-by.js'
 import type { Answer } from '../cluster/status/answers.js'
 import type { HealthFinding } from './finding.js'
+import type { HealthKind } from './kind.js'
 import type { HealthSignals, MemberSignals } from './signals.js'
 import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'
 
@@ -19,7 +20,7 @@ export interface RuleInput extends Omit<HealthSignals, 'members'> {
 /** One row of the table in rules.ts. Its functions are pure. */
 export interface HealthRule {
   /** The `kind` of its findings, or of the most common ones. */
-  readonly kind: string
+  readonly kind: HealthKind
   /** The condition that it checks, for the summary page. */
   readonly title: string
   /** False if the run has not requested its signals. Absent: it always applies. */
@@ -78,7 +79,7 @@ export const uncheckedWithoutSignal = (
 }
 
 export const clusterErrors = (
-  kind: string,
+  kind: HealthKind,
   causes: readonly string[],
   next: string,
 ): readonly HealthFinding[] => causes.map((cause) => ({ kind, severity: 'error', members: [], cause, next }))

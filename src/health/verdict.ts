@@ -2,7 +2,8 @@ import { groupBy } from '../cluster/group-by.js'
 import type { AlarmEntry, MemberListed, EndpointAnswers, StatusEntry } from '../cluster/status/answers.js'
 import type { Divergence } from '../cluster/status/divergence.js'
 import type { AtOdds } from '../cluster/status/raft-members.js'
-import type { HealthFinding } from './finding.js'
+import type { HealthFinding, ReportedFinding } from './finding.js'
+import type { HealthKind } from './kind.js'
 
 /**
  * `reads`: the median of several linearizable reads on an open connection. `batch`: their mean, with a share
@@ -43,7 +44,7 @@ export interface EndpointHealth {
 
 /** A finding with the severity `error`, as the failure and the report list it. */
 export interface HealthProblem {
-  readonly kind: string
+  readonly kind: HealthKind
   /** One sentence without full stop. */
   readonly text: string
 }
@@ -97,14 +98,16 @@ export interface RuleResult {
   readonly result: 'passed' | 'warning' | 'error' | 'not checked'
 }
 
-export type HealthVerdict = ReportedState & RulesVerdict
+export interface HealthVerdict extends ReportedState, RulesVerdict {
+  readonly findings: readonly HealthFinding[]
+}
 
 /** The result of all health rules. */
 export interface RulesVerdict {
   readonly healthy: boolean
   /** Every reason why the cluster is not healthy; empty when healthy. */
   readonly problems: readonly HealthProblem[]
-  readonly findings: readonly HealthFinding[]
+  readonly findings: readonly ReportedFinding[]
   readonly rules: readonly RuleResult[]
   /** Remarks that are not findings; absent if there are none. */
   readonly notes?: readonly string[]

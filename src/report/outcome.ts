@@ -6,6 +6,7 @@ import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll/phase.
 import type { Defragmented } from '../cluster/sizes.js'
 import type { Diagnosis } from '../cluster/status/diagnosis.js'
 import type { ReportedFailure } from '../failure.js'
+import type { ReportedFinding } from '../health/finding.js'
 import type { Readings } from '../health/status.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import type { ShownPlan } from '../plan/plan.js'
@@ -91,7 +92,7 @@ export interface RunResults {
   /** The result of `diagnose`. */
   readonly diagnosis?: Diagnosis | undefined
   /** The output `findings` of `diagnose`, which records no verdict. */
-  readonly findings?: HealthVerdict['findings'] | undefined
+  readonly findings?: readonly ReportedFinding[] | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
   /** The stages that `deploy` or `defrag` has applied. A second `plan` lacks the earlier ones. */

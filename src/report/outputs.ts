@@ -1,7 +1,7 @@
 import { ageAt } from '../cluster/data/snapshots.js'
 import { isPlanOnly, judgesHealth } from '../cluster/operations.js'
 import { failureText } from '../failure.js'
-import { findingMessage, type HealthFinding } from '../health/finding.js'
+import { findingMessage, type ReportedFinding } from '../health/finding.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
@@ -112,7 +112,7 @@ const restoreOutputs = (outcome: Outcome) => {
 }
 
 /** Each member gets its own entry, so that its alert does not change when another member recovers. */
-const findingEntries = (finding: HealthFinding) => {
+const findingEntries = (finding: ReportedFinding) => {
   const { kind, severity, members } = finding
   return (members.length > 0 ? members : ['']).map((member) => ({
     kind,

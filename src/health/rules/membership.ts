@@ -29,7 +29,7 @@ export const RAFT_MEMBERS: HealthRule = {
   applies: ({ atOdds, from }) => atOdds !== undefined || from !== 'hosts',
   evaluate: ({ atOdds = [] }) =>
     atOdds.flatMap(({ member, works, says }): HealthFinding | [] => {
-      const finding = { kind: 'raft', members: [member], cause: `${member} ${says}` }
+      const finding = { kind: 'raft', members: [member], cause: `${member} ${says}` } as const
       if (works === 'no') return { ...finding, severity: 'error', next: OLD_MEMBERS_ADVICE }
       const next = 'to prevent that, run deploy before you restart it'
       return works === 'until-restart' ? { ...finding, severity: 'warning', next } : []

@@ -14,6 +14,7 @@ import {
   SLOW_LOGIN_ADVICE,
 } from '../advice.js'
 import type { HealthFinding } from '../finding.js'
+import type { HealthKind } from '../kind.js'
 import { isUnasked, type MetricsAnswers } from '../metrics-port.js'
 import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
 import { ALARM_PREFIX, healthError, withoutStatus } from '../state.js'
@@ -147,7 +148,7 @@ const isStatusLoginSlow = (reason: string): boolean =>
 /** TLS errors of Go (crypto/tls, crypto/x509), and the kernel's error when etcd aborts a handshake. */
 const TLS_ERROR = /(?:tls|x509): |connection reset by peer/
 
-export const problemKindOfError = (message: string, otherwise: string): string => {
+export const problemKindOfError = (message: string, otherwise: HealthKind): HealthKind => {
   if (authenticationRefusal(message) !== undefined) return 'authentication'
   return TLS_ERROR.test(message) ? 'tls' : otherwise
 }
