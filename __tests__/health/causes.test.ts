@@ -6,6 +6,8 @@ import type { HealthKind } from '../../src/health/kind.js'
 import { HEALTH_RULES } from '../../src/health/rules.js'
 import { examined, holding, type Illness, MIB, QUICK } from '../cluster/examination.fixture.js'
 import { diagnosisOn } from './diagnosis.fixture.js'
+import { withAlarms } from '../cluster/answers.fixture.js'
+import { verdictOn } from './signals.fixture.js'
 
 const syncs = (window: Partial<Latency>, sinceStart: Partial<Latency> = {}) => ({
   logSyncs: { window: { ...QUICK, ...window }, sinceStart: { ...QUICK, ...sinceStart } },
@@ -164,7 +166,7 @@ it.each([...new Set(HEALTH_RULES.map(({ kind }) => kind))])(
 )
 
 it('lists an outage and an alarm once, and adds its own causes to the findings output', () => {
-  const health = [found('down'), found('alarm', 'c has raised the alarm NOSPACE')]
+  const health = [found('down'), ...verdictOn({}, withAlarms({ memberId: '', alarm: 'NOSPACE' })).findings]
   const diagnosis = findCauses(
     examined({ one: { role: 'down' }, alarms: ['NOSPACE'], database: holding(2000, 0) }),
     health,

@@ -1,14 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import {
-  cannotBeJudged,
-  distinctProblems,
-  healthAdvice,
-  HOST_MAY_BE_OFF,
-  firstDownEndpoint,
-} from '../../src/health/advice.js'
+import { cannotBeJudged, distinctProblems, healthAdvice, firstDownEndpoint } from '../../src/health/advice.js'
 import type { HealthKind } from '../../src/health/kind.js'
 import { problemKindOfError } from '../../src/health/rules/serving.js'
-import type { EndpointHealth, HealthVerdict } from '../../src/health/verdict.js'
+import type { EndpointHealth, HealthProblem, HealthVerdict } from '../../src/health/verdict.js'
 import { verdictOn } from './signals.fixture.js'
 
 const well: EndpointHealth = {
@@ -99,16 +93,14 @@ describe('advice on an unhealthy cluster', () => {
   ])('%s', (_, given, context, says) => expect(healthAdvice(given, context)).toContain(says))
 
   it('sends nobody to the journal of a host that may be off', () => {
-    const adviceOn = (...texts: readonly string[]) =>
-      healthAdvice(
-        { ...verdict([], ill(DOWN)), problems: texts.map((text) => ({ kind: 'down', text })) },
-        hosts,
-      )
-    const off = `etcd-2 is unhealthy: ${DOWN} (its own host could not query it; ${HOST_MAY_BE_OFF})`
+    const adviceOn = (...problems: readonly HealthProblem[]) =>
+      healthAdvice({ ...verdict([], ill(DOWN)), problems }, hosts)
+    const down = { kind: 'down', text: DOWN } as const
+    const off = { ...down, symptom: 'host-unreachable' } as const
     expect(adviceOn(off)).toBe(
       'check that each host that could not run the check is powered on and reachable',
     )
-    expect(adviceOn(off, DOWN)).toBe(
+    expect(adviceOn(off, down)).toBe(
       `${adviceOn(off)}; check systemctl status and journalctl of the other members named here`,
     )
   })

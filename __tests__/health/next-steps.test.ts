@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
-import { healthAdvice } from '../../src/health/advice.js'
+import { healthAdvice, healthNextStep } from '../../src/health/advice.js'
 import { evaluateHealth } from '../../src/health/evaluate.js'
 import { NO_SESSION } from '../../src/health/metrics-port.js'
+import { reportedVerdict } from '../../src/health/verdict.js'
 import {
   expected,
   failed,
@@ -37,7 +38,15 @@ it('mentions the firewall if the runner gets no answer from an endpoint', () => 
 })
 
 it('does not point to the journal of a host that a check without root cannot reach', () => {
-  const ports = [{ name: 'a', endpoint: 'port of a', report: failed(NO_SESSION), check: undefined }]
+  const ports = [
+    {
+      name: 'a',
+      endpoint: 'port of a',
+      report: failed(NO_SESSION),
+      check: undefined,
+      isHostUnreachable: true,
+    } as const,
+  ]
   expect(evaluateHealth({ from: 'metrics', ports, expected }).findings[0]?.next).toMatch(
     /^check that each host/,
   )
@@ -51,4 +60,28 @@ it('advises disarming the alarm of a removed member before deleting any history'
     next: expect.stringMatching(/run etcdctl alarm disarm; otherwise .*recover-space/),
   })
   expect(findingFor(IDS[0]!)?.next).toMatch(/^run operation: defrag/)
+})
+
+it('advises a run for the most serious problem, unless the advice warns against changes', () => {
+  const runFor = (verdict: ReturnType<typeof verdictOn>) =>
+    healthNextStep(verdict, { askedFrom: 'hosts' }).nextRun
+  const alarmed = (alarm: string) => verdictOn({}, withAlarms({ memberId: IDS[0]!, alarm }))
+  expect(runFor(alarmed('NOSPACE'))).toEqual({ set: { operation: 'defrag', 'recover-space': 'true' } })
+  expect(runFor(alarmed('CORRUPT'))).toBeNull()
+  expect(runFor(verdictOn({ expected: { ...expected, maxLatencyMs: 0 } }))).toEqual({
+    set: { operation: 'diagnose' },
+  })
+})
+
+it('reports only the released fields of findings', () => {
+  const answers = {
+    ...withStatus(1, { leader: '' }),
+    alarms: withAlarms({ memberId: '', alarm: 'NOSPACE' }).alarms,
+  }
+  const verdict = verdictOn({ expected: { ...expected, maxLatencyMs: 0 } }, answers)
+  const fieldsOf = ({ findings }: typeof verdict) => [...new Set(findings.flatMap(Object.keys))]
+  expect(fieldsOf(verdict)).toEqual(
+    expect.arrayContaining(['symptom', 'alarm', 'nextRun', 'nextInDiagnosis']),
+  )
+  expect(fieldsOf(reportedVerdict(verdict))).toEqual(['kind', 'severity', 'members', 'cause', 'next'])
 })

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import type { Member } from '../../src/cluster/member.js'
 import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
+import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { keepRecentReads } from '../../src/observe/cluster.js'
 import {
@@ -170,6 +171,11 @@ describe('probeHealth', () => {
       `${REFUSED}; its own host could not query it: the connection is lost; a firewall may close its client port to the other hosts, or the host is off`,
       REFUSED,
     ])
+    expect(
+      judgeClusterHealth(answers, { members: undefined, clusterId: '', maxLatencyMs: undefined })
+        .problems.filter(({ kind }) => kind === 'down')
+        .map(({ symptom }) => symptom),
+    ).toEqual(['host-unreachable', undefined])
   })
 })
 

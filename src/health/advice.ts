@@ -1,14 +1,15 @@
-import { alarmAdvice, describeAlarm } from '../cluster/status/alarms.js'
+import { alarmAdvice, describeAlarm, alarmStep } from '../cluster/status/alarms.js'
 import {
-  adviceOnAuthenticationError,
   type AlarmEntry,
   authenticationRefusal,
   isLockedOut,
+  stepOnAuthenticationError,
 } from '../cluster/status/answers.js'
-import { DIVERGED_NEXT } from '../cluster/status/divergence.js'
-import { OLD_MEMBERS_ADVICE } from '../cluster/status/raft-members.js'
+import { DIVERGED_STEP } from '../cluster/status/divergence.js'
+import { OLD_MEMBERS_STEP } from '../cluster/status/raft-members.js'
+import { type NextStep, runOf, joinSteps } from '../failure.js'
+import type { HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
-import { NO_SESSION } from './metrics-port.js'
 import { type HealthProblem, type HealthVerdict, type EndpointHealth, problemTexts } from './verdict.js'
 
 export interface RaisedAlarm extends AlarmEntry {
@@ -66,14 +67,13 @@ export const distinctProblems = (problems: readonly HealthProblem[]): readonly H
   return problems.filter((_, at) => !causes[at] || causes.indexOf(causes[at]) === at)
 }
 
-/** Ends the problem of a member that only other hosts could ask. */
-export const HOST_MAY_BE_OFF = 'a firewall may close its client port to the other hosts, or the host is off'
-
 /** Follows the name of a member in the problem of a login that timed out. */
 export const SLOW_LOGIN = 'did not finish the login in time'
 
 export const SLOW_LOGIN_ADVICE =
   'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run operation: diagnose; a client certificate instead of etcd-password needs no login'
+
+export const SLOW_LOGIN_STEP: NextStep = { next: SLOW_LOGIN_ADVICE, nextRun: runOf('diagnose') }
 
 export const CUT_OFF_ADVICE =
   'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
@@ -85,19 +85,21 @@ const NO_LEADER_ADVICE =
 export const adviceOnDownMembers = (
   problems: readonly HealthProblem[],
   askedFrom: AdviceContext['askedFrom'],
-): string => {
-  const down = problemTexts(problems.filter(({ kind }) => kind === 'down'))
-  if (down.length > 0 && down.every((text) => text.includes(SLOW_LOGIN))) return SLOW_LOGIN_ADVICE
-  const leaderless = problemTexts(problems).filter((text) => text.endsWith('sees no leader'))
+): NextStep => {
+  const down = problems.filter(({ kind }) => kind === 'down')
+  if (down.length > 0 && down.every(({ symptom }) => symptom === 'slow-login')) return SLOW_LOGIN_STEP
+  const leaderless = problems.filter(({ symptom }) => symptom === 'no-leader')
   // A member that reports this is running, so its service is not the problem.
-  if (down.length > 0 && leaderless.length >= down.length) return NO_LEADER_ADVICE
-  const areOff = down.map((text) => text.includes(HOST_MAY_BE_OFF) || text.includes(NO_SESSION))
+  if (down.length > 0 && leaderless.length >= down.length) return { next: NO_LEADER_ADVICE }
+  const areOff = down.map(({ symptom }) => symptom === 'host-unreachable')
   const onJournals = 'check systemctl status and journalctl of the'
   if (askedFrom === 'runner')
-    return `${onJournals} members named here, and check that their hosts are up and that no firewall blocks the client port`
-  if (!areOff.includes(true)) return `${onJournals} members named here`
+    return {
+      next: `${onJournals} members named here, and check that their hosts are up and that no firewall blocks the client port`,
+    }
+  if (!areOff.includes(true)) return { next: `${onJournals} members named here` }
   const onHosts = 'check that each host that could not run the check is powered on and reachable'
-  return areOff.includes(false) ? `${onHosts}; ${onJournals} other members named here` : onHosts
+  return { next: areOff.includes(false) ? `${onHosts}; ${onJournals} other members named here` : onHosts }
 }
 
 export const adviceOnTls = (askedFrom: AdviceContext['askedFrom']): string =>
@@ -105,35 +107,43 @@ export const adviceOnTls = (askedFrom: AdviceContext['askedFrom']): string =>
     ? 'check that ca-cert, client-cert and client-key belong to this cluster'
     : 'check the certificates in ca-dir of the members named here'
 
-export const DIAGNOSE_SLOWNESS = 'operation: diagnose shows whether a disk or the network is too slow'
+/** Advises `diagnose` for a slow disk or network. `around` puts that clause into a longer sentence. */
+export const diagnoseSlowness = (around = (clause: string): string => clause): HealthStep => ({
+  next: around('operation: diagnose shows whether a disk or the network is too slow'),
+  nextRun: runOf('diagnose'),
+  nextInDiagnosis: around('check the figures of the disks and the network in this diagnosis'),
+})
 
 /** Members can fail for different reasons, so each gets the advice on its own first root cause. */
-const rootCauseAdvice = ({ findings }: HealthVerdict): string => {
+const rootCauseAdvice = ({ findings }: HealthVerdict): NextStep => {
   const causes = findings.filter(({ isRootCause }) => isRootCause)
   const firstOf = (member: string) => causes.find(({ members }) => members.includes(member))
   const first = causes.filter(
     (cause, index) => index === 0 || cause.members.some((member) => firstOf(member) === cause),
   )
-  return [...new Set(first.map(({ next }) => next))].join('; ')
+  return joinSteps(first)
 }
 
-/** Returns advice on the most serious problem of an unhealthy verdict, as a clause. */
-export const healthAdvice = (verdict: HealthVerdict, { askedFrom }: AdviceContext): string => {
-  if (verdict.divergence !== undefined) return DIVERGED_NEXT
-  if (worksWithOldMembers(verdict)) return OLD_MEMBERS_ADVICE
+/** Returns advice on the most serious problem of an unhealthy verdict. */
+export const healthNextStep = (verdict: HealthVerdict, { askedFrom }: AdviceContext): NextStep => {
+  if (verdict.divergence !== undefined) return DIVERGED_STEP
+  if (worksWithOldMembers(verdict)) return OLD_MEMBERS_STEP
   const hasProblem = (kind: HealthKind): boolean => verdict.problems.some((problem) => problem.kind === kind)
   const alarms = raisedAlarms(verdict).map(({ alarm }) => alarm)
-  const onLogin = adviceOnAuthenticationError(problemTexts(verdict.problems).join('\n'))
+  const onLogin = stepOnAuthenticationError(problemTexts(verdict.problems).join('\n'))
   if (onLogin !== undefined) return onLogin
   const onRootCauses = rootCauseAdvice(verdict)
-  if (onRootCauses !== '') return onRootCauses
-  if (hasProblem('tls')) return adviceOnTls(askedFrom)
+  if (onRootCauses.next !== '') return onRootCauses
+  if (hasProblem('tls')) return { next: adviceOnTls(askedFrom) }
   if (firstDownEndpoint(verdict)) return adviceOnDownMembers(verdict.problems, askedFrom)
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
-  if (alarm !== undefined) return alarmAdvice(alarm)
-  const steps = verdict.findings.flatMap(({ severity, next }) => (severity === 'error' && next) || [])
-  return [...new Set(steps)].join('; ') || 'fix the problems named here'
+  if (alarm !== undefined) return alarmStep(alarm)
+  const steps = verdict.findings.filter(({ severity, next }) => severity === 'error' && next !== '')
+  return steps.length > 0 ? joinSteps(steps) : { next: 'fix the problems named here' }
 }
+
+export const healthAdvice = (verdict: HealthVerdict, context: AdviceContext): string =>
+  healthNextStep(verdict, context).next
 
 /** Warns of each alarm. The advice on how to clear it is long, so a run gives it once. */
 export const alarmWarnings = (verdict: HealthVerdict, lastAdvice: string): readonly string[] =>

@@ -17,7 +17,7 @@ import {
 } from '../cluster/status/diagnosis.js'
 import { count } from '../text.js'
 import { formatAge } from '../time/format.js'
-import { DIAGNOSE_SLOWNESS, CUT_OFF_ADVICE } from './advice.js'
+import { CUT_OFF_ADVICE } from './advice.js'
 import type { HealthFinding, ReportedFinding } from './finding.js'
 import { findingAmong } from './metrics.js'
 import { isWeighty, RECOVER } from './rules/database.js'
@@ -39,21 +39,21 @@ export const describePrefix = ({ prefix, isRest }: PrefixUsage): string =>
   prefix === '' ? `(${isRest ? 'other' : 'all'} keys)` : `${prefix}${isRest ? ' (the rest)' : ''}`
 
 /** Returns the kind under which `diagnose` lists a health finding. Some have an older, released name. */
-const diagnosisKind = ({ kind, cause }: HealthFinding): string => {
+const diagnosisKind = ({ kind, alarm }: HealthFinding): string => {
   if (kind === 'down') return 'member-down'
   if (kind === 'leader') return 'no-leader'
-  if (kind === 'alarm' && cause.includes('NOSPACE')) return 'database-full'
-  return kind === 'alarm' && cause.includes('CORRUPT') ? 'corrupt' : kind
+  if (alarm === 'NOSPACE') return 'database-full'
+  return alarm === 'CORRUPT' ? 'corrupt' : kind
 }
 
 const asCause = (finding: HealthFinding): Cause => {
-  const { members, cause, evidence = '', next } = finding
+  const { members, cause, evidence = '', next, nextInDiagnosis } = finding
   return {
     kind: diagnosisKind(finding),
     members,
     cause,
     evidence,
-    next: next.replace(DIAGNOSE_SLOWNESS, 'check the figures of the disks and the network in this diagnosis'),
+    next: nextInDiagnosis ?? next,
   }
 }
 

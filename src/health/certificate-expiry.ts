@@ -1,6 +1,7 @@
 /** When the certificates that the members use expire, and what renews them. */
 import type { MemberPems } from '../cluster/places.js'
 import type { TargetCertificates } from '../cluster/target.js'
+import { runOf } from '../failure.js'
 import { certificatesIn, latestReissue } from '../pki/certificate.js'
 import { byExpiry, type ChainExpiry, chainExpiry, daysUntil } from '../pki/expiry.js'
 import { DAY_MS } from '../pki/issue.js'
@@ -41,7 +42,7 @@ export const expiryProblem = (
     caChange,
   }: Pick<TargetCertificates, 'caPem' | 'issuerPem' | 'renewBeforeMs' | 'caChange'>,
   now: Date,
-): Pick<HealthFinding, 'cause' | 'next'> | undefined => {
+): Pick<HealthFinding, 'cause' | 'next' | 'nextRun'> | undefined => {
   const first = firstExpiry(pems)
   if (first === undefined) return undefined
   const days = daysUntil(first.notAfter, now)
@@ -76,6 +77,7 @@ export const expiryProblem = (
     ? {
         cause: `${what}, and they do not use the CA certificate in ca-cert yet`,
         next: 'run deploy, which installs it or lists the manual steps (docs/ca-rotation.md)',
+        nextRun: runOf('deploy'),
       }
     : {
         cause: `${what}, and their certificates with it`,

@@ -29,7 +29,11 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   return {
     healthy: errors.length === 0 && state.endpoints.every(({ healthy }) => healthy),
     ...state,
-    problems: errors.map((error) => ({ kind: error.kind, text: causeWithEvidence(error) })),
+    problems: errors.map((error) => ({
+      kind: error.kind,
+      text: causeWithEvidence(error),
+      ...(error.symptom && { symptom: error.symptom }),
+    })),
     findings,
     rules: results.map(({ rule: { kind, title }, ...found }) => ({
       kind,

@@ -41,6 +41,8 @@ export interface MetricsAnswers {
   readonly report: Answer<SelfReport>
   /** Undefined without a report, and for a release that has no harmless check. */
   readonly check: SelfCheck | undefined
+  /** True if there is no SSH connection to its host. */
+  readonly isHostUnreachable?: true
 }
 
 /** The reasons why a member's metrics port cannot be asked. They say nothing about the member. */

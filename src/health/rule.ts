@@ -1,6 +1,6 @@
 import { groupBy } from '../cluster/group-by.js'
 import type { Answer } from '../cluster/status/answers.js'
-import type { HealthFinding } from './finding.js'
+import type { HealthFinding, HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
 import type { HealthSignals, MemberSignals } from './signals.js'
 import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'
@@ -81,8 +81,9 @@ export const uncheckedWithoutSignal = (
 export const clusterErrors = (
   kind: HealthKind,
   causes: readonly string[],
-  next: string,
-): readonly HealthFinding[] => causes.map((cause) => ({ kind, severity: 'error', members: [], cause, next }))
+  step: HealthStep,
+): readonly HealthFinding[] =>
+  causes.map((cause) => ({ kind, severity: 'error', members: [], cause, ...step }))
 
 /** A rule about the cluster as a whole must not pass merely because nobody answers. */
 export const uncheckedIfSilent = (

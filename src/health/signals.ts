@@ -11,6 +11,7 @@ import type { PeerReport } from '../cluster/status/peer-links.js'
 import type { AtOdds } from '../cluster/status/raft-members.js'
 import type { TargetCertificates } from '../cluster/target.js'
 import type { MetricsRead, RaftTimeouts } from '../etcd/api/vital-signs.js'
+import type { NextStep } from '../failure.js'
 import type { HostSignals } from './host-signals.js'
 import type { ReadLatency } from './latency.js'
 import type { MetricsAnswers } from './metrics-port.js'
@@ -55,7 +56,7 @@ export interface DetailSignals {
   readonly data?: { readonly divergence?: Divergence; readonly unknown?: string } | undefined
   readonly atOdds?: readonly AtOdds[] | undefined
   readonly links?: readonly PeerReport[] | undefined
-  readonly unfinishedRestore?: { readonly why: string; readonly next: string } | undefined
+  readonly unfinishedRestore?: (NextStep & { readonly why: string }) | undefined
 }
 
 /** What the rules need to know about the run. */

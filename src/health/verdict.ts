@@ -2,7 +2,7 @@ import { groupBy } from '../cluster/group-by.js'
 import type { AlarmEntry, MemberListed, EndpointAnswers, StatusEntry } from '../cluster/status/answers.js'
 import type { Divergence } from '../cluster/status/divergence.js'
 import type { AtOdds } from '../cluster/status/raft-members.js'
-import type { HealthFinding, ReportedFinding } from './finding.js'
+import { type HealthFinding, type ReportedFinding, type Symptom, withoutUnreportedFields } from './finding.js'
 import type { HealthKind } from './kind.js'
 
 /**
@@ -47,6 +47,7 @@ export interface HealthProblem {
   readonly kind: HealthKind
   /** One sentence without full stop. */
   readonly text: string
+  readonly symptom?: Symptom
 }
 
 export const problemTexts = (problems: readonly HealthProblem[]): readonly string[] =>
@@ -101,6 +102,11 @@ export interface RuleResult {
 export interface HealthVerdict extends ReportedState, RulesVerdict {
   readonly findings: readonly HealthFinding[]
 }
+
+export const reportedVerdict = (verdict: HealthVerdict): HealthVerdict => ({
+  ...verdict,
+  findings: verdict.findings.map(withoutUnreportedFields),
+})
 
 /** The result of all health rules. */
 export interface RulesVerdict {

@@ -2,6 +2,7 @@ import { type Ci, STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
 import { isOperationWord } from '../cluster/operations.js'
 import { type Failure, failureFacts } from '../failure.js'
+import { reportedVerdict } from '../health/verdict.js'
 import type { RunLock } from '../host/lock.js'
 import type { Inputs } from '../inputs/read.js'
 import type { Outcome, RunResults } from '../report/outcome.js'
@@ -155,6 +156,7 @@ export const outcomeOf = ({
   operation: isOperationWord(operation) ? operation : 'deploy',
   ...(clusterName !== undefined && { clusterName }),
   healthy: failure === undefined && run?.progress.verdict?.healthy === true,
+  ...(run?.progress.verdict && { verdict: reportedVerdict(run.progress.verdict) }),
   destroy: run?.inputs.desired.destroy,
   failure: failure === undefined ? undefined : failureFacts(failure),
   service: failure === undefined ? undefined : run?.progress.service,

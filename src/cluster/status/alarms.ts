@@ -1,12 +1,12 @@
+import { type NextStep, runOf } from '../../failure.js'
 import type { AlarmEntry } from './answers.js'
-import { DIVERGED_NEXT } from './divergence.js'
+import { DIVERGED_STEP } from './divergence.js'
 
-interface AlarmTexts {
+interface AlarmTexts extends NextStep {
   /** The meaning of the alarm, as a clause. */
   readonly meaning: string
   /** The meaning if the alarm names no member. */
   readonly meaningWithoutMember?: string
-  readonly next: string
 }
 
 /**
@@ -21,11 +21,12 @@ const ALARM_TEXTS: Readonly<Record<string, AlarmTexts>> = {
       'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
       'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
       'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
+    nextRun: runOf('defrag', { 'recover-space': 'true' }),
   },
   CORRUPT: {
     meaning: 'its data differs from that of the other members',
     meaningWithoutMember: 'the data of its members differs, and etcd does not know which copy is right',
-    next: DIVERGED_NEXT,
+    ...DIVERGED_STEP,
   },
 }
 
@@ -42,6 +43,11 @@ export const describeAlarm = (entry: AlarmEntry): string =>
 export const alarmAdvice = (alarm: string): string =>
   ALARM_TEXTS[alarm]?.next ??
   'check the journal of that member, and run etcdctl alarm disarm once the cause is gone'
+
+export const alarmStep = (alarm: string): NextStep => ({
+  next: alarmAdvice(alarm),
+  nextRun: ALARM_TEXTS[alarm]?.nextRun,
+})
 
 /**
  * Parses the alarms in the errors of members' statuses. Every member reports the alarms of all, so the result

@@ -21,6 +21,8 @@ export interface HealthEntry {
   readonly cause: string
   /** The step before the read that failed, if known. Older releases of etcdctl do not always log it. */
   readonly failedAt?: 'connection' | 'login' | undefined
+  /** True if only other hosts could ask, because the member's own host could not run the check. */
+  readonly isHostUnreachable?: true
 }
 
 /** The error of etcd's client for any timeout. */

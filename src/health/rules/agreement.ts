@@ -1,6 +1,6 @@
 import { groupBy } from '../../cluster/group-by.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
-import { DIAGNOSE_SLOWNESS, CUT_OFF_ADVICE } from '../advice.js'
+import { CUT_OFF_ADVICE, diagnoseSlowness } from '../advice.js'
 import type { HealthFinding } from '../finding.js'
 import { clusterErrors, type HealthRule, type RuleInput, uncheckedIfSilent } from '../rule.js'
 import { withoutStatus } from '../state.js'
@@ -20,7 +20,7 @@ export const ONE_CLUSTER: HealthRule = {
         ...split,
         ...(isWrong ? [`this is cluster ${actual || 'unclear'}, expected cluster ${expected}`] : []),
       ],
-      'list the members of one cluster, and check expect-cluster-id',
+      { next: 'list the members of one cluster, and check expect-cluster-id' },
     )
   },
   unchecked: (input) =>
@@ -35,7 +35,9 @@ export const ONE_LEADER: HealthRule = {
   evaluate: (input) => {
     const { answers, state, members } = input
     if (!answers)
-      return clusterErrors('leader', claimedLeaderProblems(state), 'list all members of one cluster in hosts')
+      return clusterErrors('leader', claimedLeaderProblems(state), {
+        next: 'list all members of one cluster in hosts',
+      })
     const leaderless = answers.endpoints.flatMap((from, index): HealthFinding | [] =>
       from.status.ok && from.status.value.leader === ''
         ? {
@@ -43,6 +45,7 @@ export const ONE_LEADER: HealthRule = {
             severity: 'error',
             members: [members[index]!.name],
             cause: `${describeEndpoint(from)} sees no leader`,
+            symptom: 'no-leader',
             next: state.endpoints.some(({ isLeader }) => isLeader)
               ? CUT_OFF_ADVICE
               : 'start the members that are down, and check the peer port between the others',
@@ -61,9 +64,9 @@ export const ONE_LEADER: HealthRule = {
       ...clusterErrors(
         'leader',
         [...differ('do not agree on a leader', 'leader'), ...unlisted],
-        DIAGNOSE_SLOWNESS,
+        diagnoseSlowness(),
       ),
-      ...clusterErrors('term', differ('disagree on the raft term', 'raftTerm'), DIAGNOSE_SLOWNESS),
+      ...clusterErrors('term', differ('disagree on the raft term', 'raftTerm'), diagnoseSlowness()),
     ]
   },
   unchecked: (input) => [

@@ -1,4 +1,4 @@
-import { alarmAdvice, describeAlarm } from '../../cluster/status/alarms.js'
+import { alarmAdvice, describeAlarm, alarmStep } from '../../cluster/status/alarms.js'
 import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
 import { type HealthRule, uncheckedIfSilent } from '../rule.js'
 
@@ -14,10 +14,12 @@ export const NO_ALARM: HealthRule = {
         entry.memberId !== '' && health.memberId === entry.memberId ? name : [],
       ),
       cause: `${describeAlarmRaiser(entry, state.members)} has raised ${describeAlarm(entry)}`,
-      next:
-        entry.alarm === 'NOSPACE' && isOfRemovedMember(entry, state.members)
-          ? `if the remaining databases are below their quota, run etcdctl alarm disarm; otherwise ${alarmAdvice(entry.alarm)}`
-          : alarmAdvice(entry.alarm),
+      alarm: entry.alarm,
+      ...alarmStep(entry.alarm),
+      ...(entry.alarm === 'NOSPACE' &&
+        isOfRemovedMember(entry, state.members) && {
+          next: `if the remaining databases are below their quota, run etcdctl alarm disarm; otherwise ${alarmAdvice(entry.alarm)}`,
+        }),
     })),
   unchecked: (input) => {
     const answering = (input.ports ?? []).filter(({ report }) => report.ok)

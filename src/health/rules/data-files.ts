@@ -1,4 +1,5 @@
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
+import { type NextStep, runOf } from '../../failure.js'
 import { hostSignal, type LostFile } from '../host-signals.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
 
@@ -22,7 +23,7 @@ export const DATA_FILES_IN_PLACE = memberRule({
           members: [member.name],
           cause: `${member.name} is still running, but would not find its ${what} after a restart`,
           evidence: examples.map(describeLostFile).join(', '),
-          next: lostFilesAdvice(member, input),
+          ...lostFilesAdvice(member, input),
           isRootCause: true,
         }
       }),
@@ -40,12 +41,12 @@ const knownLostFiles = (member: CheckedMember): readonly LostFile[] => {
  * The database is repaired before any backup of it, because older releases open the file by its path to send
  * a snapshot (bbolt tx.go, WriteTo).
  */
-const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): string => {
+const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): NextStep => {
   const { name } = member
   const lost = knownLostFiles(member)
   const keep = `do not stop or restart ${name}`
   if (lost.every(({ movedTo }) => movedTo !== undefined))
-    return `${keep} before you have moved the files back with mv`
+    return { next: `${keep} before you have moved the files back with mv`, nextRun: null }
   const voters = members.filter(({ health }) => !health.isLearner)
   const serving = voters.filter(({ health }) => !health.down)
   const process = hostSignal(member, 'process')
@@ -55,13 +56,17 @@ const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): string 
     const operation = `operation: defrag${faultTolerance(voters.length) === 0 ? ' with allow-downtime: true' : ''}`
     // The operation needs all members, and cannot inspect the files of a container.
     const isSupported = service !== undefined && serving.length === voters.length
-    return `${keep}; run ${isSupported ? operation : 'etcdctl defrag against it'}, which writes the database file again`
+    return {
+      next: `${keep}; run ${isSupported ? operation : 'etcdctl defrag against it'}, which writes the database file again`,
+      nextRun: null,
+    }
   }
   if (serving.filter((other) => knownLostFiles(other).length === 0).length < quorumOf(voters.length))
-    return adviceWithoutIntactQuorum(serving)
-  return service
+    return { next: adviceWithoutIntactQuorum(serving), nextRun: null }
+  const next = service
     ? `run operation: backup, then systemctl stop ${service} on ${name}, and then operation: deploy, which replaces the member`
     : `run operation: backup, and then replace ${name} with the tool that manages its container`
+  return { next, nextRun: runOf('backup') }
 }
 
 const adviceWithoutIntactQuorum = (serving: readonly CheckedMember[]): string => {

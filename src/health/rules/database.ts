@@ -1,4 +1,5 @@
 import { ANY_GAIN, isNearQuota, shortSize } from '../../cluster/sizes.js'
+import { runOf } from '../../failure.js'
 import type { HealthFinding } from '../finding.js'
 import { findingAmong, withoutMetrics } from '../metrics.js'
 import type { HealthRule, RuleInput } from '../rule.js'
@@ -45,6 +46,7 @@ export const ROOM_IN_DATABASE: HealthRule = {
         members: [name],
         cause: `the database of ${name} is at ${percent} % of its quota of ${(quota / MIB).toFixed(0)} MiB; when it is full, the cluster accepts no writes`,
         next: 'operation: diagnose shows what fills it, and what helps',
+        nextRun: runOf('diagnose'),
       }
     }),
   unchecked: (input) =>
@@ -85,9 +87,12 @@ export const FEW_FREE_PAGES: HealthRule = {
           kind: 'free-pages',
           severity: 'warning',
           cause: `free pages fill the database of ${names}: etcd never makes its file smaller`,
-          next: hasSpaceAlarm(input)
-            ? RECOVER
-            : `run operation: defrag${meetsDefault ? '' : ` with defrag-threshold: ${ANY_GAIN}`}`,
+          ...(hasSpaceAlarm(input)
+            ? { next: RECOVER, nextRun: runOf('defrag', { 'recover-space': 'true' }) }
+            : {
+                next: `run operation: defrag${meetsDefault ? '' : ` with defrag-threshold: ${ANY_GAIN}`}`,
+                nextRun: runOf('defrag', meetsDefault ? {} : { 'defrag-threshold': ANY_GAIN }),
+              }),
         }
       },
     ),

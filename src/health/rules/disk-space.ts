@@ -1,5 +1,6 @@
 import { isWithin } from '../../cluster/places.js'
 import { shortSize } from '../../cluster/sizes.js'
+import { type NextStep, runOf } from '../../failure.js'
 import { count } from '../../text.js'
 import { type DiskSignals, hostSignal } from '../host-signals.js'
 import { type CheckedMember, memberRule } from '../rule.js'
@@ -14,10 +15,9 @@ const LOW_SHARE = 0.1
 const LOW_BYTES = 2 * 1024 ** 3
 const LOW_INODES = 10_000
 
-interface DiskProblem {
+interface DiskProblem extends NextStep {
   readonly condition: string
   readonly evidence: string
-  readonly next: string
   /** It can make etcd exit now. */
   readonly isFatal: boolean
 }
@@ -43,7 +43,7 @@ export const ROOM_ON_DISK = memberRule({
                 isWithin(path, outer.path) && outer.condition === condition && outer.isFatal === isFatal,
             ),
       )
-      return distinct.map(({ condition, evidence, next, isFatal }) => {
+      return distinct.map(({ condition, evidence, next, nextRun, isFatal }) => {
         const crashed = isFatal ? crashedServiceOf(member) : undefined
         return {
           severity: crashed ? 'error' : 'warning',
@@ -51,6 +51,7 @@ export const ROOM_ON_DISK = memberRule({
           cause: `the disk of ${member.name} ${condition}, and etcd stops when it cannot write`,
           evidence,
           next: crashed ? `${next}; then run systemctl restart ${crashed} there` : next,
+          nextRun,
           ...(crashed && { isRootCause: true }),
         }
       })
@@ -88,6 +89,7 @@ const lackOfBytes = (
     condition: 'is nearly full',
     evidence: `${shortSize(freeBytes)} are free in ${path}${need}`,
     next: `free up space on ${name} (operation: snapshots lists snapshots and old data)`,
+    nextRun: runOf('snapshots'),
     isFatal,
   }
 }

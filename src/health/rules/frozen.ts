@@ -1,3 +1,4 @@
+import { runOf } from '../../failure.js'
 import { singleQuoted } from '../../text.js'
 import { hostSignal, type ProcessSignals } from '../host-signals.js'
 import { memberRule } from '../rule.js'
@@ -23,6 +24,7 @@ export const NOT_FROZEN = memberRule({
         next: signal.serviceName
           ? `run operation: restart, or resume the process with ${byHand}`
           : `unpause or restart its container, or resume the process with ${byHand}`,
+        nextRun: signal.serviceName ? runOf('restart') : undefined,
         isRootCause: true,
       }
     }),

@@ -1,4 +1,4 @@
-import { DIAGNOSE_SLOWNESS } from '../advice.js'
+import { diagnoseSlowness } from '../advice.js'
 import { latencyOverhead } from '../latency.js'
 import type { HealthRule } from '../rule.js'
 import { describeEndpoint, type EndpointHealth } from '../verdict.js'
@@ -21,6 +21,6 @@ export const WITHIN_MAX_LATENCY: HealthRule = {
         severity: 'error',
         members: [name],
         cause: `${describeEndpoint(health)} took ${describeLatency(health)}, longer than the limit of ${maxLatencyMs}ms`,
-        next: DIAGNOSE_SLOWNESS,
+        ...diagnoseSlowness(),
       })),
 }

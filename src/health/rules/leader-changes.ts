@@ -1,6 +1,6 @@
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
-import { DIAGNOSE_SLOWNESS } from '../advice.js'
+import { diagnoseSlowness } from '../advice.js'
 import { findingAmong, isFrequent, metricsRule, MINUTE_MS, type MeasuredMember } from '../metrics.js'
 import type { HealthRule } from '../rule.js'
 
@@ -30,12 +30,18 @@ export const STABLE_LEADER: HealthRule = metricsRule({
       },
       (names, ill) => ({
         severity: 'warning',
-        cause: 'the leader changes, and writes wait during each election',
-        next: `${ON_TRANSFERS}; for the others, ${DIAGNOSE_SLOWNESS}; a longer --election-timeout in etcd-args outlasts short pauses`,
-        ...(members.some((other) => ill.every((one) => hasSeenFewer(other, one))) && {
-          cause: `${names} keeps losing contact with the leader, and other members do not`,
-          next: 'check that host for pauses, and its network for packet loss and a wrong MTU',
-        }),
+        ...(members.some((other) => ill.every((one) => hasSeenFewer(other, one)))
+          ? {
+              cause: `${names} keeps losing contact with the leader, and other members do not`,
+              next: 'check that host for pauses, and its network for packet loss and a wrong MTU',
+            }
+          : {
+              cause: 'the leader changes, and writes wait during each election',
+              ...diagnoseSlowness(
+                (clause) =>
+                  `${ON_TRANSFERS}; for the others, ${clause}; a longer --election-timeout in etcd-args outlasts short pauses`,
+              ),
+            }),
       }),
     ),
 })

@@ -1,6 +1,7 @@
 import { hasPeerUrl } from '../../cluster/member.js'
 import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/status/answers.js'
-import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
+import { OLD_MEMBERS_STEP } from '../../cluster/status/raft-members.js'
+import { runOf } from '../../failure.js'
 import type { HealthFinding } from '../finding.js'
 import type { MetricsAnswers } from '../metrics-port.js'
 import { clusterErrors, type HealthRule, uncheckedIfSilent } from '../rule.js'
@@ -14,7 +15,10 @@ export const MEMBERSHIP: HealthRule = {
     clusterErrors(
       'members',
       answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports),
-      'if hosts lists the right members, operation: plan shows how a deploy repairs the member list',
+      {
+        next: 'if hosts lists the right members, operation: plan shows how a deploy repairs the member list',
+        nextRun: runOf('plan'),
+      },
     ),
   unchecked: (input) =>
     input.ports
@@ -30,9 +34,11 @@ export const RAFT_MEMBERS: HealthRule = {
   evaluate: ({ atOdds = [] }) =>
     atOdds.flatMap(({ member, works, says }): HealthFinding | [] => {
       const finding = { kind: 'raft', members: [member], cause: `${member} ${says}` } as const
-      if (works === 'no') return { ...finding, severity: 'error', next: OLD_MEMBERS_ADVICE }
+      if (works === 'no') return { ...finding, severity: 'error', ...OLD_MEMBERS_STEP }
       const next = 'to prevent that, run deploy before you restart it'
-      return works === 'until-restart' ? { ...finding, severity: 'warning', next } : []
+      return works === 'until-restart'
+        ? { ...finding, severity: 'warning', next, nextRun: runOf('deploy') }
+        : []
     }),
   unchecked: ({ atOdds }) => (atOdds ? [] : [{ kind: 'raft', text: 'whether raft uses the listed members' }]),
 }

@@ -1,5 +1,5 @@
 import { authenticationRefusal } from '../../cluster/status/answers.js'
-import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../../cluster/status/divergence.js'
+import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
 import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
 import { withoutStatus } from '../state.js'
 
@@ -11,7 +11,7 @@ export const SAME_DATA: HealthRule = {
     clusterErrors(
       'data',
       data?.divergence ? [`${DIVERGED}: ${describeDivergence(data.divergence)}`] : [],
-      DIVERGED_NEXT,
+      DIVERGED_STEP,
     ),
   unchecked: ({ answers, ports, data, members }) => {
     const text = 'whether the members hold the same data'

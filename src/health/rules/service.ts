@@ -1,4 +1,5 @@
 /** The rules on a member's systemd service. */
+import { type NextStep, runOf, stepIn } from '../../failure.js'
 import { count, singleQuoted } from '../../text.js'
 import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals, type BootSignals } from '../host-signals.js'
 import { memberRule, type RuleInput } from '../rule.js'
@@ -20,7 +21,7 @@ export const SERVICE_RUNNING = memberRule({
         severity: 'error',
         members: [name],
         cause: stoppedCause(name, service),
-        next: input.unfinishedRestore?.next ?? stoppedAdvice(name, service, input),
+        ...(stepIn(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
         isRootCause: true,
       })),
 })
@@ -29,7 +30,11 @@ export const SERVICE_RUNNING = memberRule({
 const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput): boolean =>
   activeState === 'activating' && members.some(({ health }) => health.healthy)
 
-/** A manual start resets the counter, so any start with restarts on record follows a crash. */
+/**
+ * A manual start resets the counter, so any start with restarts on record follows a crash. `hasCrashed` needs
+ * two restarts, because it decides whether a member is blamed at all: in a cold start of the cluster, a member
+ * can be restarted once while it waits for a quorum. This only chooses the words for a member that is blamed.
+ */
 const isDownAfterCrash = (service: ServiceSignals): boolean =>
   hasCrashed(service) || (service.activeState === 'activating' && service.restarts > 0)
 
@@ -49,18 +54,26 @@ const stoppedCause = (member: string, service: ServiceSignals): string => {
   return service.result.startsWith('start-limit') ? `${why}, and has reached systemd's start limit` : why
 }
 
-const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleInput): string => {
+const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleInput): NextStep => {
   const { name, loadState } = service
   // Started by hand, the etcd of a host that is not a member would only exit.
   const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member)
-  if (loadState === 'not-found' || isUnlisted) return 'operation: plan shows what a deploy would do'
-  if (loadState === 'masked') return `run systemctl unmask ${name} and systemctl start ${name} on ${member}`
+  if (loadState === 'not-found' || isUnlisted)
+    return { next: 'operation: plan shows what a deploy would do', nextRun: runOf('plan') }
+  if (loadState === 'masked')
+    return { next: `run systemctl unmask ${name} and systemctl start ${name} on ${member}` }
   if (service.startRefused)
-    return `systemctl status ${name} on ${member} shows what the unit requires to start`
+    return { next: `systemctl status ${name} on ${member} shows what the unit requires to start` }
   if (service.activeState === 'activating' && !isDownAfterCrash(service))
-    return `journalctl -u ${name} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; operation: plan shows what a deploy would repair`
-  if (!isDownAfterCrash(service)) return `run systemctl start ${name} on ${member}`
-  return `fix the cause that journalctl -u ${name} shows on ${member}, and run systemctl reset-failed ${name} and systemctl restart ${name} there; if its data is lost, operation: plan shows how to recover`
+    return {
+      next: `journalctl -u ${name} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; operation: plan shows what a deploy would repair`,
+      nextRun: runOf('plan'),
+    }
+  if (!isDownAfterCrash(service)) return { next: `run systemctl start ${name} on ${member}` }
+  return {
+    next: `fix the cause that journalctl -u ${name} shows on ${member}, and run systemctl reset-failed ${name} and systemctl restart ${name} there; if its data is lost, operation: plan shows how to recover`,
+    nextRun: runOf('plan'),
+  }
 }
 
 export const NO_RECENT_RESTARTS = memberRule({
@@ -80,12 +93,14 @@ export const NO_RECENT_RESTARTS = memberRule({
           cause: `systemd has restarted etcd on ${name} ${count(recent, 'time')} in the last ${RECENT_RESTART_MINUTES} minutes`,
           ...(lastExit.ended !== '' && { evidence: `the last process ${exitClause(lastExit)}` }),
           next: `check ${journals} on ${name}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after operation: restart`,
+          nextRun: runOf('restart'),
           // A crash loop can be read between a start and the next crash.
           ...(health.down &&
             !hasCrashed(service) &&
             health.memberId === '' && {
               isRootCause: true,
               next: `check ${journals} on ${name}; if its data is lost, operation: plan shows how to recover`,
+              nextRun: runOf('plan'),
             }),
         }
       }),
@@ -112,6 +127,8 @@ export const STARTS_AT_BOOT = memberRule({
         cause: `${service.name}.service on ${name} would not start at boot`,
         evidence: obstacles.map(([evidence]) => evidence).join(', and '),
         next: obstacles.map(([, next]) => next).join('; '),
+        // Running again could restart a member that would not come back.
+        nextRun: null,
       }
     }),
 })

@@ -1,19 +1,13 @@
 import {
   type EndpointAnswers,
   type AlarmEntry,
-  adviceOnAuthenticationError,
   authenticationRefusal,
   DEADLINE_EXCEEDED,
   isLockedOut,
+  stepOnAuthenticationError,
 } from '../../cluster/status/answers.js'
-import {
-  adviceOnDownMembers,
-  adviceOnTls,
-  DIAGNOSE_SLOWNESS,
-  SLOW_LOGIN,
-  SLOW_LOGIN_ADVICE,
-} from '../advice.js'
-import type { HealthFinding } from '../finding.js'
+import { adviceOnDownMembers, adviceOnTls, SLOW_LOGIN, diagnoseSlowness, SLOW_LOGIN_STEP } from '../advice.js'
+import type { HealthFinding, HealthStep } from '../finding.js'
 import type { HealthKind } from '../kind.js'
 import { isUnasked, type MetricsAnswers } from '../metrics-port.js'
 import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
@@ -24,13 +18,13 @@ export const SERVING: HealthRule = {
   kind: 'down',
   title: 'Every endpoint is healthy',
   evaluate: (input) => {
-    const { answers, members, state } = input
+    const { answers, ports, members, state } = input
     if (members.length === 0)
-      return clusterErrors('endpoints', ['there is no endpoint to check'], 'set hosts or endpoints')
+      return clusterErrors('endpoints', ['there is no endpoint to check'], { next: 'set hosts or endpoints' })
     return members.flatMap(({ name, health }, index) =>
       (answers
         ? answerProblems(answers.endpoints[index]!, state.alarms ?? [])
-        : selfCheckProblems(health)
+        : selfCheckProblems(health, ports![index]!)
       ).map((problem) => withAdvice(problem, [name], input)),
     )
   },
@@ -60,29 +54,40 @@ export const READABLE: HealthRule = {
 }
 
 const withAdvice = (
-  { kind, text }: HealthProblem,
+  { text, ...problem }: HealthProblem,
   members: readonly string[],
   { from }: RuleInput,
 ): HealthFinding => ({
-  kind,
+  ...problem,
   severity: 'error',
   members,
   cause: text,
-  next: adviceOnAuthenticationError(text) ?? adviceOnFailedQuery({ kind, text }, from),
+  ...(stepOnAuthenticationError(text) ?? adviceOnFailedQuery({ ...problem, text }, from)),
 })
 
-const adviceOnFailedQuery = ({ kind, text }: HealthProblem, from: RuleInput['from']): string => {
+const adviceOnFailedQuery = (problem: HealthProblem, from: RuleInput['from']): HealthStep => {
   const askedFrom = from === 'endpoints' ? 'runner' : 'hosts'
-  if (kind === 'tls') return adviceOnTls(askedFrom)
-  if (text.includes(SLOW_LOGIN)) return SLOW_LOGIN_ADVICE
-  return kind === 'down'
-    ? adviceOnDownMembers([{ kind, text }], askedFrom)
-    : `check the load on the hosts, and run again; ${DIAGNOSE_SLOWNESS}`
+  if (problem.kind === 'tls') return { next: adviceOnTls(askedFrom) }
+  if (problem.symptom === 'slow-login') return SLOW_LOGIN_STEP
+  return problem.kind === 'down'
+    ? adviceOnDownMembers([problem], askedFrom)
+    : diagnoseSlowness((clause) => `check the load on the hosts, and run again; ${clause}`)
 }
 
-const selfCheckProblems = (health: EndpointHealth): readonly HealthProblem[] => {
+const selfCheckProblems = (
+  health: EndpointHealth,
+  { report, isHostUnreachable }: MetricsAnswers,
+): readonly HealthProblem[] => {
+  if (!health.down) return []
   const state = isUnasked(health.error) ? 'cannot be checked' : 'is unhealthy'
-  return health.down ? [{ kind: 'down', text: `${describeEndpoint(health)} ${state}: ${health.error}` }] : []
+  return [
+    {
+      kind: 'down',
+      text: `${describeEndpoint(health)} ${state}: ${health.error}`,
+      ...(isHostUnreachable && { symptom: 'host-unreachable' }),
+      ...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
+    },
+  ]
 }
 
 const uncheckedAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly Unchecked[] => {
@@ -107,7 +112,8 @@ const answerProblems = (
   const status = answers.identity ?? answers.status
   const name = describeEndpoint(answers)
   const ownError = healthError(health, [])
-  if (isLoginSlow(answers)) return [{ kind: 'down', text: `${name} ${SLOW_LOGIN}: ${ownError}` }]
+  if (isLoginSlow(answers))
+    return [{ kind: 'down', text: `${name} ${SLOW_LOGIN}: ${ownError}`, symptom: 'slow-login' }]
   if (ownError !== '') {
     const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
     const message = `${ownError}${cause}`
@@ -117,15 +123,18 @@ const answerProblems = (
           {
             kind: problemKindOfError(message, 'down'),
             text: `${name} ${isLockedOut(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`,
+            ...(health.ok && health.value.isHostUnreachable && { symptom: 'host-unreachable' }),
           },
         ]
   }
   if (status.ok) return []
-  const subject = isStatusLoginSlow(status.reason) ? `${name} ${SLOW_LOGIN}, so it` : name
+  const isSlow = isStatusLoginSlow(status.reason)
+  const subject = isSlow ? `${name} ${SLOW_LOGIN}, so it` : name
   return [
     {
       kind: problemKindOfError(status.reason, 'status'),
       text: `${subject} did not return its status: ${status.reason}`,
+      ...(isSlow && { symptom: 'slow-login' }),
     },
   ]
 }

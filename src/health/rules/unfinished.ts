@@ -34,6 +34,7 @@ export const NO_UNFINISHED_RESTORE: HealthRule = {
             members: [],
             cause: restore.why,
             next: restore.next,
+            nextRun: restore.nextRun,
           },
         ]
       : [],

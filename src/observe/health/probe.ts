@@ -8,7 +8,6 @@ import {
   type HealthEntry,
 } from '../../cluster/status/answers.js'
 import type { EtcdctlCommand, RunEtcdctl } from '../../etcd/api/etcdctl.js'
-import { HOST_MAY_BE_OFF } from '../../health/advice.js'
 import { type EndpointHealth, type HealthVerdict, problemTexts } from '../../health/verdict.js'
 import { pause, untilAborted } from '../../time/abort.js'
 import {
@@ -153,11 +152,16 @@ const askIfReached = async <T>(
     : { ok: false, reason: cause === '' ? error : `${error} (${cause})` }
 }
 
+const HOST_MAY_BE_OFF = 'a firewall may close its client port to the other hosts, or the host is off'
+
 /** Adds to what another host found of an unhealthy endpoint that a firewall may be all that it has met. */
 const withFirewallNamed = (entry: HealthEntry, ownReason: string | undefined): Answer<HealthEntry> => {
   const own = `its own host could not query it${ownReason === undefined ? '' : `: ${ownReason}`}`
   const causes = [entry.cause, own, HOST_MAY_BE_OFF]
-  return { ok: true, value: { ...entry, cause: causes.filter((cause) => cause !== '').join('; ') } }
+  return {
+    ok: true,
+    value: { ...entry, isHostUnreachable: true, cause: causes.filter((cause) => cause !== '').join('; ') },
+  }
 }
 
 /**

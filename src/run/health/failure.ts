@@ -3,9 +3,9 @@ import { Failure, kindsOf } from '../../failure.js'
 import {
   cannotBeJudged,
   distinctProblems,
-  healthAdvice,
   memberToBlame,
   worksWithOldMembers,
+  healthNextStep,
 } from '../../health/advice.js'
 import { causeWithEvidence, findingMessage } from '../../health/finding.js'
 import { type HealthVerdict, problemTexts } from '../../health/verdict.js'
@@ -41,7 +41,7 @@ export const unhealthyFailure = (
         : isOld
           ? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
           : healthyCount,
-    next: healthAdvice(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
+    ...healthNextStep(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
     kinds: kindsOf(problems),
     member: memberToBlame(verdict),
   })
@@ -72,7 +72,10 @@ export const enforceFailOn = ({ inputs: { desired }, progress }: Run): void => {
     state: 'every endpoint is healthy',
     each: findings.map(findingMessage),
     problems: new Map(
-      findings.map((one) => [findingMessage(one), { what: causeWithEvidence(one), next: one.next }]),
+      findings.map((one) => [
+        findingMessage(one),
+        { what: causeWithEvidence(one), next: one.next, nextRun: one.nextRun },
+      ]),
     ),
     kinds: kindsOf(findings),
   })

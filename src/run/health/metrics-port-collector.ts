@@ -13,7 +13,11 @@ import { withoutHostSignals } from './running-members.js'
 /** Each observation reads all metrics of every member, some hundred kilobytes. */
 const POLL_INTERVAL_MS = 1000
 
-const UNREACHED = { report: { ok: false, reason: NO_SESSION }, check: undefined } as const
+const UNREACHED = {
+  report: { ok: false, reason: NO_SESSION },
+  check: undefined,
+  isHostUnreachable: true,
+} as const
 
 /** Returns the collector for a login that can only forward to `metricsUrl`. Call `close` after the check. */
 export const metricsPortCollector = (

@@ -4,7 +4,7 @@ import {
   FINISH_COMMITTED_RESTORE,
   type RestoreRecord,
 } from '../../cluster/data/restore-record.js'
-import { Failure } from '../../failure.js'
+import { Failure, type NextStep } from '../../failure.js'
 import { readUnfinishedRestores } from '../../host/restore.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Run } from '../run.js'
@@ -47,7 +47,9 @@ export const explainUnfinishedRestore = async (
 
 export const findUnfinishedRestore = async (
   sessions: readonly HostSession[],
-): Promise<{ readonly why: string; readonly next: string } | undefined> => {
+): Promise<(NextStep & { readonly why: string }) | undefined> => {
   const records = await readUnfinishedRecordsOfHosts(sessions)
-  return records.length === 0 ? undefined : unfinishedRestoreAdvice(records)
+  if (records.length === 0) return undefined
+  const { why, next, advice } = unfinishedRestoreAdvice(records)
+  return { why, next, nextRun: advice }
 }
