@@ -50,6 +50,9 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly causes?: readonly string[] | undefined
   /** The facts behind the texts in `each`, by text. The log lays them out and merges them. */
   readonly problems?: ReadonlyMap<string, Problem> | undefined
+  /** The parts of a `what` that also contains the state and a list, as released reports have it. */
+  readonly whatInParts?:
+    { readonly what: string; readonly state: string; readonly items: readonly string[] } | undefined
   readonly cause?: unknown
 }
 
@@ -102,6 +105,7 @@ export const joinSteps = (steps: readonly NextStep[]): NextStep => ({
 export const replaceFacts = (facts: FailureFacts, more: Partial<FailureFacts> = {}): FailureFacts => ({
   ...facts,
   ...('next' in more && { nextRun: undefined, fixFirst: undefined }),
+  ...('what' in more && { whatInParts: undefined }),
   ...more,
 })
 
@@ -141,6 +145,16 @@ export const kindsAndAdviceOf = (
   return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) }
 }
 
+/** Returns the `each` and `problems` for one problem of each of several members or hosts. */
+export const listOfProblems = (
+  items: readonly { readonly where: string; readonly what: string }[],
+): { readonly each: readonly string[]; readonly problems: ReadonlyMap<string, Problem> } => {
+  const entries = items.map(
+    ({ where, what }) => [`${where}: ${what}`, { where, what: withoutStop(what) }] as const,
+  )
+  return { each: entries.map(([text]) => text), problems: new Map(entries) }
+}
+
 export const errorSentence = (error: unknown): string =>
   error instanceof Error ? error.message : `unexpected failure: ${String(error)}`
 
@@ -157,7 +171,7 @@ export const errorClause = (error: unknown): string => {
 /** The facts of a failure that are shown and reported. */
 export type ReportedFailure = Omit<
   FailureFacts,
-  'cause' | 'causes' | 'problems' | 'isDiagnosed' | 'nextRun' | 'fixFirst'
+  'cause' | 'causes' | 'problems' | 'isDiagnosed' | 'nextRun' | 'fixFirst' | 'whatInParts'
 >
 
 export const failureFacts = (error: unknown): ReportedFailure => {

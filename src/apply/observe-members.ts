@@ -3,7 +3,7 @@ import { parseAlarms } from '../cluster/status/alarms.js'
 import type { Answer, StatusEntry, AlarmEntry, MemberListed } from '../cluster/status/answers.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
 import type { ClusterView, MemberView } from '../engine/port.js'
-import { Failure, retryAfter } from '../failure.js'
+import { Failure, retryAfter, listOfProblems } from '../failure.js'
 import type { MemberState } from '../host/roll.js'
 import { withOpenStreams } from '../observe/links.js'
 import { undefinedIfLate } from '../time/abort.js'
@@ -40,7 +40,7 @@ export const observeOverSsh = async (
   if (seen.every(({ view }) => view.activeState === '' && view.status === undefined)) {
     throw new Failure({
       what: 'no host reports the state of its member',
-      each: seen.map(({ view, why }) => `${view.name}: ${why}`),
+      ...listOfProblems(seen.map(({ view, why }) => ({ where: view.name, what: why }))),
       ...retryAfter('check the network between this machine and the hosts'),
     })
   }

@@ -5,7 +5,7 @@ import { Failure } from '../failure.js'
 import { clusterOfName, openClustersFile } from '../inputs/chosen-cluster.js'
 import { type ClustersFile, type DescribedCluster, MAX_PROBLEMS } from '../inputs/clusters-file.js'
 import { readTextFile, type Source } from '../inputs/source.js'
-import { inputFailure, type InputProblem, renderProblem } from '../inputs/table.js'
+import { type InputProblem, renderProblem, invalidInputFacts } from '../inputs/table.js'
 import { block, escapeMarkdown, layOut, table } from '../report/markdown.js'
 import type { OutputName } from '../report/outputs.js'
 import { count } from '../text.js'
@@ -51,10 +51,9 @@ export class InvalidFleetInput extends Failure {}
 
 export const requireNoProblems = (problems: readonly InputProblem[]): void => {
   if (problems.length === 0) return
-  const [headline = ''] = inputFailure(problems).facts.what.split(':\n')
   const more = problems.length > MAX_PROBLEMS ? [`and ${problems.length - MAX_PROBLEMS} more`] : []
   const each = [...problems.slice(0, MAX_PROBLEMS).map(renderProblem), ...more]
-  throw new InvalidFleetInput({ what: headline, each })
+  throw new InvalidFleetInput({ ...invalidInputFacts(problems.length), each })
 }
 
 /**

@@ -1,5 +1,5 @@
 import { distance } from 'fastest-levenshtein'
-import { Failure } from '../failure.js'
+import { Failure, type FailureFacts } from '../failure.js'
 import action from './action.json'
 import type { Choices, InputName, InputSpec, InputType } from './spec-types.js'
 import { INPUTS } from './spec.js'
@@ -194,15 +194,19 @@ export interface InputProblem {
 
 const MAX_VALUE_LENGTH = 80
 
-export const inputFailure = (problems: readonly InputProblem[]): Failure => {
-  const headline =
-    problems.length === 1
-      ? '1 invalid input; no host was contacted and nothing was changed'
-      : `${problems.length} invalid inputs; no host was contacted and nothing was changed`
-  return new Failure({
-    what: [`${headline}:`, ...problems.map((problem) => `- ${renderProblem(problem)}`)].join('\n'),
-  })
+/** Returns the headline of a failure because of invalid inputs. `items` are listed as part of it. */
+export const invalidInputFacts = (
+  total: number,
+  items: readonly string[] = [],
+  state = 'no host was contacted and nothing was changed',
+): FailureFacts => {
+  const what = `${total} invalid ${total === 1 ? 'input' : 'inputs'}`
+  const list = items.map((item) => `\n- ${item}`).join('')
+  return { what: `${what}; ${state}${list && `:${list}`}`, whatInParts: { what, state, items } }
 }
+
+export const inputFailure = (problems: readonly InputProblem[]): Failure =>
+  new Failure(invalidInputFacts(problems.length, problems.map(renderProblem)))
 
 /** The character is invisible in the quoted value, which would look correct. */
 const NO_BREAK_NOTE = '; the value contains a non-breaking space (U+00A0)'

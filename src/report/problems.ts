@@ -9,25 +9,21 @@ export interface ErrorParts extends Problem {
   readonly items: readonly Problem[]
 }
 
-/** Reports keep the state and the list of invalid inputs inside `what`. */
-const INVALID_INPUTS = /^(\d+ invalid inputs?); ([^:\n]+):?$/
-
 /** Masks secrets first, because they would no longer match once their text is split or indented. */
 export const errorParts = (error: unknown, redact: (text: string) => string): ErrorParts => {
   const masked = <T>(data: T): T => redactAll(data, { redact, redactName: redact })
   const { what, where, why = '', state, next, nextRun, advice, each = [] } = masked(shownFacts(error))
-  const [head = '', ...listed] = what.split('\n- ')
-  const inputs = INVALID_INPUTS.exec(head)
+  const parts = error instanceof Failure ? masked(error.facts.whatInParts) : undefined
   const known = new Map(masked(problemsByText(error)))
   return {
-    what: inputs?.[1] ?? what,
+    what: parts?.what ?? what,
     where,
     causes: splitCauses(why, error instanceof Failure ? masked(error.facts.causes) : undefined),
-    state: state ?? inputs?.[2],
+    state: state ?? parts?.state,
     next,
     nextRun,
     advice,
-    items: [...(inputs ? listed : []), ...each].map((text) => known.get(text) ?? splitSubject(text)),
+    items: [...(parts?.items ?? []), ...each].map((text) => known.get(text) ?? splitSubject(text)),
   }
 }
 
@@ -54,6 +50,7 @@ const problemsByText = (error: unknown): readonly (readonly [string, Problem])[]
 /** A name, with or without an address in parentheses, and then a colon or a verb. */
 const SUBJECT = /^(\S*[^\s:](?: \([^()]*\))?)(:?) (.+)$/s
 
+/** Lets lines without known facts merge. A line that merges with no other is printed as it was. */
 const splitSubject = (text: string): Problem => {
   const [, where, colon, what = ''] = SUBJECT.exec(text) ?? []
   return colon ? { where, what: withoutStop(what) } : { what: withoutStop(text) }

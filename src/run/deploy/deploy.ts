@@ -6,6 +6,7 @@ import type { Target } from '../../cluster/target.js'
 import { Failure, kindsOf, FIX_LISTED_PROBLEMS, retryAfter } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { releaseWarning } from '../../inputs/etcd.js'
+import { invalidInputFacts } from '../../inputs/table.js'
 import {
   describeFinding,
   findingsAsProblems,
@@ -32,7 +33,6 @@ import { withHostNotices } from '../../plan/warnings/host-notices.js'
 import { withOrigins } from '../../plan/warnings/origins.js'
 import { planLines } from '../../report/lines.js'
 import { mergeSentences, stageLines } from '../../report/steps.js'
-import { count } from '../../text.js'
 import { pause } from '../../time/abort.js'
 import { snapshotsForPlan } from '../backup/snapshots.js'
 import { createApplyContext } from '../context/context.js'
@@ -367,13 +367,11 @@ const requireCaInputs = (
   const problems = [
     runsWithoutCa(hosts) ? undefined : inputs.missingCa,
     needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
-  ].flatMap((problem) => (problem === undefined ? [] : `- ${problem}`))
+  ].filter((problem) => problem !== undefined)
   if (problems.length === 0) return
   if (!progress.changed) progress.hasInvalidInput = true
   const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host'
-  throw new Failure({
-    what: [`${count(problems.length, 'invalid input')}; ${state}:`, ...problems].join('\n'),
-  })
+  throw new Failure(invalidInputFacts(problems.length, problems, state))
 }
 
 const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {

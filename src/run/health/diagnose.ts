@@ -1,7 +1,7 @@
 /** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
 import { parseAlarms } from '../../cluster/status/alarms.js'
 import type { Examination, MemberExamined } from '../../cluster/status/diagnosis.js'
-import { Failure, runOf } from '../../failure.js'
+import { Failure, runOf, listOfProblems } from '../../failure.js'
 import { allFindings, findCauses } from '../../health/causes.js'
 import type { HealthSignals } from '../../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../../health/verdict.js'
@@ -167,15 +167,16 @@ export const diagnose = (asked: Run): Promise<void> =>
       readOneDatabase(run, sites, members),
     )
     if (database === undefined && members.every(({ dbSize }) => dbSize === undefined)) {
+      const { each, problems } = listOfProblems(
+        members.map(({ name, why }) => ({ where: name, what: why || 'its service is not active' })),
+      )
       throw new Failure({
         what: 'there is nothing to diagnose',
         why: 'no member answers, and no database could be read',
         next: 'check hosts, and run operation: health, which shows how to recover the members',
         nextRun: runOf('health'),
-        each: [
-          ...members.map(({ name, why }) => `${name}: ${why || 'its service is not active'}`),
-          ...unchecked,
-        ],
+        each: [...each, ...unchecked],
+        problems,
         kinds: ['no-member-answers'],
       })
     }

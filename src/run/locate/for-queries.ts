@@ -10,7 +10,7 @@ import { type Discovery, UNIT_DIR, overridePaths, USUAL_PEER_PORT } from '../../
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { memberList } from '../../etcd/api/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/api/replies.js'
-import { runOf } from '../../failure.js'
+import { runOf, listOfProblems } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
 import type { MissingFiles } from '../../host/files.js'
@@ -198,8 +198,10 @@ const requireMemberList = async (
     what: 'no member returned the member list',
     next: 'run operation: health, which shows the state of each member',
     nextRun: runOf('health'),
-    each: answers.flatMap((answer, index) =>
-      answer.ok ? [] : [`${sites[index]!.member}: ${answer.reason}`],
+    ...listOfProblems(
+      answers.flatMap((answer, index) =>
+        answer.ok ? [] : { where: sites[index]!.member, what: answer.reason },
+      ),
     ),
   })
 }

@@ -4,7 +4,7 @@ import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type Discovery, USUAL_PEER_PORT } from '../../cluster/places.js'
-import { Failure, type FailureFacts, FIX_LISTED_PROBLEMS } from '../../failure.js'
+import { Failure, type FailureFacts, FIX_LISTED_PROBLEMS, listOfProblems } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { findDestroyed } from '../../host/destroy.js'
 import { runEtcdctl } from '../../host/etcdctl.js'
@@ -105,13 +105,17 @@ export const requireToolkits = (
   { ci, inputs: { desired } }: DiscoveryContext,
   sites: readonly Site[],
 ): void => {
-  const each = sites.flatMap(({ member, discovery }) =>
-    discovery?.process && typeof discovery.toolkit === 'string' ? [`${member}: ${discovery.toolkit}`] : [],
+  const { each, problems } = listOfProblems(
+    sites.flatMap(({ member, discovery }) =>
+      discovery?.process && typeof discovery.toolkit === 'string'
+        ? { where: member, what: discovery.toolkit }
+        : [],
+    ),
   )
   const needsAll = desired.operation === 'defrag' || isRestartOperation(desired.operation)
   if (each.length > 0 && (needsAll || !sites.some(canQuery))) {
     const what = 'etcd is running, but a binary or certificate to query it is missing'
-    throw failureBeforeAnyChange({ what, next: FIX_LISTED_PROBLEMS, each })
+    throw failureBeforeAnyChange({ what, next: FIX_LISTED_PROBLEMS, each, problems })
   }
   for (const line of each) ci.warning(`${line}; the other hosts are used`)
 }

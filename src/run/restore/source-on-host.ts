@@ -3,7 +3,7 @@ import { basename } from 'node:path'
 import { databaseIn, formerPath } from '../../cluster/data/old-data.js'
 import type { ChosenSnapshot, SnapshotFileFacts } from '../../cluster/data/snapshots.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { Failure } from '../../failure.js'
+import { Failure, listOfProblems } from '../../failure.js'
 import { findSnapshotOnHost, inspectSnapshot } from '../../host/stored-snapshots.js'
 import { chooseOldData } from '../../plan/data/old-data.js'
 import { unusableSnapshotFailure } from '../../runner/snapshot-file.js'
@@ -82,6 +82,11 @@ export const findByPath = async (
     why: `${copies.length} hosts have a file there, and these differ`,
     next: `choose one, as in restore-from: ${first.holder.member}:${path}`,
   }).withFacts({
-    each: copies.map(({ holder, facts }) => `${holder.member}: ${facts.size} bytes, SHA-256 ${facts.sha256}`),
+    ...listOfProblems(
+      copies.map(({ holder, facts }) => ({
+        where: holder.member,
+        what: `${facts.size} bytes, SHA-256 ${facts.sha256}`,
+      })),
+    ),
   })
 }
