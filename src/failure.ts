@@ -130,6 +130,9 @@ export class Failure extends Error {
   }
 }
 
+/** A time limit of ours has passed without a reply. */
+export class NoAnswer extends Error {}
+
 export const kindsOf = (causes: readonly { readonly kind: string }[]): readonly string[] => [
   ...new Set(causes.map(({ kind }) => kind)),
 ]

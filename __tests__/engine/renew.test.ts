@@ -3,6 +3,7 @@ import type { RollPolicy, RollTask, ClusterDriver } from '../../src/engine/port.
 import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
+import { OpenFailure } from '../../src/ssh/port.js'
 import { mentioning } from '../plan/findings.js'
 import { CLUSTER_ID } from '../simulation/look.js'
 import { defaultAdvice, failureOf, missingLink, POLICY, setUp } from './rolling.fixture.js'
@@ -75,6 +76,11 @@ describe('a renewal', () => {
 
   it('blames no certificate for a connection that is refused', async () => {
     const prove = () => Promise.reject(new Error('Connection refused'))
+    expect((await failureOf(renewing().go({ prove }))).facts.what).toContain('could not be checked')
+  })
+
+  it('blames no certificate for a connection that times out', async () => {
+    const prove = () => Promise.reject(new Error('failed', { cause: new OpenFailure('timeout', 'late') }))
     expect((await failureOf(renewing().go({ prove }))).facts.what).toContain('could not be checked')
   })
 

@@ -1,6 +1,6 @@
 /** Takes a host through a reboot: from the request until the run has its connection and its locks back. */
 import { errorClause, Failure, retryAfter } from '../failure.js'
-import { LOCKED_BY_OTHER, type RunLock } from '../host/lock.js'
+import { type RunLock, LockedByOther } from '../host/lock.js'
 import { readBootState, requestReboot } from '../host/restarts.js'
 import type { AuditEntry } from '../host/service.js'
 import type { Site } from '../host/site.js'
@@ -101,5 +101,4 @@ const lockAgain = async (locks: readonly RunLock[], signal: AbortSignal): Promis
   }
 }
 
-const isHeldByOther = (error: unknown): error is Failure =>
-  error instanceof Failure && error.facts.what === LOCKED_BY_OTHER
+const isHeldByOther = (error: unknown): error is LockedByOther => error instanceof LockedByOther

@@ -102,7 +102,7 @@ export interface SnapshotToVerify {
   readonly stepMs: number
 }
 
-const TEST_FAILED = 'the test restore of the snapshot failed'
+class TestRestoreFailure extends Failure {}
 
 /** The kind of a failure that shows damage in the member's own database. */
 export const DAMAGED = 'snapshot-damaged'
@@ -121,9 +121,9 @@ type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
 export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Promise<string> => {
   const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot
   const fail = (why: string, step: NextStep, kinds?: readonly string[]): Failure =>
-    new Failure({
+    new TestRestoreFailure({
       kinds,
-      what: TEST_FAILED,
+      what: 'the test restore of the snapshot failed',
       where: site.member,
       why,
       ...step,
@@ -313,8 +313,7 @@ const searchForDamage = (
   requireTestRestoreMatches({ ...snapshot, age: 'right' }).then(
     (proven) => ({ proven }),
     (error: unknown) => {
-      const isOfTheTest = error instanceof Failure && error.facts.what === TEST_FAILED
-      if (!isOfTheTest || error.facts.kinds?.includes(DAMAGED)) throw error
+      if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED)) throw error
       return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` }
     },
   )

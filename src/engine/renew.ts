@@ -1,4 +1,4 @@
-import { errorClause } from '../failure.js'
+import { errorClause, NoAnswer, errorChain } from '../failure.js'
 import { defineEngine } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import {
@@ -119,19 +119,22 @@ const verifyOrRollBack = async (
   prove: VerifyCertificate,
 ): Promise<void> => {
   enterPhase(work, turn.member, 'prove')
-  const why = await verifyWithRetries(work, turn, pending, prove)
-  if (why === undefined) return
+  const failed = await verifyWithRetries(work, turn, pending, prove)
+  if (failed === undefined) return
   throw await revertAndExplain(work, pending, {
-    what: NO_HANDSHAKE.test(why)
+    what: hadNoHandshake(failed.error)
       ? 'its new certificate could not be checked'
       : 'its new certificate is rejected',
-    why,
+    why: errorClause(failed.error),
     started: false,
   })
 }
 
-/** The errors of connections that fail before any certificate is shown. */
-const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachable|timed out|no answer/i
+/** The errors of sshd and the kernel for connections that fail before any certificate is shown. */
+const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachable|timed out/i
+
+const hadNoHandshake = (error: unknown): boolean =>
+  errorChain(error).some((one) => one instanceof NoAnswer) || NO_HANDSHAKE.test(errorClause(error))
 
 /**
  * Verifies a member's new certificate on new connections. Retries for a limited time, because connections
@@ -142,7 +145,7 @@ const verifyWithRetries = async (
   { member, sick }: Turn,
   pending: PendingChange,
   prove: VerifyCertificate,
-): Promise<string | undefined> => {
+): Promise<{ readonly error: unknown } | undefined> => {
   const { driver, policy, task } = work
   const timeoutMs = wasCutOff(work, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs)
   const until = Math.min(driver.now() + timeoutMs, pending.armedUntil - RESERVE_MS)
@@ -150,14 +153,12 @@ const verifyWithRetries = async (
     .map(({ name }) => name)
     .filter((name) => name !== member && (work.rolled.includes(name) || !isUnfitAsPeer(work, sick, name)))
   for (;;) {
-    let why: string
     try {
       await prove(member, { beside, serves: task.clusterId !== '' })
       return undefined
     } catch (error) {
-      why = errorClause(error)
+      if (work.cancelledAt !== undefined || driver.now() + policy.pollMs > until) return { error }
     }
-    if (work.cancelledAt !== undefined || driver.now() + policy.pollMs > until) return why
     await driver.sleep(policy.pollMs, work.signal)
   }
 }

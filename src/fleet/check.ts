@@ -133,16 +133,18 @@ const reachOf = (read: ReadInput): { verified: readonly SshTarget[]; places: rea
   const jumps = (form.askList('ssh-jump', parseSshTarget) ?? []).flatMap(
     (jump) => resolveTarget(jump, defaults) ?? [],
   )
-  const taken = [
-    `port ${ports.client}`,
-    `port ${ports.peer}`,
-    ...(['service-name', 'data-dir'] as const).flatMap((name) => (read(name) ? `${name} ${read(name)}` : [])),
-  ]
+  const perAddress = [`port ${ports.client}`, `port ${ports.peer}`]
+  const perHost = (['service-name', 'data-dir'] as const).flatMap((name) =>
+    read(name) ? `${name} ${read(name)}` : [],
+  )
   const places = members.flatMap(({ address, ssh }) => {
     const hops = [...jumps, ssh].map(({ host, port }) => knownHostsName(host, port))
     const way = [read('ssh-proxy-command'), ...hops].join(' ')
     // Two addresses of one host can each have the port.
-    return taken.map((what) => ({ way: what.startsWith('port') ? `${way} ${address}` : way, address, what }))
+    return [
+      ...perAddress.map((what) => ({ way: `${way} ${address}`, address, what })),
+      ...perHost.map((what) => ({ way, address, what })),
+    ]
   })
   const isStrict = members.length > 0 && read('ssh-host-key-checking').toLowerCase() !== 'accept-new'
   return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], places }

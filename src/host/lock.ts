@@ -36,7 +36,7 @@ export interface RunLock {
 }
 
 /** The `what` of the failure for a lock that another run holds. */
-export const LOCKED_BY_OTHER = 'another run is working on this host'
+export class LockedByOther extends Failure {}
 
 /** Interval of the heartbeat. The host releases the lock after four missed beats. */
 const HEARTBEAT_MS = 15_000
@@ -100,8 +100,8 @@ const explainLockError = (session: HostSession, serviceName: string, error: unkn
   }
   const holder = /locked-by ?([A-Za-z0-9+/=]*)/.exec(why)
   if (!holder) return error
-  return new Failure({
-    what: LOCKED_BY_OTHER,
+  return new LockedByOther({
+    what: 'another run is working on this host',
     where,
     why: describeHolder(holder[1] ?? ''),
     next: 'wait for it to finish, then run again; its lock is released when it ends, at most a minute after it loses its network',

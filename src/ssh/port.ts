@@ -1,5 +1,5 @@
 import type { Duplex, Readable, Writable } from 'node:stream'
-import type { Failure } from '../failure.js'
+import { type Failure, NoAnswer } from '../failure.js'
 import type { RecordedStreams } from './sudo-log.js'
 
 /**
@@ -93,7 +93,7 @@ export class OpenFailure extends Error {
     readonly kind: 'refused' | 'prohibited' | 'failed' | 'timeout',
     message: string,
   ) {
-    super(message)
+    super(message, kind === 'timeout' ? { cause: new NoAnswer(message) } : undefined)
     this.name = 'OpenFailure'
   }
 }

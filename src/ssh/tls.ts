@@ -1,6 +1,7 @@
 import { request } from 'node:https'
 import { isIP } from 'node:net'
 import { checkServerIdentity, connect, createSecureContext, type SecureContext } from 'node:tls'
+import { NoAnswer } from '../failure.js'
 import type { HostSession } from './port.js'
 import { withTrustAnchors } from './trust-anchors.js'
 
@@ -43,7 +44,7 @@ export const httpsStatus = async (
   try {
     return await new Promise<number>((resolve, reject) => {
       const timer = setTimeout(
-        () => reject(new Error(`no answer at ${address}:${port} within ${TIMEOUT_MS / 1000} s`)),
+        () => reject(new NoAnswer(`no answer at ${address}:${port} within ${TIMEOUT_MS / 1000} s`)),
         TIMEOUT_MS,
       )
       socket.once('close', () => {

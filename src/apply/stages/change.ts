@@ -120,8 +120,8 @@ const expectHttpOk = async (
   if (status !== 200) throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`)
 }
 
-const connectionFailure = (who: string, why: string): Failure =>
-  new Failure({ what: `a new connection for ${who} failed`, why })
+const connectionFailure = (who: string, why: string, cause?: unknown): Failure =>
+  new Failure({ what: `a new connection for ${who} failed`, why, cause })
 
 /**
  * Turns a failed connection into a Failure that names `who`. Rethrows unchanged if SSH forbids forwarding.
@@ -130,7 +130,7 @@ const explainConnectionError = <T>(made: Promise<T>, who: string): Promise<T> =>
   made.catch((error: unknown) => {
     throw error instanceof OpenFailure && error.kind === 'prohibited'
       ? error
-      : connectionFailure(who, errorClause(error))
+      : connectionFailure(who, errorClause(error), error)
   })
 
 export const renewCertificatesBeforeRoll = (
