@@ -95,7 +95,7 @@ export const stepIn = ({
 }: Partial<NextStep> | FailureFacts): NextStep | undefined =>
   next === undefined ? undefined : { next, nextRun, fixFirst }
 
-/** Joins steps without repeating any. The first step that has a run, or rules one out, decides the command. */
+/** Joins steps, each once. The first step that has a run, or rules one out, decides the command. */
 export const joinSteps = (steps: readonly NextStep[]): NextStep => ({
   next: [...new Set(steps.map(({ next }) => next))].join('; '),
   nextRun: steps.find(({ nextRun }) => nextRun !== undefined)?.nextRun,

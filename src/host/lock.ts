@@ -35,7 +35,7 @@ export interface RunLock {
   take(): Promise<void>
 }
 
-/** The `what` of the failure for a lock that another run holds. */
+/** The failure for a lock that another run holds. */
 export class LockedByOther extends Failure {}
 
 /** Interval of the heartbeat. The host releases the lock after four missed beats. */

@@ -32,8 +32,8 @@ const isStuckStarting = ({ activeState }: ServiceSignals, { members }: RuleInput
 
 /**
  * A manual start resets the counter, so any start with restarts on record follows a crash. `hasCrashed` needs
- * two restarts, because it decides whether a member is blamed at all: in a cold start of the cluster, a member
- * can be restarted once while it waits for a quorum. This only chooses the words for a member that is blamed.
+ * two restarts, so that a cold start of the cluster, in which members wait for a quorum, blames none of them.
+ * This function only chooses the words for a member that is blamed already.
  */
 const isDownAfterCrash = (service: ServiceSignals): boolean =>
   hasCrashed(service) || (service.activeState === 'activating' && service.restarts > 0)
