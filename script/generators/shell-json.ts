@@ -1,17 +1,20 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 
 const FOLDER = 'src/host/sh'
 
-/** The directories whose files are parts that scripts include. Every other directory has scripts. */
-const PARTS = /^(?:lib|facts|signals)\//
+/** Lists the directories whose files are parts that scripts include. script/lint reads it too. */
+const PART_DIRECTORIES = 'script/lib/shell-parts.txt'
+
+const isPart = (path: string): boolean =>
+  readFileSync(PART_DIRECTORIES, 'utf8').split('\n').includes(dirname(path))
 
 const shellFiles = (): readonly string[] =>
   readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.sh'))
 
-export const scriptPaths = (): readonly string[] => shellFiles().filter((path) => !PARTS.test(path))
+export const scriptPaths = (): readonly string[] => shellFiles().filter((path) => !isPart(path))
 
-export const partPaths = (): readonly string[] => shellFiles().filter((path) => PARTS.test(path))
+export const partPaths = (): readonly string[] => shellFiles().filter(isPart)
 
 /** The text of a shell file, by its path in the folder of them all: "lib/roll.sh". */
 export type ReadShell = (path: string) => string
