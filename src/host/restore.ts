@@ -88,7 +88,6 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
     what: `the record of an earlier restore in ${STATE_DIR} cannot be read`,
     where: member,
     next: 'use the version of the action that wrote it, or see docs/backup.md#an-interrupted-restore',
-    nextRun: {},
   })
 }
 

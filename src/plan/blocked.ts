@@ -3,7 +3,15 @@ import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/status/divergence.js'
 import type { CaStep } from '../cluster/target.js'
-import { kindsAndAdviceOf, Failure, FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
+import {
+  type NextStep,
+  runOf,
+  kindsAndAdviceOf,
+  Failure,
+  FIX_LISTED_PROBLEMS,
+  type Problem,
+} from '../failure.js'
+import { remedyOf } from './finding-kind.js'
 import {
   type ReadyPlan,
   subjectName,
@@ -33,8 +41,10 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
   drop: 'every member trusts only the new CA',
 }
 
-const adviceToPlanAgain = (operation: Operation): string =>
-  `run operation ${operationWord({ operation, mode: 'plan' })} again, review it, and give its plan-digest`
+const planAgain = (operation: Operation): NextStep => {
+  const word = operationWord({ operation, mode: 'plan' })
+  return { next: `run operation ${word} again, review it, and give its plan-digest`, nextRun: runOf(word) }
+}
 
 /** The kind of failure of a run whose plan differs from the one that `expect-plan` approved. */
 export const PLAN_NOT_APPROVED = 'plan-not-approved'
@@ -50,7 +60,7 @@ export const requireExpectedDigest = (
       `this plan has the digest ${digest}, expect-plan is ${expected}: the hosts, the cluster or the inputs have changed since, or a ` +
       'run that stopped half-way has done a part of it',
     state: describeStateBeforeStep(),
-    next: adviceToPlanAgain(operation),
+    ...planAgain(operation),
     kinds: [PLAN_NOT_APPROVED],
   })
 }
@@ -59,7 +69,7 @@ export const unapprovedStepFailure = (differences: readonly string[], done: Read
   new Failure({
     what: 'the next step has changes that are not in the plan approved by expect-plan',
     state: describeStateBeforeStep(done),
-    next: adviceToPlanAgain('deploy'),
+    ...planAgain('deploy'),
     each: differences,
     kinds: [PLAN_NOT_APPROVED],
   })
@@ -112,7 +122,13 @@ export const findingsAsProblems = (findings: readonly Finding[]): ReadonlyMap<st
       const { about, problem, next, advice } = finding
       return [
         describeFinding(finding),
-        { where: subjectName(about), what: problem, next, advice: advice && [advice] },
+        {
+          where: subjectName(about),
+          what: problem,
+          next,
+          advice: advice && [advice],
+          ...(remedyOf(finding) === 'wait' && { nextRun: {} }),
+        },
       ]
     }),
   )

@@ -3,6 +3,7 @@
  * is never renamed or given another meaning.
  */
 import type { AdvisedRun } from '../failure.js'
+import type { HealthKind } from '../health/kind.js'
 
 /**
  * - `run`: a run with other inputs, which the finding describes in `advice`.
@@ -18,7 +19,7 @@ const REMEDIES = {
   'change-unconfirmed': 'run',
   'confirm-mismatch': 'manual',
   'confirm-missing': 'manual',
-  'database-full': 'run',
+  'database-full': 'manual',
   'downtime-not-allowed': 'run',
   learner: 'manual',
   'leave-without-cluster': 'manual',
@@ -292,7 +293,8 @@ export type KindWithRun = {
   [Kind in keyof Remedies]: Remedies[Kind] extends 'run' ? Kind : never
 }[keyof Remedies]
 
-export type KindWithoutRun = Exclude<keyof Remedies, KindWithRun> | HealthRuleKind
+/** A backup from `endpoints` is refused with the kinds of the health rules that failed. */
+export type KindWithoutRun = Exclude<keyof Remedies | HealthKind, KindWithRun>
 
 export type FindingKind = KindWithRun | KindWithoutRun
 
@@ -304,8 +306,3 @@ export const remedyOf = ({
   readonly advice?: AdvisedRun
 }): RemedyKind =>
   advice ? 'run' : ((REMEDIES as Partial<Record<FindingKind, RemedyKind>>)[kind] ?? 'manual')
-
-type HealthRuleKind = string & { readonly isOfHealthRule: true }
-
-/** A backup from `endpoints` is refused with the kinds of the health rules that failed. */
-export const healthRuleKind = (kind: string): KindWithoutRun => kind as HealthRuleKind

@@ -1,5 +1,5 @@
 import type { Observed, ClusterObserved } from '../../cluster/observed.js'
-import { alarmAdvice, describeAlarm } from '../../cluster/status/alarms.js'
+import { alarmStep, describeAlarm } from '../../cluster/status/alarms.js'
 import { when } from '../findings.js'
 import { subjectName, ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 
@@ -18,11 +18,13 @@ export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Fi
   return alarms.flatMap((entry) => {
     const same = alarms.filter((other) => describeAlarm(other) === describeAlarm(entry))
     const names = same.flatMap(({ memberId }) => memberNameOrId(cluster, memberId) || [])
+    const { next, nextRun } = alarmStep(entry.alarm)
     return when(entry === same[0], {
       kind: 'alarm',
       about: names.length === 0 ? ABOUT_CLUSTER : aboutMembers(...names),
       problem: `has raised ${describeAlarm(entry)}`,
-      next: alarmAdvice(entry.alarm),
+      next,
+      ...(nextRun && { advice: { ...nextRun, isFirst: true } }),
     })
   })
 }

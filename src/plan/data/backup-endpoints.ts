@@ -11,7 +11,7 @@ import { judgeClusterHealth } from '../../health/evaluate.js'
 import { describeEndpoint, type EndpointHealth, type HealthVerdict } from '../../health/verdict.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
-import { type KindWithoutRun, healthRuleKind } from '../finding-kind.js'
+import type { KindWithoutRun } from '../finding-kind.js'
 import { ABOUT_CLUSTER, type Finding, type Plan } from '../plan.js'
 import { followerFirst } from '../stages/change.js'
 import { agreeingMajority, divergenceWarnings, restoreReleaseWarnings } from './backup.js'
@@ -117,12 +117,8 @@ const endpointFindings = (
   return [
     ...verdict.problems.flatMap(({ kind, text }) => {
       if (kind === 'cluster')
-        return finding(
-          healthRuleKind(kind),
-          text,
-          'list the endpoints of one cluster, and check expect-cluster-id',
-        )
-      return hasSource || kind === 'alarm' ? [] : finding(healthRuleKind(kind), text, advice)
+        return finding(kind, text, 'list the endpoints of one cluster, and check expect-cluster-id')
+      return hasSource || kind === 'alarm' ? [] : finding(kind, text, advice)
     }),
     ...alarmFindings({
       ...cluster,
