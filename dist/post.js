@@ -3711,6 +3711,31 @@ const errorChain = (error) => error instanceof Error
     : [];
 /** The next step after an interrupted run. */
 const RUN_AGAIN = 'run again: the next run continues from here';
+const RESUME = { next: RUN_AGAIN, nextRun: {}, fixFirst: '' };
+const RETRY = { next: 'run again', nextRun: {}, fixFirst: '' };
+const retryAfter = (fix) => ({
+    next: `${fix}, then run again`,
+    nextRun: {},
+    fixFirst: fix,
+});
+/** Has no command, because only the user can choose the new values. */
+const retryWithOtherInputs = (change) => ({ ...retryAfter(change), nextRun: null });
+const runOf = (operation, inputs) => ({
+    set: { operation, ...inputs },
+});
+const stepIn = ({ next, nextRun, fixFirst, }) => next === undefined ? undefined : { next, nextRun, fixFirst };
+/** Joins steps, each once. The first step that has a run, or rules one out, decides the command. */
+const joinSteps = (steps) => ({
+    next: [...new Set(steps.map(({ next }) => next))].join('; '),
+    nextRun: steps.find(({ nextRun }) => nextRun !== undefined)?.nextRun,
+});
+/** Replaces some facts, and drops the data that belonged to a replaced sentence. */
+const replaceFacts = (facts, more = {}) => ({
+    ...facts,
+    ...('next' in more && { nextRun: undefined, fixFirst: undefined }),
+    ...('what' in more && { whatInParts: undefined }),
+    ...more,
+});
 /** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
 class failure_Failure extends Error {
     facts;
@@ -3721,12 +3746,15 @@ class failure_Failure extends Error {
     }
     /** Returns a copy with some facts replaced, such as a cause that was found later. */
     withFacts(more) {
-        return new failure_Failure({ ...this.facts, ...more });
+        return new failure_Failure(replaceFacts(this.facts, more));
     }
     /** Returns a copy with a state that only the caller knows, appended to any existing one. */
     withState(state) {
         return new failure_Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state });
     }
+}
+/** A time limit of ours has passed without a reply. */
+class NoAnswer extends (/* unused pure expression or super */ null && (Error)) {
 }
 const kindsOf = (causes) => [
     ...new Set(causes.map(({ kind }) => kind)),
@@ -3738,6 +3766,11 @@ const kindsOf = (causes) => [
 const kindsAndAdviceOf = (findings) => {
     const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])));
     return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) };
+};
+/** Returns the `each` and `problems` for one problem of each of several members or hosts. */
+const listOfProblems = (items) => {
+    const entries = items.map(({ where, what }) => [`${where}: ${what}`, { where, what: withoutStop(what) }]);
+    return { each: entries.map(([text]) => text), problems: new Map(entries) };
 };
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
 /** Removes the final full stop, so that a sentence can be part of another. */
