@@ -5,7 +5,6 @@
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { PlacedFile } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import type { AdvisedRun } from '../../failure.js'
 import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
 import type { CertificateRequest } from '../../pki/issue.js'
@@ -14,7 +13,7 @@ import { differencesFromRequest, reviewValidity } from '../../pki/review.js'
 import { isFromSameAuthority, issuerIn, isTrustedBy } from '../../pki/trust.js'
 import { reviewReissuedCas } from '../certificates/outdated-ca.js'
 import { type HostFinding, when } from '../findings.js'
-import { fitsOwnLayout, orOwnLayout } from '../state/adopted.js'
+import { orOwnLayout } from '../state/adopted.js'
 
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundPair {
@@ -156,7 +155,7 @@ const unrelatedCaFindings = (
     kind: 'adopted-ca-differs',
     problem: `it does not trust ${formatName(subject)} from ca-cert, and the CA files of an adopted cluster are never changed`,
     next: 'set ca-cert to the CA that it trusts; to rotate the CA, first deploy with that one and layout set to own',
-    ...(fitsOwnLayout(host) && { advice: OWN_LAYOUT_BEFORE_NEW_CA }),
+    advice: { asBefore: ['ca-cert', 'ca-key'] },
   }))
 }
 
@@ -237,10 +236,4 @@ export const adoptedRenewal = (
     ),
     warnings: [...new Set(decided.flatMap((one) => one.warnings)), ...reissued.warnings],
   }
-}
-
-const OWN_LAYOUT_BEFORE_NEW_CA: AdvisedRun = {
-  set: { layout: 'own' },
-  asBefore: ['ca-cert', 'ca-key'],
-  isFirst: true,
 }

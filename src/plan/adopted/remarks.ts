@@ -64,7 +64,8 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
       kind: 'needs-own-layout',
       problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${asked || 'none'}`,
       next: `leave ${input} out${orOwnLayout(host)}`,
-      advice: { set: fitsOwnLayout(host) ? { layout: 'own' } : { [input]: '' } },
+      // A new layout is a migration of its own, and refuses many changes that the same run may ask for.
+      advice: { set: { [input]: '' } },
     }))
 }
 
