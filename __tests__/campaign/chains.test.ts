@@ -41,9 +41,10 @@ describe('the operations of the campaign', () => {
   it('change every input that a running cluster takes up', () => {
     const changed = new Set(all.flatMap(({ inputs = [] }) => inputs))
     const { inputs } = parse(readFileSync('action.yml', 'utf8')) as { inputs: object }
-    expect([...changed, ...Object.values(UNCHANGED).join(' ').split(' ')].sort()).toEqual(
-      Object.keys(inputs).sort(),
-    )
+    expect(
+      [...changed, ...Object.values(UNCHANGED).join(' ').split(' ')].sort(),
+      'list a new input in UNCHANGED, or change it in campaign/wishes.ts',
+    ).toEqual(Object.keys(inputs).sort())
   })
 
   it('share no code with the action', () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import { remedyOf } from '../../src/plan/finding-kind.js'
 import { makePlan, planRun } from '../../src/plan/make-plan.js'
-import { withOnly } from '../../src/plan/phases/parts.js'
+import { targetFor } from '../../src/plan/phases/parts.js'
 import { membersIn } from '../../src/plan/stage.js'
 import { planJson } from '../../src/report/json.js'
 import { memberAt } from '../pki/members.js'
@@ -32,15 +32,15 @@ describe('the target of a phase', () => {
   })
   const current = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
 
-  test('is the current state if the phase owns nothing', () =>
-    expect(withOnly([], request, observed)).toEqual(current))
+  test('has the current value of each part that the phase does not own', () =>
+    expect(targetFor(() => false, request, observed)).toEqual(current))
 
   test.each([
     ['members', { members: request.members, leaving: request.leaving, prune: true }],
     ['release', { release: request.release }],
     ['directories', { layout: request.layout, moveData: true }],
   ] as const)('has only the requested %s if the phase owns that', (part, fields) =>
-    expect(withOnly([part], request, observed)).toEqual({ ...current, ...fields }),
+    expect(targetFor((one) => one === part, request, observed)).toEqual({ ...current, ...fields }),
   )
 })
 

@@ -2,7 +2,7 @@
 
 /** Something that a health rule has found. */
 export interface HealthFinding {
-  /** Public, and stable while the problem lasts. docs/health.md lists the kinds. */
+  /** Public, and stable while the problem lasts. docs/health-rules.md lists the kinds. */
   readonly kind: string
   /** An error fails the check. A warning does so only with `fail-on: warning`. */
   readonly severity: 'error' | 'warning'

@@ -6,7 +6,7 @@ import { withSourcesKept } from './members/networks.js'
 import * as changes from './phases/changes.js'
 import * as checks from './phases/checks.js'
 import { planOtherOperation } from './phases/other-operations.js'
-import { inputFor, type Phase, runState } from './phases/phase.js'
+import { planPhase, type Phase, runState } from './phases/phase.js'
 import * as repairs from './phases/repairs.js'
 import * as roll from './phases/roll.js'
 import type { PlanOptions } from './plan.js'
@@ -14,12 +14,12 @@ import type { PlanFor } from './step.js'
 import { withUsersLast } from './users/plan-users.js'
 import { withV2KeyChecks } from './warnings/v2-keys.js'
 
-/** `owns` lists the parts of the request that a phase applies. Checks and repairs apply none. */
+/** A row with `owns` applies those parts of the request. The other rows only check or repair. */
 const PHASES: readonly Phase[] = [
   // Interrupted work comes first, because it makes members look lost, or locks this run out.
   { plan: repairs.finishDataMoves },
   { plan: repairs.revertAuthenticationSwitch },
-  // Problems that no run can fix. Members may look stopped because of them.
+  // Refusals that also block recovery, because members may only look stopped.
   { plan: checks.addressesAreUsable },
   { plan: checks.containersStayUnchanged },
   { plan: checks.caIsValid },
@@ -35,12 +35,12 @@ const PHASES: readonly Phase[] = [
   { plan: repairs.renewRejectedCertificates },
   { plan: repairs.renewCertificatesBeforeJoins },
   { plan: repairs.replaceMemberWithStaleRaft },
-  // Requested changes. Members with plain HTTP skip the first until the last has given them TLS.
+  // Requested changes. With plain HTTP, changeLayout waits until enableTls is done.
   { plan: changes.changeLayout, owns: ['layout'] },
   { plan: checks.addressesCanChange },
   { plan: repairs.correctMemberList },
   { plan: changes.settleLearnersAndLostMembers, owns: ['members', 'directories'] },
-  { plan: changes.moveData, owns: ['directories', 'members'] },
+  { plan: changes.moveData, owns: ['members', 'directories'] },
   { plan: checks.dataIsInPlace },
   { plan: roll.restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
   { plan: changes.changeMembers, owns: ['members', 'directories'] },
@@ -57,12 +57,12 @@ export const planNextStep = (inputs: Desired, observed: Observed, options: PlanO
 }
 
 const planDeployStep = (asked: Desired, observed: Observed, options: PlanOptions): PlanFor => {
-  // While the members' common name changes, every phase heads for the next stop of that change.
+  // While the members' common name changes, every phase heads for the next waypoint of that change.
   const stop = nextNameStep(asked, observed)
   const state = runState(stop?.desired ?? asked, observed, options)
   for (const phase of PHASES) {
-    const step = phase.plan(inputFor(phase, state))
+    const step = planPhase(phase, state)
     if (step) return checks.withPeerNamesChecked(step, asked, observed, stop)
   }
-  throw new Error('no phase has planned a step')
+  throw new Error('bootstrapOrRoll or enableTls must return a step, even an empty one')
 }

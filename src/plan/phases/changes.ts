@@ -9,33 +9,34 @@ import { membershipChange } from '../members/who-joins-and-leaves.js'
 import { isLayoutPending, planNewLayout } from '../new-layout/new-layout.js'
 import { finalStep } from '../step.js'
 import { needsTlsBeforeLayout } from '../tls/steps.js'
-import { type PhaseInput, type PhasePlanner, stepFor, stepOf, withFlagsKept } from './phase.js'
+import { type ChangeInput, type Change, stepFor, stepWithOwnTarget, withFlagsKept } from './phase.js'
 
-export const changeLayout: PhasePlanner = (input) => {
-  const { request, applicable, target, observed, now } = input
+export const changeLayout: Change = (input) => {
+  const { request, applicable, isReadOnly, target, observed, now } = input
   if (!isLayoutPending(request, observed)) return undefined
-  if (applicable && needsTlsBeforeLayout(applicable, observed)) return undefined
-  return stepOf(planNewLayout(withFlagsKept(target, input), request, observed, now))
+  if (!isReadOnly && needsTlsBeforeLayout(applicable, observed)) return undefined
+  return stepWithOwnTarget(planNewLayout(withFlagsKept(target, input), request, observed, now))
 }
 
 /** `planMembers` gives new members the running release, and needs the requested one for its checks. */
-const withRequestedRelease = ({ target, request }: PhaseInput): Desired => ({
+const withRequestedRelease = ({ target, request }: ChangeInput): Desired => ({
   ...target,
   release: request.release,
 })
 
 /** The health checks of an address change or a data move need every listed member to vote and serve. */
-export const settleLearnersAndLostMembers: PhasePlanner = (input) => {
-  const { target, observed, moved, now } = input
+export const settleLearnersAndLostMembers: Change = (input) => {
+  const { target, observed, addressChanges, now } = input
   const isInTheWay =
-    (moved.length > 0 && moved.every(({ up }) => up)) || findDataMoves(target, observed).length > 0
+    (addressChanges.length > 0 && addressChanges.every(({ up }) => up)) ||
+    findDataMoves(target, observed).length > 0
   return isInTheWay
-    ? stepOf(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
+    ? stepWithOwnTarget(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
     : undefined
 }
 
 /** It adds and removes no member, but its checks and its digest cover all that are requested. */
-export const moveData: PhasePlanner = (input) => {
+export const moveData: Change = (input) => {
   const { observed } = input
   const relocated = findDataMoves(input.target, observed)
   if (relocated.length === 0) return undefined
@@ -43,7 +44,7 @@ export const moveData: PhasePlanner = (input) => {
   return stepFor(planDataMoves(target, observed, relocated), target)
 }
 
-export const changeMembers: PhasePlanner = (input) => {
+export const changeMembers: Change = (input) => {
   const { observed, now } = input
   const target = withRequestedRelease(input)
   const change = membershipChange(target, observed)
@@ -55,5 +56,5 @@ export const changeMembers: PhasePlanner = (input) => {
   // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
   const learnerFirst =
     distrustsCa(planned) && learnerOf(target, observed) && planLearnersAndLostMembers(target, observed, now)
-  return stepOf(learnerFirst || planned)
+  return stepWithOwnTarget(learnerFirst || planned)
 }

@@ -21,43 +21,43 @@ import { refusalIfCannotStart } from '../recovery/cannot-start.js'
 import { certifiedIn } from '../stages/planners.js'
 import { asInterim, finalStep, hasWork, type PlanFor } from '../step.js'
 import { refusalOfTls } from '../tls/steps.js'
-import { type PhasePlanner, stepFor } from './phase.js'
+import { type CheckOrRepair, stepFor } from './phase.js'
 
-export const addressesAreUsable: PhasePlanner = ({ request, observed }) =>
+export const addressesAreUsable: CheckOrRepair = ({ request, observed }) =>
   stepFor(
     blockedIfAny('the members cannot have these addresses', networkFindings(request, observed)),
     request,
   )
 
 /** A run with members in containers ends here, because it can only refuse or find nothing to change. */
-export const containersStayUnchanged: PhasePlanner = ({ request, observed }) => {
+export const containersStayUnchanged: CheckOrRepair = ({ request, observed }) => {
   const planned = planContainers(request, observed)
   return planned && finalStep(planned.plan, planned.desired)
 }
 
-export const caIsValid: PhasePlanner = ({ request, observed, now }) =>
+export const caIsValid: CheckOrRepair = ({ request, observed, now }) =>
   stepFor(refusalOfExpiredCa(request, observed, now), request)
 
-export const tlsIsPossible: PhasePlanner = ({ request, observed, now }) =>
+export const tlsIsPossible: CheckOrRepair = ({ request, observed, now }) =>
   stepFor(refusalOfTls(request, observed, now), request)
 
-export const adoptedClusterIsComplete: PhasePlanner = ({ applicable, observed }) =>
-  applicable && stepFor(refusalOfIncompleteAdopted(applicable, observed), applicable)
+export const adoptedClusterIsComplete: CheckOrRepair = ({ applicable, isReadOnly, observed }) =>
+  isReadOnly ? undefined : stepFor(refusalOfIncompleteAdopted(applicable, observed), applicable)
 
-export const membersCanStart: PhasePlanner = ({ target, observed }) =>
-  stepFor(refusalIfCannotStart(target, observed), target)
+export const membersCanStart: CheckOrRepair = ({ applicable, observed }) =>
+  stepFor(refusalIfCannotStart(applicable, observed), applicable)
 
-export const layoutAllowsRequest: PhasePlanner = ({ request, applicable, observed }) =>
-  applicable && stepFor(refusalInOtherLayout(request, observed), request)
+export const layoutAllowsRequest: CheckOrRepair = ({ request, isReadOnly, observed }) =>
+  isReadOnly ? undefined : stepFor(refusalInOtherLayout(request, observed), request)
 
-export const dataIsConsistent: PhasePlanner = ({ target, observed }) =>
-  stepFor(refusalOfDivergence(observed) ?? refusalOfClonedData(target, observed), target)
+export const dataIsConsistent: CheckOrRepair = ({ applicable, observed }) =>
+  stepFor(refusalOfDivergence(observed) ?? refusalOfClonedData(applicable, observed), applicable)
 
-export const addressesCanChange: PhasePlanner = ({ target, observed, moved }) =>
-  stepFor(refusalOfMoving(target, observed, moved), target)
+export const addressesCanChange: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
+  stepFor(refusalOfMoving(applicable, observed, addressChanges), applicable)
 
-export const dataIsInPlace: PhasePlanner = ({ target, observed, moved }) =>
-  stepFor(refusalWithoutMoveData(target, withNewAddresses(observed, moved)), target)
+export const dataIsInPlace: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
+  stepFor(refusalWithoutMoveData(applicable, withNewAddresses(observed, addressChanges)), applicable)
 
 /** Refuses a step after which members would reject each other's common name at their peer ports. */
 export const withPeerNamesChecked = (

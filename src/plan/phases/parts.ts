@@ -1,6 +1,6 @@
 /**
- * The parts of a request, and the current value of each. A phase's target has the requested value for the
- * parts that the phase owns, and the current value for the others.
+ * The parts of a request, and the current value of each. The target of a phase that makes a change has the
+ * requested value for the parts that the phase owns, and the current value for the others.
  */
 import { standInAddress } from '../../cluster/addresses.js'
 import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
@@ -21,11 +21,18 @@ import { presentMembers } from '../state/present-members.js'
 import { servedVersion } from '../state/versions.js'
 import { keptDirectories } from '../unset-inputs/kept-inputs.js'
 
+/**
+ * - `layout`: the unit, service user, and paths of binaries and certificates.
+ * - `addresses`: the URLs of existing members. They are stored in `members`.
+ * - `members`: who is in the member list.
+ * - `directories`: where data and WAL are. They are stored in `layout`.
+ * - `release`: the etcd version.
+ */
 export type Part = 'layout' | 'addresses' | 'members' | 'directories' | 'release'
 
 /**
- * The part that each field of a request belongs to. A phase that does not own the part never sees the
- * requested value. `every` marks fields that all phases get: how a run works, and what goes into whichever
+ * The part that each field of a request belongs to. The target of a phase that does not own the part
+ * lacks the requested value. `every` marks fields that all phases get: how a run works, and what goes into whichever
  * unit or certificate a phase writes. A new field of `Desired` is a compile error until it is listed here.
  */
 const PART_OF_FIELD = {
@@ -34,7 +41,7 @@ const PART_OF_FIELD = {
   givenLayout: 'layout',
   ownLayout: 'layout',
   leftOut: 'layout',
-  // Flags wait for a new layout, because they are meant for the unit that comes with it.
+  // While a new layout is pending, flags wait for its unit. Otherwise every phase gets them.
   etcd: 'layout',
   members: 'members',
   leaving: 'members',
@@ -116,10 +123,17 @@ const CURRENT: {
   },
 }
 
-/** Returns the current state, with the requested values for `parts`. `inCurrentLayout` does the layout. */
-export const withOnly = (parts: readonly Part[], request: Desired, observed: Observed): Desired => {
+/**
+ * Returns `request` with the current value for each part that is not owned. The layout is left as it is,
+ * because it differs from the current one only while a new one is pending (see `inCurrentLayout`).
+ */
+export const targetFor = (
+  isOwned: (part: Part) => boolean,
+  request: Desired,
+  observed: Observed,
+): Desired => {
   const reset = <P extends keyof typeof CURRENT>(target: Desired, part: P): Desired =>
-    parts.includes(part) ? target : withCurrent(part, target, CURRENT[part](target, observed))
+    isOwned(part) ? target : withCurrent(part, target, CURRENT[part](target, observed))
   // Addresses come first, because a member is found in the member list by its address.
   return (['addresses', 'members', 'directories', 'release'] as const).reduce(reset, request)
 }

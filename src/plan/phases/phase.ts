@@ -8,72 +8,87 @@ import type { Plan, PlanOptions } from '../plan.js'
 import { findMovedMembers, type Moved } from '../state/moved-members.js'
 import { interimStep, type PlanFor } from '../step.js'
 import { withBegunToken, withKeptFlags } from '../unset-inputs/release-and-token.js'
-import { inCurrentLayout, type Part, withOnly } from './parts.js'
+import { inCurrentLayout, type Part, targetFor } from './parts.js'
 
-export interface Phase {
-  /** Returns the next step or a refusal; undefined if the phase has nothing to do. */
-  readonly plan: PhasePlanner
-  readonly owns?: readonly Part[]
-}
+export type Phase =
+  | { readonly plan: CheckOrRepair; readonly owns?: never }
+  | { readonly plan: Change; readonly owns: readonly Part[] }
 
-export type PhasePlanner = (input: PhaseInput) => PlanFor | undefined
+/**
+ * A phase that applies no requested change. It returns a step or a refusal, or undefined to let the next phase
+ * go on. Its step still carries the request, because the digest is computed from a step's target.
+ */
+export type CheckOrRepair = (state: RunState) => PlanFor | undefined
 
-/** What all phases know. */
+/** A phase that applies the parts of the request that it owns. Its result means the same. */
+export type Change = (input: ChangeInput) => PlanFor | undefined
+
 export interface RunState extends PlanOptions {
-  /** The whole request, with a cluster token. */
+  /** The whole request, with a cluster token. Use it for problems that would stop any step of the run. */
   readonly request: Desired
+  /** The request without what waits for a new layout. Use it for work on the members as they are. */
+  readonly applicable: Desired
+  /** True while members wait for a new layout, and `applicable` cannot describe their current one. */
+  readonly isReadOnly: boolean
   /** The input `cluster-token`; empty if it is not set. */
   readonly givenToken: string
-  /**
-   * The request without what has to wait for a new layout. Undefined if the members' current layout cannot be
-   * a target, so that nothing may be written to them before they have the new one.
-   */
-  readonly applicable: Desired | undefined
   readonly observed: Observed
   /** The members whose requested address differs from the member list. */
-  readonly moved: readonly Moved[]
+  readonly addressChanges: readonly Moved[]
 }
 
-export interface PhaseInput extends RunState {
-  /**
-   * The current state, with the requested values for the parts that the phase owns. A phase without `owns`
-   * gets all that is applicable, so that the approval of a repair also covers what was requested.
-   */
+export interface ChangeInput extends RunState {
+  /** The current state, with the requested values for the parts that the phase owns. */
   readonly target: TargetState
-  /** The members to which this phase gives their new addresses. `observed` already lists them there. */
+  /** The address changes that this phase makes: all or none. */
   readonly moving: readonly Moved[]
+  /** The member list in it already has the new addresses of `moving`. */
+  readonly observed: Observed
 }
 
 export const runState = (asked: Desired, observed: Observed, options: PlanOptions): RunState => {
   const request = withBegunToken(asked, observed)
-  const applicable = isLayoutPending(request, observed) ? inCurrentLayout(request, observed) : request
-  const moved = findMovedMembers(applicable ?? request, observed)
-  return { ...options, request, givenToken: asked.etcd.clusterToken, applicable, observed, moved }
+  const inLayout = isLayoutPending(request, observed) ? inCurrentLayout(request, observed) : request
+  const applicable = inLayout ?? request
+  return {
+    ...options,
+    request,
+    applicable,
+    isReadOnly: inLayout === undefined,
+    givenToken: asked.etcd.clusterToken,
+    observed,
+    addressChanges: findMovedMembers(applicable, observed),
+  }
 }
 
-export const inputFor = ({ owns }: Phase, state: RunState): PhaseInput => {
-  const { request, applicable = request, observed, moved } = state
-  if (owns === undefined) return { ...state, target: applicable, moving: [] }
-  const moves = owns.includes('addresses')
-    ? movedWithoutCertificate(observed, moved).length === 0
-    : // A member whose host has lost its old address can start only at the new one.
-      !moved.every((one) => hasOldAddress(observed, one))
-  const parts: readonly Part[] = moves ? [...owns, 'addresses'] : owns.filter((part) => part !== 'addresses')
-  const moving = moves ? moved : []
-  const seen = withNewAddresses(observed, moving)
-  const target = withOnly(parts, owns.includes('layout') ? request : applicable, seen)
-  return { ...state, target, observed: seen, moving }
+export const planPhase = (phase: Phase, state: RunState): PlanFor | undefined => {
+  if (phase.owns === undefined) return phase.plan(state)
+  const { owns } = phase
+  const movesNow = appliesAddresses(owns, state)
+  const moving = movesNow ? state.addressChanges : []
+  const observed = withNewAddresses(state.observed, moving)
+  const request = owns.includes('layout') ? state.request : state.applicable
+  const isOwned = (part: Part): boolean => (part === 'addresses' ? movesNow : owns.includes(part))
+  return phase.plan({ ...state, observed, moving, target: targetFor(isOwned, request, observed) })
+}
+
+/** The two exceptions to `owns`. */
+const appliesAddresses = (owns: readonly Part[], { observed, addressChanges }: RunState): boolean => {
+  // No member moves before all have a certificate for their new address.
+  if (owns.includes('addresses')) return movedWithoutCertificate(observed, addressChanges).length === 0
+  // A member whose host has lost its old address can start only at the new one.
+  return addressChanges.some((change) => !hasOldAddress(observed, change))
 }
 
 /** Returns a target with the token and tuning flags that members keep when their units are written. */
 export const withFlagsKept = (target: Desired, { givenToken, observed }: RunState): TargetState =>
   withKeptFlags(target, { etcd: { ...target.etcd, clusterToken: givenToken } }, observed)
 
-/** Turns a planner's result into a step after which the run goes on. Passes undefined through. */
+/** Pairs a plan or a refusal with its target, as a step that does not end the run. Passes undefined through. */
 export const stepFor = (plan: Plan | undefined, target: TargetState): PlanFor | undefined =>
   plan && interimStep(plan, target)
 
-/** The same, for a planner that refines the target. */
-export const stepOf = (
+/** The same, for a planner that returns its own target. */
+export const stepWithOwnTarget = (
   planned: { readonly plan: Plan; readonly desired: TargetState } | undefined,
 ): PlanFor | undefined => planned && interimStep(planned.plan, planned.desired)

@@ -26,12 +26,12 @@ import {
   unknownFlagFindings,
   withNewToken,
 } from '../unset-inputs/release-and-token.js'
-import { type PhaseInput, type PhasePlanner, withFlagsKept } from './phase.js'
+import { type ChangeInput, type Change, withFlagsKept } from './phase.js'
 
 /** If this restart is refused, the membership change goes first, because it may remove the obstacle. */
-export const restartBeforeMembersChange: PhasePlanner = (input) => {
-  const { request, applicable = request, target, observed, moved, moving } = input
-  const change = membershipChange(applicable, withNewAddresses(observed, moved))
+export const restartBeforeMembersChange: Change = (input) => {
+  const { applicable, target, observed, addressChanges, moving } = input
+  const change = membershipChange(applicable, withNewAddresses(observed, addressChanges))
   if (!change || !mustRestartFirst(target, observed, change, moving)) return undefined
   // Members that leave afterwards must reach the restarted ones too.
   if (networkFindings(target, observed).length > 0) return undefined
@@ -39,25 +39,26 @@ export const restartBeforeMembersChange: PhasePlanner = (input) => {
   return hasWork(step) ? asInterim(step) : undefined
 }
 
-/** Members connect from their new addresses as soon as the first has moved. */
-export const certifyNewAddresses: PhasePlanner = (input) => {
-  const uncertified = movedWithoutCertificate(input.observed, input.moved)
+/** Members connect from their new addresses as soon as the first has addressChanges. */
+export const certifyNewAddresses: Change = (input) => {
+  const uncertified = movedWithoutCertificate(input.observed, input.addressChanges)
   if (uncertified.length === 0) return undefined
   const step = planCluster(input)
   return isIdle(step) ? finalStep(refusalWithoutCertificate(uncertified), input.request) : asInterim(step)
 }
 
-export const bootstrapOrRoll: PhasePlanner = (input) => {
+/** Ends the search unless `enableTls` has work. If nothing is left to do, its step is empty. */
+export const bootstrapOrRoll: Change = (input) => {
   const { target, observed, moving } = input
   const step = planCluster(input)
   const needsTls = step.target.isFinal && openTlsSteps(target, observed).length > 0
   if (needsTls && isIdle(step)) return undefined
-  // Once all have moved, certificates may lose the addresses that led to the old ones.
+  // Once all have addressChanges, certificates may lose the addresses that led to the old ones.
   const hasSources = moving.length > 0 && target.members.some(({ sources }) => sources)
   return needsTls || hasSources ? asInterim(step) : step
 }
 
-export const enableTls: PhasePlanner = (input) => {
+export const enableTls: Change = (input) => {
   const { target, observed, now } = input
   const [step] = openTlsSteps(target, observed)
   if (step === undefined) return undefined
@@ -68,7 +69,7 @@ export const enableTls: PhasePlanner = (input) => {
 }
 
 /** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */
-const planCluster = (input: PhaseInput): PlanFor => {
+const planCluster = (input: ChangeInput): PlanFor => {
   const { target, moving, now, newToken = NEW_TOKEN } = input
   const refuse = (plan: Plan): PlanFor => finalStep(plan, target)
   const observed = withoutLeavingHosts(target, input.observed)
