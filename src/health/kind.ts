@@ -1,4 +1,4 @@
-/** The kinds of health rules and their findings. They are released names, which docs/health-rules.md lists. */
+/** The kinds of health rules and their findings. They are released names (docs/health-rules.md). */
 export type HealthKind =
   | 'alarm'
   | 'authentication'

@@ -71,7 +71,7 @@ export interface LaterLeg {
 export type FindingDocument = FindingFacts & {
   /** The stable kebab-case name of the rule that found it. Only reports of earlier versions lack it. */
   readonly kind?: string
-  /** `run`: follow `advice`. `wait`: run again later. `manual`: a person must act. Earlier versions lack it. */
+  /** `run`: follow `advice`. `wait`: run again later. `manual`: a person must act. Old reports lack it. */
   readonly remedy?: RemedyKind
   /** Member name, or what else it is about: several names, `the cluster`, an input. */
   readonly member: string

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
+import { type GivenPlaces, type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import { judgeFlag } from '../../../src/etcd/flags/check-flag.js'
 import { withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
@@ -190,6 +190,16 @@ test.each([{}, { clients: 'https', peers: 'https' }] as const)(
       kind: 'layout-with-urls',
       advice: { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
     })
+  },
+)
+
+test.each(['flags', 'variables', 'config file'] as const)(
+  'a given port must be that of members with %s',
+  (form) => {
+    const plan = (givenLayout: GivenPlaces) => planOf({ givenLayout }, { form })
+    expect(readyOf(plan({ clientPort: 2379, peerPort: 2380 })).stages).toEqual([])
+    for (const given of [{ clientPort: 2479 }, { peerPort: 2480 }])
+      expect(kindsIn(plan(given))).toEqual(['adopted-at-other-urls'])
   },
 )
 

@@ -8,7 +8,6 @@ import { blockedIfAny, blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import { isTakeOverByInputs } from '../locate/search.js'
-import { DEFAULT_PORTS } from '../other-etcds/other-etcds.js'
 import { type Finding, aboutMembers, OWN_LAYOUT_FIRST, type Plan } from '../plan.js'
 import { fitsOwnLayout, allFitOwnLayout, isAdopted } from '../state/adopted.js'
 import { type CurrentMember, currentMemberOn } from '../state/current-member.js'
@@ -19,9 +18,8 @@ import { whyNotForceable } from '../state/survivors.js'
 const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
 const NOT_IN_THEIR_LAYOUT = 'this cannot be done in the layout of an adopted cluster'
 
-const hasPort = (urls: readonly string[], port: number | undefined, usual: number): boolean =>
-  port === undefined ||
-  (urls.length === 0 ? port === usual : urls.some((url) => URL.canParse(url) && portOf(url) === port))
+const hasPort = (urls: readonly string[], port: number | undefined): boolean =>
+  port === undefined || urls.some((url) => URL.canParse(url) && portOf(url) === port)
 
 /** Says where an adopted member runs, as a phrase, if it lacks a port that the inputs set. */
 const otherPortsOf = (
@@ -29,8 +27,8 @@ const otherPortsOf = (
   member: Member,
   current: CurrentMember,
 ): string | undefined =>
-  hasPort(current.peerUrls, givenLayout.peerPort, DEFAULT_PORTS.peer) &&
-  hasPort(current.clientUrls, givenLayout.clientPort, DEFAULT_PORTS.client)
+  hasPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
+  hasPort([member.clientUrl, ...current.clientUrls], givenLayout.clientPort)
     ? undefined
     : `at ${member.peerUrl} and ${member.clientUrl}`
 

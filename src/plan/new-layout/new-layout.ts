@@ -40,7 +40,7 @@ export const isLayoutPending = ({ members }: Desired, observed: Observed): boole
   members.some((member) => hostOf(observed, member).destination)
 
 /**
- * Plans or refuses the restarts in a new layout, with their target. `current` is the cluster as it is, in that
+ * Plans or refuses the restarts in a new layout, with their target. `current` is today's cluster in that
  * layout; the step is refused unless `request` has the same members and addresses. If an obstacle blocks the
  * restarts while an earlier change is unconfirmed, plans to confirm or revert that instead.
  */

@@ -20,7 +20,7 @@ import { adviceOnOtherEtcd, type OtherEtcdSituation, renamingFirst } from './adv
 export type Relation = 'member' | 'data' | 'ports' | 'beside'
 
 /** etcd's default ports (server/embed/config.go). */
-export const DEFAULT_PORTS = { client: 2379, peer: 2380 }
+const DEFAULT_PORTS = { client: 2379, peer: 2380 }
 
 /** Unknown addresses count as etcd's default ports. */
 export const relationOf = (desired: Desired, member: Member, places: EtcdPlaces): Relation => {

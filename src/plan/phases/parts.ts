@@ -31,9 +31,9 @@ import { keptDirectories } from '../unset-inputs/kept-inputs.js'
 export type Part = 'layout' | 'addresses' | 'members' | 'directories' | 'release'
 
 /**
- * The part that each field of a request belongs to. The target of a phase that does not own the part
- * lacks the requested value. `every` marks fields that all phases get: how a run works, and what goes into whichever
- * unit or certificate a phase writes. A new field of `Desired` is a compile error until it is listed here.
+ * The part that each field of a request belongs to. The target of a phase that does not own the part lacks
+ * the requested value. `every` marks fields that all phases get: how a run works, and what goes into
+ * whichever certificate a phase writes. A new field of `Desired` is a compile error until it is listed here.
  */
 const PART_OF_FIELD = {
   layout: 'layout',

@@ -15,8 +15,8 @@ export type Phase =
   | { readonly plan: Change; readonly owns: readonly Part[] }
 
 /**
- * A phase that applies no requested change. It returns a step or a refusal, or undefined to let the next phase
- * go on. Its step still carries the request, because the digest is computed from a step's target.
+ * A phase that applies no requested change. It returns a step or a refusal, or undefined to let the next
+ * phase go on. Its step still carries the request, because the digest is computed from a step's target.
  */
 export type CheckOrRepair = (state: RunState) => PlanFor | undefined
 
@@ -84,7 +84,7 @@ const appliesAddresses = (owns: readonly Part[], { observed, addressChanges }: R
 export const withFlagsKept = (target: Desired, { givenToken, observed }: RunState): TargetState =>
   withKeptFlags(target, { etcd: { ...target.etcd, clusterToken: givenToken } }, observed)
 
-/** Pairs a plan or a refusal with its target, as a step that does not end the run. Passes undefined through. */
+/** Pairs a plan or a refusal with its target, as a step that does not end the run. */
 export const stepFor = (plan: Plan | undefined, target: TargetState): PlanFor | undefined =>
   plan && interimStep(plan, target)
 

@@ -1,4 +1,4 @@
-/** The phases that bootstrap a cluster, or restart its members with another release, CA, address or settings. */
+/** The phases that bootstrap a cluster, or restart members with another release, CA, address or flags. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { blocked } from '../blocked.js'

@@ -5,7 +5,7 @@ import { memoizeByObject, serviceSettings } from '../../etcd/settings/settings.j
 import { type EtcdPlaces, findPlaces, placesIn, UNKNOWN_PLACES } from '../../etcd/unit/found-start.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 
-/** The owner of a member's unit. This action changes `other-tool` through a drop-in, and `container` never. */
+/** The owner of a member's unit. A deploy changes `other-tool` through a drop-in, and `container` never. */
 export type Manager = 'etcd-deploy' | 'other-tool' | 'container'
 
 /** A member with the directories and URLs of its process, or else of its next start. */
