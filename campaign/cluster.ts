@@ -41,6 +41,8 @@ export class Cluster {
   wanted: Wanted
   /** True once a refusal of this step has advised a `certificate-sans` that the workflow lacks. */
   hasAdvisedSans = false
+  /** True until the first step has ended on a cluster that another tool has set up. */
+  isNewlyAdopted = false
   /** In hexadecimal, as the judges saw it last. */
   id = ''
   /** The newest backup that has passed. */

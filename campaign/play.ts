@@ -126,6 +126,7 @@ export const playChain = async (
     cluster.wanted = withInputs(cluster.wanted, await cluster.addAuthority(ground.lab.ca))
     if (chain.form === 'own') await timed('bootstrap', (played) => bootstrap(cluster, chain, played))
     else await layOut(ground.lab, chain.form, cluster.wanted.members)
+    cluster.isNewlyAdopted = chain.form !== 'own'
     await furnish(cluster, chain)
     for (const step of chain.steps) {
       if (isOver()) break

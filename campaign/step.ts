@@ -148,7 +148,12 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
   }
   const hasHit = played.fault !== undefined && FAULTS[played.fault].hitsMembers
   // A deploy that has passed has left nothing to do. If a fault came after its last look, members come back.
-  const isDone = last.operation === 'deploy' ? !last.mustFail : !isShaken && !operation.hitsMembers
+  // The first deploy of another tool's cluster may have work of its own, such as installing etcdutl.
+  const isDone =
+    last.operation === 'deploy'
+      ? !last.mustFail
+      : !isShaken && !operation.hitsMembers && !cluster.isNewlyAdopted
+  cluster.isNewlyAdopted = false
   // The address of a member that has left goes out of the certificates again.
   if (!isDone || cluster.hasAdvisedSans) await finishJob(cluster, DEPLOY, { isShaken })
   cluster.hasAdvisedSans = false
