@@ -39,7 +39,7 @@ export const restartBeforeMembersChange: Change = (input) => {
   return hasWork(step) ? asInterim(step) : undefined
 }
 
-/** Members connect from their new addresses as soon as the first has addressChanges. */
+/** Members connect from their new addresses as soon as the first has moved. */
 export const certifyNewAddresses: Change = (input) => {
   const uncertified = movedWithoutCertificate(input.observed, input.addressChanges)
   if (uncertified.length === 0) return undefined
@@ -53,7 +53,7 @@ export const bootstrapOrRoll: Change = (input) => {
   const step = planCluster(input)
   const needsTls = step.target.isFinal && openTlsSteps(target, observed).length > 0
   if (needsTls && isIdle(step)) return undefined
-  // Once all have addressChanges, certificates may lose the addresses that led to the old ones.
+  // Once all have moved, certificates may lose the addresses that led to the old ones.
   const hasSources = moving.length > 0 && target.members.some(({ sources }) => sources)
   return needsTls || hasSources ? asInterim(step) : step
 }
