@@ -61,6 +61,10 @@ export const portOf = (url: string | URL): number => {
   return Number(port || (protocol === 'http:' ? 80 : 443))
 }
 
+/** Ignores anything that is not a URL, because the list may come from a host. */
+export const hasUrlWithPort = (urls: readonly string[], port: number): boolean =>
+  urls.some((url) => URL.canParse(url) && portOf(url) === port)
+
 /** Returns scheme, host and port of a URL. Unlike `URL.origin` it keeps 443 and 80: etcd demands a port. */
 export const originOf = (url: URL, hostname = url.hostname): string =>
   `${url.protocol}//${hostname}:${portOf(url)}`

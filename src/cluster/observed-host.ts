@@ -1,5 +1,5 @@
 import type { HostHistory } from './data/history.js'
-import type { AdoptedFile, Layout } from './desired.js'
+import type { AdoptedFile, Desired, Layout } from './desired.js'
 import type { EtcdStart, ForeignEtcdFact, DormantEtcdFact, UnexplainedData } from './facts/etcds.js'
 import type { ExposedFact, PlacedFile, DirectoryFact } from './facts/files.js'
 import type { AccountFact, HostOffers } from './facts/offers.js'
@@ -240,3 +240,9 @@ export interface AdoptedHost
   readonly unitText: string
   readonly caChangedSince: boolean
 }
+
+/** Checks whether a member runs in another tool's layout or a container, and stays there during this run. */
+export const keepsOtherLayout = (
+  { ownLayout }: Pick<Desired, 'ownLayout'>,
+  { adopted, runBy }: HostObserved,
+): boolean => runBy !== undefined || (adopted !== undefined && !ownLayout)

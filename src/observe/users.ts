@@ -2,6 +2,7 @@
 import { commonNameOf } from '../cluster/auth/access.js'
 import { managesUsers, roleOfUser, ROOT, type UserSeen, type UsersSeen } from '../cluster/auth/users.js'
 import type { Desired } from '../cluster/desired.js'
+import { type HostObserved, keepsOtherLayout } from '../cluster/observed-host.js'
 import type { Observed } from '../cluster/observed.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import { minorOf } from '../cluster/version.js'
@@ -62,13 +63,13 @@ export const observeUnmanagedUsers = async (
 }
 
 /** Checks whether a run may issue a certificate whose common name (CN) is not known to work. */
-const mayIssueNewName = ({ certificates, ownLayout }: Desired, hosts: Observed['hosts']): boolean =>
-  (certificates.clients ?? []).length > 0 ||
-  hosts.some(({ adopted, runBy, hasMemberData, files }) => {
-    const keepsSubject = runBy !== undefined || (adopted !== undefined && !ownLayout)
-    const isRenamed = commonNameOf(files.serverCertificate?.text ?? '') !== commonNameIn(certificates.subject)
-    return !keepsSubject && (!hasMemberData || isRenamed)
-  })
+const mayIssueNewName = (desired: Desired, hosts: Observed['hosts']): boolean => {
+  const { clients = [], subject } = desired.certificates
+  const getsNewName = (host: HostObserved): boolean =>
+    !keepsOtherLayout(desired, host) &&
+    (!host.hasMemberData || commonNameOf(host.files.serverCertificate?.text ?? '') !== commonNameIn(subject))
+  return clients.length > 0 || hosts.some(getsNewName)
+}
 
 /**
  * Returns `observed` with the cluster's users, or with the reason why they cannot be read. `passwords` are

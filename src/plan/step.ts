@@ -25,3 +25,9 @@ export const interimStep = (plan: Plan, desired: TargetState): PlanFor => asInte
 export const hasWork = ({ plan }: PlanFor): boolean => plan.kind === 'ready' && plan.stages.length > 0
 
 export const isIdle = ({ plan }: PlanFor): boolean => plan.kind === 'ready' && plan.stages.length === 0
+
+/** The result of a planner that works out its own target. */
+export interface Planned {
+  readonly plan: Plan
+  readonly desired: TargetState
+}

@@ -17,10 +17,10 @@ import { hostOf } from '../state/hosts.js'
 import { listedAt } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { hasDataForQuorum, findSurvivors } from '../state/survivors.js'
+import type { Planned } from '../step.js'
 import { caChangeSteps } from '../steps/waypoints.js'
 import { uncoveredRoutes } from './networks.js'
 import { withOldAddresses } from './new-address.js'
-import type { Planned } from './plan-members.js'
 import { hostRole } from './who-joins-and-leaves.js'
 
 /**

@@ -1,6 +1,6 @@
 /** Refuses the changes of members that cannot be made under the unit of another tool. */
 import { type Desired, isGiven, layoutOf } from '../../cluster/desired.js'
-import { portOf, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
+import { hasUrlWithPort, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitName } from '../../cluster/places.js'
 import { atAddressIn, serviceSettings } from '../../etcd/settings/settings.js'
@@ -18,8 +18,8 @@ import { whyNotForceable } from '../state/survivors.js'
 const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
 const NOT_IN_THEIR_LAYOUT = 'this cannot be done in the layout of an adopted cluster'
 
-const hasPort = (urls: readonly string[], port: number | undefined): boolean =>
-  port === undefined || urls.some((url) => URL.canParse(url) && portOf(url) === port)
+const fitsPort = (urls: readonly string[], port: number | undefined): boolean =>
+  port === undefined || hasUrlWithPort(urls, port)
 
 /** Says where an adopted member runs, as a phrase, if it lacks a port that the inputs set. */
 const otherPortsOf = (
@@ -27,8 +27,8 @@ const otherPortsOf = (
   member: Member,
   current: CurrentMember,
 ): string | undefined =>
-  hasPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
-  hasPort([member.clientUrl, ...current.clientUrls], givenLayout.clientPort)
+  fitsPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
+  fitsPort([member.clientUrl, ...current.clientUrls], givenLayout.clientPort)
     ? undefined
     : `at ${member.peerUrl} and ${member.clientUrl}`
 

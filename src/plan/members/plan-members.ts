@@ -1,5 +1,6 @@
 import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
+import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import { type Observed, hasDowngradeNote } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion } from '../../cluster/version.js'
@@ -33,9 +34,9 @@ import { enabledDowngradeFindings } from '../release/downgrade.js'
 import { followerFirst } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
-import { keepsOtherLayout } from '../state/adopted.js'
 import { hostOf } from '../state/hosts.js'
 import { servedVersion } from '../state/versions.js'
+import type { Planned } from '../step.js'
 import { caChangeSteps } from '../steps/waypoints.js'
 import {
   unknownFlagFindings,
@@ -241,12 +242,6 @@ const joinReleaseFindings = (desired: Desired, asked: string): readonly Finding[
       next: 'write {version} in its name, or change the release in a run of its own',
     }),
   ]
-}
-
-/** A plan, and what it was made for. */
-export interface Planned {
-  readonly plan: Plan
-  readonly desired: TargetState
 }
 
 /**

@@ -12,7 +12,8 @@ import { certifiedIn, stagesFor } from '../stages/planners.js'
 import { holdsDataOfUnit } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { listedAt } from '../state/member-list.js'
-import { type Planned, planMembers } from './plan-members.js'
+import type { Planned } from '../step.js'
+import { planMembers } from './plan-members.js'
 import { membershipChange } from './who-joins-and-leaves.js'
 
 /**

@@ -1,7 +1,7 @@
 /** Keeps a member from taking the data or the ports of another service on its host, running or not. */
 import type { Desired } from '../../cluster/desired.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
-import type { Member } from '../../cluster/member.js'
+import { hasUrlWithPort, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitName } from '../../cluster/places.js'
 import { findPlaces } from '../../etcd/unit/found-start.js'
@@ -15,8 +15,10 @@ import { conflictsWithMember, dormantOthers, runningOtherEtcds } from './other-e
  */
 const hasRequestedPorts = ({ etcd }: Desired, host: HostObserved): boolean => {
   const { clientUrls = [], peerUrls = [] } = currentMemberOn(host) ?? {}
-  const has = (urls: readonly string[], port: number) => urls.some((url) => url.endsWith(`:${port}`))
-  return host.adopted !== undefined || (has(clientUrls, etcd.clientPort) && has(peerUrls, etcd.peerPort))
+  return (
+    host.adopted !== undefined ||
+    (hasUrlWithPort(clientUrls, etcd.clientPort) && hasUrlWithPort(peerUrls, etcd.peerPort))
+  )
 }
 
 /**

@@ -6,7 +6,7 @@ import { hasOldAddress, movedWithoutCertificate, withNewAddresses } from '../mem
 import { isLayoutPending } from '../new-layout/new-layout.js'
 import type { Plan, PlanOptions } from '../plan.js'
 import { findMovedMembers, type Moved } from '../state/moved-members.js'
-import { interimStep, type PlanFor } from '../step.js'
+import { interimStep, type PlanFor, type Planned } from '../step.js'
 import { withBegunToken, withKeptFlags } from '../unset-inputs/release-and-token.js'
 import { inCurrentLayout, type Part, targetFor } from './parts.js'
 
@@ -89,6 +89,5 @@ export const stepFor = (plan: Plan | undefined, target: TargetState): PlanFor | 
   plan && interimStep(plan, target)
 
 /** The same, for a planner that returns its own target. */
-export const stepWithOwnTarget = (
-  planned: { readonly plan: Plan; readonly desired: TargetState } | undefined,
-): PlanFor | undefined => planned && interimStep(planned.plan, planned.desired)
+export const stepWithOwnTarget = (planned: Planned | undefined): PlanFor | undefined =>
+  planned && interimStep(planned.plan, planned.desired)

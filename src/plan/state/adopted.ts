@@ -1,19 +1,13 @@
 /** Queries on members that another tool has installed. */
-import type { Desired } from '../../cluster/desired.js'
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
 import { overridePaths } from '../../cluster/places.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
 import type { ForeignStart } from '../../etcd/unit/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
-import { managerOf } from './current-member.js'
 
 export type AdoptedMember = HostObserved & { readonly adopted: AdoptedFact }
 
 export const isAdopted = (host: HostObserved): host is AdoptedMember => host.adopted !== undefined
-
-/** Checks whether a member runs in another tool's layout or a container, and stays there during this run. */
-export const keepsOtherLayout = ({ ownLayout }: Pick<Desired, 'ownLayout'>, host: HostObserved): boolean =>
-  managerOf(host) === 'container' || (isAdopted(host) && !ownLayout)
 
 /** Returns everything that decides how systemd starts an adopted member. */
 export const startOf = ({ adopted, environment, process }: AdoptedMember): ForeignStart => {

@@ -4,6 +4,7 @@
  */
 import { type Desired, desiredFor, type EtcdFlag } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
+import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { matchingRules } from '../../etcd/flags/catalogue.js'
 import { judgeFlag } from '../../etcd/flags/check-flag.js'
@@ -34,7 +35,7 @@ export const flagsDroppedFrom = (
 ): readonly DroppedFlag[] => {
   const [desired, host] = [desiredFor(asked, member), hostOf(observed, member)]
   const running = runningSettings(host)?.all ?? []
-  const isTheirs = isAdopted(host) && !desired.ownLayout
+  const isTheirs = isAdopted(host) && keepsOtherLayout(desired, host)
   if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !isTheirs)) return []
   const flagsAfter = isTheirs
     ? settingsAfterRun(desired, member, host, servedVersion(host, observed.cluster))
