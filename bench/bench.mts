@@ -15,7 +15,7 @@ import { spread } from './figures.js'
 import { judgeCompared, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { floorOf } from './floor.js'
 import { measureKeys } from './keys.js'
-import { acceptedAgainst, lastRelease } from './last-release.js'
+import { lastRelease } from './last-release.js'
 import { measureLatency } from './latency.js'
 import { describeMachine, watchStolenTime } from './machine.js'
 import { measureRestore } from './restore.js'
@@ -93,11 +93,8 @@ const main = async (): Promise<void> => {
     posts: bundles.posts,
   }
   print(result)
-  const slower = regressions(result, acceptedAgainst(against))
-  for (const title of regressions(result)) {
-    const known = slower.includes(title) ? '' : ' (known: see bench/last-release.ts)'
-    console.error(`slower than ${against} by more than its spread: ${title}${known}`)
-  }
+  const slower = regressions(result)
+  for (const title of slower) console.error(`slower than ${against} by more than its spread: ${title}`)
   if (slower.length > 0) process.exitCode = 1
   if (!wish.write) return
   await writeFile(KEPT, `${JSON.stringify(result, null, 1)}\n`)

@@ -1,13 +1,19 @@
+import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { run, type RunResult } from '../lab/runner.js'
+import { type RunResult, start } from '../lab/runner.js'
 
 /** `ours`: the bundle of this checkout; `against`: another one, an earlier one. */
 export type Bundle = 'ours' | 'against'
 
+export interface MeasuredRun extends RunResult {
+  /** The largest resident size of the action's process. */
+  readonly peakMib: number
+}
+
 export interface Bundles {
   readonly measured: readonly Bundle[]
   /** Runs the action and throws its log where it fails. Its time ends with the verdict; the post step after it is counted apart. */
-  act(inputs: Readonly<Record<string, string>>, bundle: Bundle): Promise<RunResult>
+  act(inputs: Readonly<Record<string, string>>, bundle: Bundle): Promise<MeasuredRun>
   /** How long each post step of ours took. */
   readonly posts: readonly number[]
 }
@@ -21,11 +27,25 @@ export const bundlesOf = (against: string | undefined): Bundles => {
     posts,
     act: async (inputs, bundle) => {
       const started = performance.now()
-      const result = await run(inputs, bundle === 'against' ? other : {})
+      const { pid, done } = await start(inputs, bundle === 'against' ? other : {})
+      let peakMib = 0
+      const sampling = setInterval(() => (peakMib = Math.max(peakMib, peakMibOf(pid))), 20)
+      const result = await done.finally(() => clearInterval(sampling))
       if (result.exitCode !== 0) throw new Error(result.log)
       if (bundle === 'ours') posts.push(Math.round(performance.now() - started - result.tookMs))
-      return result
+      return { ...result, peakMib }
     },
+  }
+}
+
+/** Returns the peak resident size of a process so far, or 0 once it has ended. */
+const peakMibOf = (pid: number): number => {
+  try {
+    return Math.round(
+      Number(/^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1] ?? 0) / 1024,
+    )
+  } catch {
+    return 0
   }
 }
 

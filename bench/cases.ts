@@ -1,7 +1,14 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import type { Lab } from '../lab/lab.js'
-import { type Bundle, type Bundles, expectRolled, expectUnchanged, inTurn } from './bundles.js'
+import {
+  type Bundle,
+  type Bundles,
+  expectRolled,
+  expectUnchanged,
+  inTurn,
+  type MeasuredRun,
+} from './bundles.js'
 import type { Doors } from './doors.js'
 import type { Floor } from './floor.js'
 import type { Case, Measured } from './result.js'
@@ -20,8 +27,7 @@ export interface Setting {
 }
 
 interface Script {
-  /** Milliseconds. */
-  readonly ours: (bundle: Bundle) => Promise<number>
+  readonly ours: (bundle: Bundle) => Promise<MeasuredRun>
   readonly floor: (floor: Floor) => Promise<unknown>
   /** What must be so before each measurement. */
   readonly before?: (bundle: Bundle) => Promise<unknown>
@@ -37,9 +43,8 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
     'allow-downtime': String(members < 3),
     ...more,
   })
-  const deploy = async (bundle: Bundle): Promise<number> => (await bundles.act(await inputs(), bundle)).tookMs
+  const deploy = async (bundle: Bundle): Promise<MeasuredRun> => bundles.act(await inputs(), bundle)
   const archive = lab.mirror.archives[version]?.file ?? ''
-  const gaps: number[] = []
   let runs = version
 
   const scripts: Readonly<Record<Case, Script>> = {
@@ -58,7 +63,7 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
       ours: async (bundle) => {
         const result = await bundles.act(await inputs(), bundle)
         expectUnchanged(result)
-        return result.tookMs
+        return result
       },
       floor: async (bare) => {
         await bare.login()
@@ -67,7 +72,7 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
     },
     health: {
       ours: async (bundle) =>
-        (await bundles.act(await inputs(version, { operation: 'health', 'ca-key': '' }), bundle)).tookMs,
+        bundles.act(await inputs(version, { operation: 'health', 'ca-key': '' }), bundle),
       floor: (bare) => bare.health(),
     },
     roll: {
@@ -80,8 +85,7 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
         runs = runs === version ? other : version
         const result = await bundles.act(await inputs(runs, { soak: '0s' }), bundle)
         expectRolled(result, members)
-        if (bundle === 'ours') gaps.push(Number(result.outputs['max-write-gap-ms']))
-        return result.tookMs
+        return result
       },
       floor: async (bare) => {
         await bare.upload(archive, '/tmp/floor')
@@ -99,6 +103,8 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
   for (const name of cases) {
     const { before, ours, floor: bare } = scripts[name]
     const times = { ours: [] as number[], against: [] as number[], floor: [] as number[] }
+    const peakMib = { ours: [] as number[], against: [] as number[] }
+    const gaps = { ours: [] as number[], against: [] as number[] }
     for (let round = 0; round < rounds; round++) {
       if (floor !== undefined) {
         await before?.('ours')
@@ -106,11 +112,14 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
       }
       for (const bundle of inTurn(bundles.measured, round)) {
         await before?.(bundle)
-        times[bundle].push(await ours(bundle))
+        const result = await ours(bundle)
+        times[bundle].push(result.tookMs)
+        peakMib[bundle].push(result.peakMib)
+        if (name === 'roll') gaps[bundle].push(Number(result.outputs['max-write-gap-ms']))
       }
       say()
     }
-    found.push({ case: name, members, ...times, gaps: name === 'roll' ? gaps : [] })
+    found.push({ case: name, members, ...times, peakMib, gaps: gaps.ours, againstGaps: gaps.against })
   }
   return found
 }

@@ -74,6 +74,8 @@ export const measureChanges = async (
     floor: [] as number[],
     gaps: [] as number[],
     floorGaps: [] as number[],
+    againstGaps: [] as number[],
+    peakMib: { ours: [] as number[], against: [] as number[] },
   }))
   for (let round = 0; round < rounds; round++) {
     for (const hands of ['floor', ...inTurn(bundles.measured, round)] as const) {
@@ -97,8 +99,9 @@ export const measureChanges = async (
           const result = await deploy(FOURTH_IS[change], hands)
           if (result.outputs['changed'] !== 'true') throw new Error(result.log)
           to?.[hands].push(result.tookMs)
+          to?.peakMib[hands].push(result.peakMib)
         })
-        if (hands === 'ours') to?.gaps.push(gap)
+        to?.[hands === 'ours' ? 'gaps' : 'againstGaps'].push(gap)
       }
     }
     say()

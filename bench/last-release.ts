@@ -1,18 +1,7 @@
 import { spawnSync } from 'node:child_process'
-import type { Case } from './result.js'
 
 /** The commit that users pin until there is a tagged release. */
-const BEFORE_ANY_TAG = 'ddedb33a'
-
-/** By case, the ratio to another bundle's time that is accepted. Absent: 1. */
-export type Accepted = Readonly<Partial<Record<Case, number>>>
-
-/**
- * Returns the accepted slowdown against a release. The bundle is twice the size of `BEFORE_ANY_TAG` and takes
- * 0.1 s longer to load, and `health` also lists the snapshots and reads each member's listen addresses.
- */
-export const acceptedAgainst = (release: string): Accepted =>
-  release === BEFORE_ANY_TAG ? { health: 1.5, nothing: 1.2 } : {}
+const BEFORE_ANY_TAG = '2ecca42e'
 
 /**
  * Returns the newest tag vX.Y.Z before the checked-out commit. A tag of that commit itself does not count,

@@ -56,8 +56,16 @@ export const CHANGES = {
 
 export type Change = keyof typeof CHANGES
 
+/** Figures that serve only to compare two bundles; a value a round. */
+export interface Compared {
+  /** The largest resident size of the action's process. */
+  readonly peakMib?: Readonly<Record<'ours' | 'against', readonly number[]>>
+  /** Like `gaps`, for the other bundle. */
+  readonly againstGaps?: readonly number[]
+}
+
 /** A change of members; a value a round, as in `Measured`. */
-export interface Changed extends Pick<Measured, 'ours' | 'floor'> {
+export interface Changed extends Pick<Measured, 'ours' | 'floor'>, Compared {
   readonly change: Change
   /** The times of another bundle, if there was one. */
   readonly against?: readonly number[]
@@ -68,7 +76,7 @@ export interface Changed extends Pick<Measured, 'ours' | 'floor'> {
 }
 
 /** One case with so many members; a value a round, those of one round measured one right after the other. */
-export interface Measured {
+export interface Measured extends Compared {
   readonly case: Case
   readonly members: number
   /** Round trip between the action and each host; absent where it was connected directly. */

@@ -2,12 +2,12 @@ import { table } from '../script/generators/between.js'
 import { count } from '../src/text.js'
 import type { Bundle } from './bundles.js'
 import { isRegression, median, ratios, slope, spread, verdict } from './figures.js'
-import type { Accepted } from './last-release.js'
 import {
   type BigRoll,
   type Case,
   CASES,
   type Changed,
+  type Compared,
   CHANGES,
   type Downtime,
   type Measured,
@@ -151,33 +151,61 @@ const changesTable = (changes: readonly Changed[]): string =>
     ]),
   )
 
-/** Returns the cases that both bundles ran, with their times by round. `accepted` multiplies the other's. */
-const comparisons = ({ measured, database, changes = [] }: Result, accepted: Accepted = {}) => {
-  const tookOf = (bundle: Bundle) =>
-    database.filter((roll) => roll.bundle === bundle).map(({ tookMs }) => tookMs)
+interface Comparison extends Pick<Measured, 'ours' | 'against' | 'gaps'>, Compared {
+  readonly title: string
+}
+
+/** Returns the cases that both bundles ran, with their figures by round. */
+const comparisons = ({ measured, database, changes = [] }: Result): readonly Comparison[] => {
+  const bigRolls = (bundle: Bundle, figure: 'tookMs' | 'gapMs') =>
+    database.filter((roll) => roll.bundle === bundle).map((roll) => roll[figure])
   const rows = [
-    ...measured.map(({ case: name, members, rttMs, ours, against }) => ({
-      title: `${CASES[name]}, ${count(members, 'member')}${rttMs === undefined ? '' : `, round trip ${rttMs} ms`}`,
-      ours,
-      against: against.map((ms) => ms * (accepted[name] ?? 1)),
+    ...measured.map((one) => ({
+      ...one,
+      title: `${CASES[one.case]}, ${count(one.members, 'member')}${one.rttMs === undefined ? '' : `, round trip ${one.rttMs} ms`}`,
     })),
-    ...changes.map(({ change, ours, against = [] }) => ({ title: CHANGES[change], ours, against })),
-    { title: 'roll with a big database', ours: tookOf('ours'), against: tookOf('against') },
+    ...changes.map((one) => ({ ...one, title: CHANGES[one.change], against: one.against ?? [] })),
+    {
+      title: 'roll with a big database',
+      ours: bigRolls('ours', 'tookMs'),
+      against: bigRolls('against', 'tookMs'),
+      gaps: bigRolls('ours', 'gapMs'),
+      againstGaps: bigRolls('against', 'gapMs'),
+    },
   ]
   return rows.filter(({ against }) => against.length > 0)
 }
 
+const bothMedians = (ours: readonly number[] = [], other: readonly number[] = []): string =>
+  ours.length === 0 || other.length === 0 ? '–' : `${median(ours).toFixed(0)} / ${median(other).toFixed(0)}`
+
 const againstTable = (result: Result): string =>
   filled(
-    ['Operation', 'This bundle (s)', 'Other bundle (s)', 'Ratio', 'Result'],
-    comparisons(result).map(({ title, ours, against }) => {
+    [
+      'Operation',
+      'This bundle (s)',
+      'Other bundle (s)',
+      'Ratio',
+      'Result',
+      'Peak memory, this / other (MiB)',
+      'Write gap, this / other (ms)',
+    ],
+    comparisons(result).map(({ title, ours, against, peakMib, gaps, againstGaps }) => {
       const found = ratios(ours, against)
-      return [title, seconds(ours), seconds(against), spread(found, 2), verdict(found)]
+      return [
+        title,
+        seconds(ours),
+        seconds(against),
+        spread(found, 2),
+        verdict(found),
+        bothMedians(peakMib?.ours, peakMib?.against),
+        bothMedians(gaps, againstGaps),
+      ]
     }),
   )
 
-/** Returns the titles of the cases in which our bundle is slower than is accepted, by more than the spread. */
-export const regressions = (result: Result, accepted?: Accepted): readonly string[] =>
-  comparisons(result, accepted)
+/** Returns the titles of the cases in which our bundle is slower, by more than the spread. */
+export const regressions = (result: Result): readonly string[] =>
+  comparisons(result)
     .filter(({ ours, against }) => isRegression(ratios(ours, against)))
     .map(({ title }) => title)

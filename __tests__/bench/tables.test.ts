@@ -21,7 +21,13 @@ const result: Result = {
   posts: [],
   measured: [
     one({ floor: [500, 600, 900] }),
-    one({ case: 'roll', gaps: [40, 50, 45], against: [500, 600, 450] }),
+    one({
+      case: 'roll',
+      gaps: [40, 50, 45],
+      against: [500, 600, 450],
+      againstGaps: [60, 70, 80],
+      peakMib: { ours: [100, 104, 102], against: [120, 118, 119] },
+    }),
     one({ case: 'roll', members: 1, gaps: [400, 500, 450] }),
     one({ rttMs: 0, ours: [700] }),
     one({ rttMs: 100, ours: [2700] }),
@@ -88,8 +94,8 @@ describe('a table', () => {
 
   it('compares bundles where there was another one', () => {
     expect(rowsOf(tables.against)).toEqual([
-      '| rolling upgrade, soak 0, 3 members | 1.00 (0.90-1.20) | 0.50 (0.45-0.60) | 2.00 (2.00-2.00) | no difference told |',
-      '| roll with a big database | 21.00 (20.00-22.00) | 40.00 | 0.50 | no difference told |',
+      '| rolling upgrade, soak 0, 3 members | 1.00 (0.90-1.20) | 0.50 (0.45-0.60) | 2.00 (2.00-2.00) | no difference told | 102 / 119 | 45 / 70 |',
+      '| roll with a big database | 21.00 (20.00-22.00) | 40.00 | 0.50 | no difference told | – | 200 / 900 |',
     ])
   })
 })
@@ -105,8 +111,6 @@ it('names the cases that have become slower', () => {
     'run with nothing to change, 3 members',
     'add a member',
   ])
-  expect(regressions({ ...result, measured, changes }, { nothing: 1.3 })).toEqual(['add a member'])
-  expect(regressions({ ...result, measured, changes }, { nothing: 1.1, roll: 2 })).toHaveLength(2)
 })
 
 it('makes no headline of a benchmark without three members', () => {
