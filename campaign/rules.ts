@@ -1,5 +1,5 @@
 /** The safety rules that can be taken out of the action's bundle, to see that the campaign notices. */
-import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises'
+import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
 type Edit = readonly [found: RegExp, instead: string]
@@ -36,18 +36,29 @@ export const RULES: Readonly<Record<string, readonly Edit[]>> = {
 
 const DIST = join(import.meta.dirname, '../dist')
 
-/** Returns the text of a bundle without a rule. Throws if it does not have that rule. */
-export const without = (rule: string, bundle: string): string =>
-  RULES[rule]!.reduce((text, [found, instead]) => {
-    const edited = text.replace(found, instead)
-    if (edited === text) throw new Error(`the bundle has no ${found.source}, which is the rule ${rule}`)
+/** The texts of the action's files in dist/, by name. */
+export type Bundle = ReadonlyMap<string, string>
+
+export const readBundle = async (): Promise<Bundle> => {
+  const names = (await readdir(DIST)).filter((name) => name.endsWith('index.js'))
+  return new Map(
+    await Promise.all(names.map(async (name) => [name, await readFile(join(DIST, name), 'utf8')] as const)),
+  )
+}
+
+/** Returns a bundle without a rule. Throws if it does not have that rule. */
+export const without = (rule: string, bundle: Bundle): Bundle =>
+  RULES[rule]!.reduce((files, [found, instead]) => {
+    const edited = new Map([...files].map(([name, text]) => [name, text.replace(found, instead)]))
+    if ([...files].every(([name, text]) => edited.get(name) === text))
+      throw new Error(`the bundle has no ${found.source}, which is the rule ${rule}`)
     return edited
   }, bundle)
 
 /** Writes the bundle without a rule into a folder, and returns that. */
 export const bundleWithout = async (rule: string, folder: string): Promise<string> => {
   await mkdir(folder, { recursive: true })
-  await writeFile(join(folder, 'index.js'), without(rule, await readFile(join(DIST, 'index.js'), 'utf8')))
+  for (const [name, text] of without(rule, await readBundle())) await writeFile(join(folder, name), text)
   await copyFile(join(DIST, 'post.js'), join(folder, 'post.js'))
   await writeFile(join(folder, 'package.json'), '{ "type": "commonjs" }\n')
   return folder

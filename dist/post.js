@@ -4330,7 +4330,7 @@ const download_downloadText = async (url, path, options) => {
  * stalls, or is too slow or too large; a Failure means that a retry cannot help.
  */
 const tryDownload = async (url, path, limits, { onProgress, signal }) => {
-    const { HttpClient } = await Promise.resolve(/* import() eager */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
+    const { HttpClient } = await Promise.resolve(/* import() */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
     const client = new HttpClient('etcd-deploy', [], {
         allowRetries: false,
         allowRedirects: false,

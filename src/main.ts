@@ -4,7 +4,6 @@ import { rerunWarning } from './ci/rerun.js'
 import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/words.js'
 import { Failure } from './failure.js'
-import { runFleet } from './fleet/run.js'
 import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from './inputs/source.js'
@@ -24,8 +23,6 @@ import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
 import type { Keyring } from './ssh/keyring.js'
 import { isLoginKeyMissing } from './ssh/trouble.js'
-import { performDescribed } from './terminal/described-run.js'
-import { readWithFoundKeys } from './terminal/found-inputs.js'
 import { commandBuilder } from './terminal/next-command.js'
 import { askYesOrNo, promptOfProcess } from './terminal/question.js'
 import { visible } from './text.js'
@@ -102,6 +99,7 @@ const runFleetAndExit = async (job: Job, commandLine: CommandLine): Promise<void
   const { env, execArgv, argv, stdout, stderr } = process
   const prompt = promptOfProcess()
   if (system !== 'github') for (const warning of job.source.warnings) ci.warning(warning)
+  const { runFleet } = await import(/* webpackChunkName: "fleet" */ './fleet/run.js')
   const end = await runFleet({
     ...job,
     commandLine,
@@ -189,8 +187,15 @@ const runOperation = async (job: Job, { yes }: CommandLine) => {
     }
     const parse = (found: Job['source'], keyring?: Keyring) =>
       readJobInputs({ ...job, source: found }, keyring)
-    if (clusterName !== undefined)
+    if (clusterName !== undefined) {
+      const { performDescribed } = await import(
+        /* webpackChunkName: "terminal" */ './terminal/described-run.js'
+      )
       return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse })
+    }
+    const { readWithFoundKeys } = await import(
+      /* webpackChunkName: "terminal" */ './terminal/found-inputs.js'
+    )
     const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse })
     return performOperation(start(inputs, log), inputs.desired)
   }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { Failure } from './failure.js'
 import { decodeUtf8OrUtf16 } from './inputs/source.js'
 import { layOutError } from './report/error-layout.js'
-import { replay } from './report/json.js'
+import { replay } from './report/replay.js'
 import { inert, visible } from './text.js'
 
 /** Exit statuses. 0 means that the plan is the same. */

@@ -13,7 +13,7 @@ export const wrapperFor = async (
   env: NodeJS.ProcessEnv,
 ): Promise<Wrapper> => {
   if (!stream.isTTY || isInCi(env)) return (text) => text
-  const { wrapAnsi } = await import(/* webpackMode: "eager" */ 'fast-wrap-ansi')
+  const { wrapAnsi } = await import('fast-wrap-ansi')
   return (text) => {
     const { columns } = stream
     if (!columns) return text

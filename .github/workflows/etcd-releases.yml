@@ -84,7 +84,7 @@ jobs:
           earlier=$(gh pr list --state all --head "$branch" --json number --jq length)
           [ "$earlier" = 0 ] || exit 0
           gh run download "$GITHUB_RUN_ID" --name digests --dir "$RUNNER_TEMP"
-          git apply --index --include=src/etcd/releases/release-digests.json --include=dist/index.js "$RUNNER_TEMP/digests.patch"
+          git apply --index --include=src/etcd/releases/release-digests.json --include='dist/*index.js' "$RUNNER_TEMP/digests.patch"
           git -c user.name='github-actions[bot]' -c user.email='41898282+github-actions[bot]@users.noreply.github.com' \
             commit --quiet --message "$TITLE"
           gh auth setup-git

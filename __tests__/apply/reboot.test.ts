@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { rebootAndWait } from '../../src/apply/reboot.js'
 import { Failure } from '../../src/failure.js'
-import sh from '../../src/host/sh.json'
+import { sh } from '../../src/host/scripts.js'
 import type { Site } from '../../src/host/site.js'
 import { connectFailure } from '../../src/ssh/connect-failure.js'
 import { rejectedPasswordFailure } from '../../src/ssh/sudo-failure.js'

@@ -6,7 +6,7 @@ import { type Chain, chainsOf } from '../../campaign/chains.js'
 import { FAULTS } from '../../campaign/faults.js'
 import { OPERATION_NAMES, OPERATIONS } from '../../campaign/operations.js'
 import { asPlayed } from '../../campaign/play.js'
-import { RULES, without } from '../../campaign/rules.js'
+import { readBundle, RULES, without } from '../../campaign/rules.js'
 import { shorten } from '../../campaign/shorten.js'
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 
@@ -129,9 +129,8 @@ describe('a chain that does harm', () => {
     expect(await shorten(chain, doesHarm, () => true)).toBe(chain))
 })
 
-it('each safety rule can be taken out of the bundle', () => {
-  const bundle = readFileSync('dist/index.js', 'utf8')
-  const edited = Object.keys(RULES).reduce((text, rule) => without(rule, text), bundle)
-  expect(() => new Script(edited)).not.toThrow()
-  expect(() => without('gate', '')).toThrow('the bundle has no')
+it('each safety rule can be taken out of the bundle', async () => {
+  const edited = Object.keys(RULES).reduce((bundle, rule) => without(rule, bundle), await readBundle())
+  for (const text of edited.values()) expect(() => new Script(text)).not.toThrow()
+  expect(() => without('gate', new Map())).toThrow('the bundle has no')
 })

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseSyncTimes, measureSyncTimes } from '../../src/host/data.js'
-import sh from '../../src/host/sh.json'
+import { sh } from '../../src/host/scripts.js'
 import type { Command } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import sh from '../../src/host/sh.json'
+import { sh } from '../../src/host/scripts.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import sh from '../../src/host/sh.json'
+import { sh } from '../../src/host/scripts.js'
 import { localSession } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import sh from '../../src/host/sh.json'
+import { sh } from '../../src/host/scripts.js'
 import { localSession } from './local-session.js'
 
 it.each(['unit', 'ca', 'certificate', 'marker'])(

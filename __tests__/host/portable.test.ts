@@ -3,9 +3,9 @@
  * 219 (CentOS 7), today's releases, and uutils. Check a new option against them before you add it here.
  */
 import { describe, expect, it } from 'vitest'
-import sh from '../../src/host/sh.json'
-import { localSession, SHELLS } from './local-session.js'
 import { shellScript } from '../../script/generators/shell-json.js'
+import { sh } from '../../src/host/scripts.js'
+import { localSession, SHELLS } from './local-session.js'
 
 const OPTIONS: Readonly<Record<string, string>> = {
   base64: '-d -w -w0',

@@ -54,9 +54,9 @@ describe('the container image', () => {
         .find((line) => line.startsWith('COPY '))
         ?.split(' ')
         .slice(0, -1) ?? []
-    expect(copied).toEqual(['dist/index.js', 'dist/licenses.txt'])
+    expect(copied).toEqual(['dist/*index.js', 'dist/licenses.txt'])
     for (const name of copied) {
-      expect(existsSync(path(name))).toBe(true)
+      expect(existsSync(path(name.replace('*', '')))).toBe(true)
       expect(file('.dockerignore').split('\n')).toContain(`!${name}`)
     }
   })

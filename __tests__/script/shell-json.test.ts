@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it, test } from 'vitest'
 import { partPaths, readShell, scriptPaths, shellScript } from '../../script/generators/shell-json.js'
-import sh from '../../src/host/sh.json'
+import { sh } from '../../src/host/scripts.js'
 import { SHELLS } from '../host/local-session.js'
 
 const scripts: Readonly<Record<string, string>> = sh

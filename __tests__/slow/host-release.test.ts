@@ -226,17 +226,17 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     expect(store()).toEqual([])
   })
 
-  describe('with an archive that is sent in halves', () => {
+  describe('with an archive that is sent in parts', () => {
     const large = (): ReleaseArchive =>
       archiveOf('large', '3.5.16', {
         etcd: prints('3.5.16'),
         etcdctl: randomBytes(4_300_000).toString('latin1'),
       })
     /** Uploads, and returns the number of bytes that the first session has carried. */
-    const uploadWith = async (wanted: ReleaseArchive, second: typeof session.run): Promise<number> => {
+    const uploadWith = async (wanted: ReleaseArchive, other: typeof session.run): Promise<number> => {
       let bytes = 0
       const run = (command: Command) => {
-        if (command.label.includes('second half')) return second(command)
+        if (command.label.includes('a part of')) return other(command)
         const counted = (command.stdin as Readable).map((chunk: Buffer) => ((bytes += chunk.length), chunk))
         return session.run({ ...command, stdin: counted })
       }
@@ -244,29 +244,47 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
       return bytes
     }
 
-    /** Runs a command, and begins to read its input before the first half can be through. */
+    /** Runs a command, and begins to read its input before the first part can be through. */
     const atOnce: typeof session.run = (command) => (
       (command.stdin as Readable).read(0),
       session.run(command)
     )
 
+    /** Sends other bytes than those of the part. */
+    const instead = (command: Command, stdin: Buffer) => (
+      (command.stdin as Readable).read(0),
+      session.run({ ...command, stdin })
+    )
+    const refused = () => Promise.reject(new Error('refused'))
+    /** Treats the session of one of the three other parts differently. */
+    const except = (which: number, run: typeof session.run): typeof session.run => {
+      let started = 0
+      return (command) => (++started === which ? run : atOnce)(command)
+    }
+
     it.each<[string, typeof session.run, number]>([
-      ['arrives', atOnce, 0.5],
-      ['waits for a session', () => new Promise(() => {}), 1],
-      ['gets no session', () => Promise.reject(new Error('refused')), 1],
-      ['arrives, but its answer does not', (one) => atOnce(one).then(() => Promise.reject(new Error())), 1],
-    ])('installs it if the second half %s', async (_, second, share) => {
+      ['all arrive', atOnce, 1],
+      ['all wait for a session', () => new Promise(() => {}), 4],
+      ['none gets a session', refused, 4],
+      ['they arrive, but their answers do not', (one) => atOnce(one).then(refused), 4],
+      ['the second gets no session', except(1, refused), 2],
+      ['the third waits for a session', except(2, () => new Promise(() => {})), 3],
+      ['the last is cut off', except(3, (one) => instead(one, Buffer.from('x')).then(refused)), 4],
+    ])('installs it if %s', async (_, other, parts) => {
       const wanted = large()
-      expect(await uploadWith(wanted, second)).toBe(Math.floor(wanted.size * share))
+      expect(await uploadWith(wanted, other)).toBe(Math.min(wanted.size, parts * Math.ceil(wanted.size / 4)))
       expect(await releaseInstalled(session, wanted)).toBe(true)
       expect(store()).toEqual([release(wanted)])
     })
 
-    it('refuses it if the second half is not its own', async () => {
+    it('refuses it if a part is not its own', async () => {
       const wanted = large()
-      const stdin = Buffer.alloc(Math.ceil(wanted.size / 2))
+      const zeros = Buffer.alloc(Math.ceil(wanted.size / 4))
       await expect(
-        uploadWith(wanted, (one) => ((one.stdin as Readable).read(0), session.run({ ...one, stdin }))),
+        uploadWith(
+          wanted,
+          except(2, (one) => instead(one, zeros)),
+        ),
       ).rejects.toThrow('the archive that arrived is not the one asked for')
       expect(store()).toEqual([])
     })

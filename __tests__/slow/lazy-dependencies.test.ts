@@ -1,8 +1,9 @@
 /** The bundler can change a package's exports, and a lazily loaded package only fails when it is used. */
-import { Encrypter, generateIdentity, identityToRecipient } from 'age-encryption'
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
+import { copyFile, cp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { Encrypter, generateIdentity, identityToRecipient } from 'age-encryption'
 import { expect, it, onTestFinished } from 'vitest'
 import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { anyHost, defaults, sshKey, type Texts } from '../inputs/setting.js'
@@ -119,7 +120,7 @@ const SCENARIOS: readonly (readonly [modules: readonly string[], Scenario])[] = 
   [['tar-stream'], unpacks('tar -cz')],
   [['yauzl'], unpacks('zip -q -')],
   [['age-encryption'], decrypts],
-  [['yaml', './commands.js', './github.js'], readsClusterFile],
+  [['yaml'], readsClusterFile],
   [['@actions/exec', '@actions/http-client'], downloadsAndRunsEtcdctl],
   [
     ['node-ssh', 'ssh2', ...['crypto', 'keyParser', 'utils'].map((name) => `ssh2/lib/protocol/${name}.js`)],
@@ -129,10 +130,31 @@ const SCENARIOS: readonly (readonly [modules: readonly string[], Scenario])[] = 
 
 it.each(SCENARIOS)('dist/index.js can use %j', (_, scenario) => withFolder(scenario))
 
-it('every lazily loaded module has a scenario', () => {
+const stderrOf = (bundle: string): string =>
+  spawnSync(process.execPath, [bundle, 'health'], { env: {}, encoding: 'utf8' }).stderr
+
+it('index.js says that it needs the other files', () =>
+  withFolder(async (directory) => {
+    await copyFile(BUNDLE, join(directory, 'index.js'))
+    expect(stderrOf(join(directory, 'index.js'))).toMatch(
+      /^etcd-deploy cannot start.*the whole dist directory\.\n$/,
+    )
+  }))
+
+it('index.js runs no file of another build', () =>
+  withFolder(async (directory) => {
+    await cp(pathOf('dist'), directory, { recursive: true })
+    const bundle = join(directory, 'index.js')
+    await writeFile(bundle, textOf('dist/index.js').replace("etcdDeployBuild = '", '$&0'))
+    expect(stderrOf(bundle)).toContain('Error: etcd-deploy was updated during this run')
+  }))
+
+it('every lazily loaded package has a scenario', () => {
   const loaded = readdirSync(pathOf('src'), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .flatMap((file) => [...textOf(`src/${file}`).matchAll(/\b(?:import|require)\(([^)]+)\)/g)])
     .map(([, argument = '']) => /'(.+)'/.exec(argument)?.[1] ?? argument)
+    // The compiler checks our own modules, and the smoke tests load them.
+    .filter((name) => !name.startsWith('.'))
   expect(new Set(loaded)).toEqual(new Set(SCENARIOS.flatMap(([modules]) => modules)))
 })

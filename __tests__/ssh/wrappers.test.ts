@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { isOutputSafeToLog } from '../../src/host/harmless.js'
-import sh from '../../src/host/sh.json'
 import { Failure } from '../../src/failure.js'
+import { isOutputSafeToLog } from '../../src/host/harmless.js'
+import { sh } from '../../src/host/scripts.js'
 import type { Command, CommandResult, HostSession } from '../../src/ssh/port.js'
 import { withCancellation, withTranscript } from '../../src/ssh/wrappers.js'
 

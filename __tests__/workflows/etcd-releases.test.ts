@@ -9,7 +9,7 @@ import { textOf, type Workflow } from './workflow.js'
 const { jobs } = parse(textOf('.github/workflows/etcd-releases.yml')) as Workflow
 const PROPOSE = jobs['propose']?.steps.at(-1)?.run ?? 'false'
 
-const FILES = ['dist/index.js', 'src/etcd/releases/release-digests.json', 'script/build']
+const FILES = ['dist/1.index.js', 'dist/index.js', 'src/etcd/releases/release-digests.json', 'script/build']
 
 /** Stands in for GitHub: the file `pulls` has the branch of each pull request. */
 const GH = `#!/bin/sh
@@ -54,7 +54,7 @@ const propose = (report: string): readonly string[] => {
 
 it('opens a pull request with the table and the bundle, and takes nothing else from the job before', () => {
   const [branch] = propose('3.6.100')
-  expect(sh(`git -C ../origin diff --name-only main ${branch}`)).toBe(`${FILES[0]}\n${FILES[1]}\n`)
+  expect(sh(`git -C ../origin diff --name-only main ${branch}`)).toBe(`${FILES.slice(0, -1).join('\n')}\n`)
   expect(sh('git -C ../origin rev-parse main')).toBe(sh('git rev-parse first'))
 })
 

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { assembleScript, type ShellFile } from '../../src/host/assemble.js'
 
 const FOLDER = 'src/host/sh'
 
@@ -21,38 +22,48 @@ export type ReadShell = (path: string) => string
 
 export const readShell: ReadShell = (path) => readFileSync(join(FOLDER, path), 'utf8')
 
-/**
- * A script as a host gets it, whole: the head that all have comes first, `. PATH` gives way to the text of that file, the first time,
- * and lines that are empty or begin with `#` stay here, but for those of a here-document and a title that begins with `#!`: such a
- * script is kept on the host, where people read it.
- */
-export const shellScript = (text: string, read: ReadShell = readShell): string => {
-  const included = new Set<string>()
-  const linesOf = (part: string): readonly string[] => {
-    let end: string | undefined
-    return part.split('\n').flatMap((line) => {
-      const isText = end !== undefined
-      if (isText && line.trim() === end) end = undefined
-      else end ??= /<<-?\s*['"]?([A-Z]+)/.exec(line)?.[1]
-      if (isText) return [line]
-      const path = /^\s*\. (\S+\.sh)$/.exec(line)?.[1]
-      if (path === undefined) return /^\s*(?:#|$)/.test(line) ? [] : [line]
-      if (included.has(path)) return []
-      included.add(path)
-      return linesOf(read(path))
-    })
+/** Drops empty lines and comment lines, except in a here-document, and splits the rest at each `. PATH`. */
+const parseShell = (text: string): ShellFile => {
+  const pieces: ShellFile[number][] = []
+  const keep = (line: string): void => {
+    const last = pieces.at(-1)
+    if (typeof last === 'string') pieces[pieces.length - 1] = `${last}${line}\n`
+    else pieces.push(`${line}\n`)
   }
-  const title = /^#!(?:.*\n#)*.*\n/.exec(text)?.[0] ?? ''
-  return `${title}${linesOf(`. lib/head.sh\n${text}`).join('\n')}\n`
+  let end: string | undefined
+  for (const line of text.split('\n')) {
+    const isText = end !== undefined
+    if (isText && line.trim() === end) end = undefined
+    else end ??= /<<-?\s*['"]?([A-Z]+)/.exec(line)?.[1]
+    const include = isText ? undefined : /^\s*\. (\S+\.sh)$/.exec(line)?.[1]
+    if (include !== undefined) pieces.push({ include })
+    else if (isText || !/^\s*(?:#|$)/.test(line)) keep(line)
+  }
+  return pieces
 }
 
-/** src/host/sh.json: the scripts for hosts, by their file names without directory and extension. */
+/** Puts lib/head.sh first. A title that begins with `#!` is kept, because such a script stays on the host. */
+const parseScript = (text: string): ShellFile => [
+  ...(/^#!(?:.*\n#)*.*\n/.exec(text) ?? []),
+  { include: 'lib/head.sh' },
+  ...parseShell(text),
+]
+
+/** Returns a script as a host gets it. */
+export const shellScript = (text: string, read: ReadShell = readShell): string =>
+  assembleScript(parseScript(text), (path) => parseShell(read(path)))
+
+/** src/host/sh.json: the scripts by file name without extension, and the files that they include by path. */
 export const shellJson = (): string => {
-  const scripts = new Map<string, string>()
+  const scripts = new Map<string, ShellFile>()
   for (const path of scriptPaths().toSorted((a, b) => (basename(a) < basename(b) ? -1 : 1))) {
     const name = basename(path, '.sh')
     if (scripts.has(name)) throw new Error(`two scripts in ${FOLDER} are named ${name}.sh`)
-    scripts.set(name, shellScript(readShell(path)))
+    scripts.set(name, parseScript(readShell(path)))
   }
-  return `${JSON.stringify(Object.fromEntries(scripts), undefined, 2)}\n`
+  const parts = partPaths()
+    .toSorted()
+    .map((path) => [path, parseShell(readShell(path))] as const)
+  const stored = { scripts: Object.fromEntries(scripts), parts: Object.fromEntries(parts) }
+  return `${JSON.stringify(stored, undefined, 2)}\n`
 }

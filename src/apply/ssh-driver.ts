@@ -113,6 +113,8 @@ export interface MemberAccess {
   readonly member: Member
   /** Time that etcd works on a request before it gives up. */
   readonly requestMs: number
+  /** An open connection to the member, which can confirm a change without another etcdctl. */
+  readonly gateway?: GatewayReader | undefined
 }
 
 /**
@@ -178,11 +180,16 @@ const changeMemberList = async (
   }
   const changed = toAnswer(await runEtcdctl(through.site, command), () => undefined)
   if (!changed.ok && NOT_YET.test(changed.reason)) throw memberListChangeFailure(through, changed.reason)
+  // The gateway's list is the member's own. That has the change only if the member has confirmed it.
+  const own = changed.ok ? await through.gateway?.members(GATEWAY_MS) : undefined
+  if (own?.ok && isDone(own.value.members)) return own.value.members
   const rows = await list()
   if (!isDone(rows))
     throw memberListChangeFailure(through, changed.ok ? 'the member list did not change' : changed.reason)
   return rows
 }
+
+const GATEWAY_MS = 2000
 
 /** Temporary rejections by etcd. Nothing has changed after one, so the list need not be read. */
 const NOT_YET = /unhealthy cluster|not enough started members|in sync with leader/
@@ -264,7 +271,12 @@ export const sshDriver = ({
   }
   // A member without a session is asked from another host.
   const through = (name: string) =>
-    memberListEditor({ requestMs, site: byName.get(name) ?? sites[0]!, member: memberOf(name) })
+    memberListEditor({
+      requestMs,
+      site: byName.get(name) ?? sites[0]!,
+      member: memberOf(name),
+      gateway: targets.gatewayOf?.(name),
+    })
   const auditEntry = (what: string): AuditEntry => ({ what, run: run.url, actor: run.actor })
   const targets: Omit<ObservationTargets, 'members'> = {
     // Gateways connect to the desired addresses, so they cannot reach a member at its old one.

@@ -23,7 +23,7 @@ export const openCi = async (system: System, settings: CiSettings): Promise<Ci> 
   withLateHeadings(await OPENERS[system](settings))
 
 const OPENERS: Readonly<Record<System, (settings: CiSettings) => Ci | Promise<Ci>>> = {
-  github: async ({ redact }) => (await import(/* webpackMode: "eager" */ './github.js')).githubCi(redact),
+  github: async ({ redact }) => (await import('./github.js')).githubCi(redact),
   gitlab: (settings) =>
     fileCi(gitlabLog(logSettings(settings)), { ...resultSettings(settings), form: GITLAB }),
   woodpecker: (settings) => fileCi(plainLog(logSettings(settings)), resultSettings(settings)),

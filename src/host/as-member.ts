@@ -12,7 +12,7 @@ import {
   tlsFilePaths,
   toolPath,
 } from '../cluster/places.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 type ClientFiles = NonNullable<Toolkit['tls']>

@@ -4,7 +4,7 @@ import type { Socket } from '../cluster/member.js'
 import type { HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /** A connection whose TLS handshake is rejected has ended long before this time is over. */
 const LASTING_MS = 500

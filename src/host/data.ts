@@ -4,7 +4,7 @@ import { RETRY, retryAfter } from '../failure.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
 import { explainStderr, runScript, commandFailure } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 export interface ForceRequest {

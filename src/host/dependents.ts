@@ -2,7 +2,7 @@
 import { STATE_DIR } from '../cluster/places.js'
 import { linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** A unit with its `ActiveState`. */

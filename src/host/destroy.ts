@@ -11,7 +11,7 @@ import { fileTimestamp } from '../time/format.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { jsonStringField, clusterIdInNote } from './history.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /** Time limit for stopping a member or deleting a large database. */
 const TIMEOUT_MS = 600_000

@@ -5,7 +5,7 @@ import { bareHost, type Member, portOf } from '../cluster/member.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { clientFiles, memberPrefix, toolkitOf } from './as-member.js'
 import { commandFailure } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import { dataDirAt, type Site } from './site.js'
 
 /** The slowest reading allowed for, in bytes a second: a file of tiny keys, on a busy host. */

@@ -7,7 +7,7 @@ import { RETRY } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64 } from './etcdctl.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /**
  * Returns mode, owner, group and any requested content for those of the paths that exist on a host. Changes

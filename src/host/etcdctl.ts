@@ -3,7 +3,7 @@ import type { NextStep, AdvisedRun } from '../failure.js'
 import type { CommandResult } from '../ssh/port.js'
 import { formatDuration } from '../time/format.js'
 import { commandAt, passwordLine, withEndpointAsAsked } from './as-member.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 export const fromBase64 = (coded: string | undefined): string =>

@@ -7,7 +7,7 @@ import { batchRows, type TimedCommand, batchResults, batchArguments } from './et
 import { unsearchedFailure } from './find-etcds.js'
 import { extractWalHead, parseFacts } from './parse-facts.js'
 import { extractRaftSnapshot } from './raft-members.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 const TEMP_DIR = '/tmp'

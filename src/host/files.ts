@@ -11,7 +11,7 @@ import { Failure, RETRY, retryAfter } from '../failure.js'
 import type { Command, HostSession } from '../ssh/port.js'
 import { linesIn, fromBase64 } from './etcdctl.js'
 import { describeHost, commandFailure, runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 export interface FileToPut {

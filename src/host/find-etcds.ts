@@ -7,7 +7,7 @@ import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { cgroupOwner, parseEtcds, parseEtcdVariables } from './parse-etcds.js'
 import { parseEnvironment } from './parse-facts.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 const LIMITS = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
 

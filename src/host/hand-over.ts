@@ -5,7 +5,7 @@ import type { Layout } from '../cluster/desired.js'
 import { tlsFilePaths, unitPath } from '../cluster/places.js'
 import { putFiles } from './files.js'
 import { rollStateDir, ROOTS, stageNext } from './roll.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 export interface HandOver {

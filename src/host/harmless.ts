@@ -1,6 +1,6 @@
 /** Says whose output the debug log may show. Everybody who can read a repository can read its job logs. */
 import type { Command } from '../ssh/port.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /**
  * The scripts that print only states, sizes, paths and the errors of system tools. A script must not be
@@ -25,7 +25,7 @@ const HARMLESS: ReadonlySet<string> = new Set([
   sh['start-service'],
   sh['sync-times'],
   sh['upload-release'],
-  sh['upload-rest'],
+  sh['upload-part'],
 ])
 
 export const isOutputSafeToLog = ({ script }: Command): boolean => HARMLESS.has(script)

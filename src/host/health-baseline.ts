@@ -2,7 +2,7 @@
 import { STATE_DIR } from '../cluster/places.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 export const baselinePath = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}/health-before`

@@ -17,7 +17,7 @@ import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
 import { tryParseRestoreRecord } from './restore.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /** Returns an empty string if the JSON is damaged or the field is not a string. */
 export const jsonStringField = (note: string, name: string): string => {

@@ -1,5 +1,5 @@
 import { tlsFilePaths, SCRATCH } from '../cluster/places.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 export interface PairToCheck {

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { describeHost } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /** The holder of a lock, as shown to a run that is refused. */
 export interface LockInfo {

@@ -6,7 +6,7 @@ import { putFiles } from './files.js'
 import { runScript } from './refusal.js'
 import { armRevert } from './revert.js'
 import { lockFailures, revertUnit, rollStateDir, ROOTS, stageNext } from './roll.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** The time limits of a move, in milliseconds. */

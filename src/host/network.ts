@@ -8,7 +8,7 @@ import type { Command, HostSession, HeldCommand } from '../ssh/port.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseEnvironment } from './parse-facts.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** The open connections to etcd's client port that one host can see. */

@@ -4,7 +4,7 @@ import { retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /** A directory whose WAL and database are still undecoded. */
 export interface OldFolder {

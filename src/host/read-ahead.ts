@@ -1,4 +1,4 @@
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 const MAX_SECONDS = 60

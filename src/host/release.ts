@@ -12,8 +12,9 @@ import { Failure, RETRY } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { explainExecError, linesIn } from './etcdctl.js'
 import { describeHost, runScript, type FailuresByExitCode } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
+import { type HasArrived, mainStream, partOffsets, sendPart } from './upload-parts.js'
 
 /** The values that determine the directory of a release on a host. */
 export interface ReleasePlace {
@@ -67,12 +68,6 @@ export const releaseInstalled = async (session: HostSession, place: ReleasePlace
 }
 
 /**
- * OpenSSH accepts 2 MiB for each session and round trip (channels.h, CHAN_SES_WINDOW_DEFAULT). So an archive
- * of more than twice that is sent in two halves at once.
- */
-const MAX_BYTES_IN_ONE_PIECE = 4 << 20
-
-/**
  * Uploads a release archive and unpacks it below `bin-dir`. The directory gets its final name only after the
  * host has checked the digest, and that etcd runs and has the right version. Removes leftovers of failed
  * uploads, and does not touch the running release. Throws Failure; the host then has what it had before.
@@ -81,14 +76,19 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
   const { version, sha256, size, timeoutMs } = release
   const store = `${release.binDir}/${STORE}`
   const work = `${store}/.upload-${randomBytes(6).toString('hex')}`
+  const starts = partOffsets(size)
+  // A part that is sent again replaces its earlier stream, so that it counts once.
   const files: ReadStream[] = []
-  const read: ReadPart = (start, end = Infinity) =>
-    (files[start === 0 ? 0 : 1] = createReadStream(release.archive, { start, end, highWaterMark: 1 << 20 }))
+  const readPart = (index: number): ReadStream => {
+    const range = { start: starts[index]!, end: (starts[index + 1] ?? Infinity) - 1 }
+    return (files[index] = createReadStream(release.archive, { ...range, highWaterMark: 1 << 19 }))
+  }
   const timer = setInterval(
     () => release.onBytes?.(files.reduce((sum, file) => sum + file.bytesRead, 0)),
     1000,
   )
-  await runScript(session, {
+  const others: HasArrived[] = []
+  const sending = runScript(session, {
     label: `send etcd ${version}`,
     script: sh['upload-release'],
     args: [
@@ -100,43 +100,16 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
       release.recordsDigest ? 'yes' : 'no',
       work,
     ],
-    stdin:
-      size > MAX_BYTES_IN_ONE_PIECE
-        ? Readable.from(inHalves(session, release, work, read), { objectMode: false })
-        : read(0),
+    stdin: Readable.from(mainStream(readPart, others), { objectMode: false }),
     timeoutMs,
     what: `cannot install etcd ${version}`,
     state: 'the release that was there is untouched',
     failures: ({ stderr }) => uploadFailures(release, stderr.trim().split('\n').at(-1) ?? ''),
-  }).finally(() => clearInterval(timer))
-}
-
-/** Reads an archive from byte `start` up to and including byte `end`, or to its end. */
-type ReadPart = (start: number, end?: number) => ReadStream
-
-/**
- * Yields the first half of an archive, while a second session sends the rest to the directory `work`. Yields
- * the rest too if that session has not begun by then, or fails.
- */
-async function* inHalves(
-  session: HostSession,
-  { version, size, timeoutMs }: ReleaseArchive,
-  work: string,
-  read: ReadPart,
-): AsyncGenerator<Buffer> {
-  const middle = size >> 1
-  let sendsRest: 'first session' | 'second session' | undefined
-  async function* secondHalf(): AsyncGenerator<Buffer> {
-    if ((sendsRest ??= 'second session') === 'second session') yield* read(middle)
-  }
-  const label = `send the second half of etcd ${version}`
-  const stdin = Readable.from(secondHalf(), { objectMode: false })
-  const hasArrived = session
-    .run({ label, script: sh['upload-rest'], args: [work], stdin, timeoutMs })
-    .then(({ code }) => code === 0)
-    .catch(() => false)
-  yield* read(0, middle - 1)
-  if ((sendsRest ??= 'first session') === 'first session' || !(await hasArrived)) yield* read(middle)
+  })
+  // These ask for their sessions last, because the host may allow only one.
+  for (const [index, start] of starts.entries())
+    if (index > 0) others.push(sendPart(session, release, { work, start, read: () => readPart(index) }))
+  await sending.finally(() => clearInterval(timer))
 }
 
 /** The exit codes are those of sh/install/upload-release.sh. `errorLine` is the last line of its stderr. */

@@ -1,7 +1,7 @@
 import type { UnresolvedName } from '../cluster/addresses.js'
 import type { HostSession } from '../ssh/port.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /**
  * The exit statuses of getent(1) and timeout(1). Any other status, such as that for a missing getent, is

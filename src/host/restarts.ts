@@ -9,8 +9,8 @@ import { databasePath } from './data.js'
 import type { UnitState } from './dependents.js'
 import { linesIn } from './etcdctl.js'
 import { commandFailure, runScript } from './refusal.js'
+import { sh } from './scripts.js'
 import { type AuditEntry, auditLine } from './service.js'
-import sh from './sh.json'
 import type { Site } from './site.js'
 
 /** Only tests set `root`, a directory that stands for the host's root directory. */

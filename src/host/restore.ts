@@ -7,7 +7,7 @@ import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
 import { type FailuresByExitCode, runScript } from './refusal.js'
 import { MAX_ANSWER_BYTES, whileScriptRuns } from './scratch-member.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /**

@@ -4,7 +4,7 @@ import { Failure } from '../failure.js'
 import type { Command } from '../ssh/port.js'
 import { describeHost, runScript } from './refusal.js'
 import { revertUnit, rolledFiles, rollStateDir, ROOTS, lockFailures } from './roll.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 const SEE_JOURNAL = 'see the journal of that host (journalctl -t etcd-deploy)'

@@ -12,8 +12,8 @@ import { RETRY, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { putFiles, type FileToPut } from './files.js'
 import { runScript } from './refusal.js'
+import { sh } from './scripts.js'
 import { parseServiceState, type ServiceState } from './service.js'
-import sh from './sh.json'
 import type { Site } from './site.js'
 
 /** Directories that are the same on every host. They are parameters so that tests can use their own. */

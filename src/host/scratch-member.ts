@@ -14,7 +14,7 @@ import { loggedIn, memberPrefix, passwordLine, toolkitOf } from './as-member.js'
 import { linesIn } from './etcdctl.js'
 import { explainStderr, runScript } from './refusal.js'
 import { type ReleaseArchive, releasePath, uploadArchive } from './release.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 const HEARTBEAT_MS = 15_000

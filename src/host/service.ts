@@ -3,7 +3,7 @@ import { STATE_DIR } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 import { splitOnce } from '../text.js'
 import { runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** The properties of a service from `systemctl show`, without the unit file. */

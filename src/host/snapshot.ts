@@ -13,7 +13,7 @@ import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
 import { explainStderr, describeHost, runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /** Time limit for reading or syncing a large file on a slow disk. */
 const LONG_MS = 900_000

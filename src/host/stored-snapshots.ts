@@ -6,7 +6,7 @@ import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { Failure, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { describeHost, runScript } from './refusal.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import { streamFromHost, timeForTransfer } from './snapshot.js'
 
 const MIB = 1024 * 1024

@@ -1,5 +1,5 @@
 import type { HostSession } from '../ssh/port.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 
 /**
  * Syncs the directory of a member's database, so that a defragmentation survives a power failure. Returns why

@@ -1,7 +1,7 @@
 /** Deletes the temporary files and directories that a power loss or a dead run has left. */
 import { runScript } from './refusal.js'
 import { rollStateDir, ROOTS } from './roll.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /**

@@ -3,7 +3,7 @@ import { processArguments } from './as-member.js'
 import { putFiles } from './files.js'
 import { runScript } from './refusal.js'
 import { lockFailures, rollStateDir, ROOTS } from './roll.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** A new key and certificate for the paths that another tool chose. */

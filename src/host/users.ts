@@ -7,7 +7,7 @@ import { clientFiles, commandAt, passwordLine, toolCommand, withClientFiles } fr
 import { batchResults, batchRows } from './etcdctl.js'
 import { commandFailure, runScript } from './refusal.js'
 import { lockFailures } from './roll.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** One call of etcdctl. By default it has the site's login and certificate. */

@@ -3,7 +3,7 @@ import type { Answer } from '../cluster/status/answers.js'
 import { visibleLine } from '../text.js'
 import { clientFiles, toolCommand } from './as-member.js'
 import { linesIn } from './etcdctl.js'
-import sh from './sh.json'
+import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
 /** etcd sends the whole store in one answer. */

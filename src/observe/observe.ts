@@ -273,10 +273,9 @@ const completeObservation = async (
       reported,
       listing,
     ),
-    hosts.every(({ host, site }) => host.hasMemberData || !hasLayout(site)) &&
-    !movesToUntriedAddress(hosts, reported)
-      ? []
-      : observeLinks(desired, hosts),
+    hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToUntriedAddress(hosts, reported)
+      ? observeLinks(desired, hosts)
+      : [],
     Promise.all(hosts.map(servedCertificate)),
     Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
     metrics.then((first) =>
@@ -323,6 +322,9 @@ const completeObservation = async (
     ...(v2Keys && { v2Keys }),
   }
 }
+
+const mayGetNewMember = ({ members }: Desired, { member, host, site }: SeenHost): boolean =>
+  !host.hasMemberData && hasLayout(site) && members.some(({ name }) => name === member.name)
 
 /**
  * Reads the facts of a member's host, with member list and status, and starts to fetch its served certificate

@@ -1,10 +1,9 @@
 import type { CaStep } from '../cluster/target.js'
-import { type ReportedFailure, failureText, errorClause, Failure } from '../failure.js'
+import { type ReportedFailure, failureText } from '../failure.js'
 import type { ClusterStatus } from '../health/status.js'
 import { problemTexts, type ReportedState, type RulesVerdict } from '../health/verdict.js'
 import { aspectTitle } from '../plan/blocked.js'
 import { type RemedyKind, remedyOf } from '../plan/finding-kind.js'
-import { planRun } from '../plan/make-plan.js'
 import { planKind } from '../plan/plan-kind.js'
 import {
   type FindingFacts,
@@ -14,17 +13,11 @@ import {
   type PlanKind,
   type ReadyPlan,
   type RunStep,
-  shownPlan,
   type ShownPlan,
   type StepPlan,
   subjectName,
 } from '../plan/plan.js'
-import { fromRecordedObservation, type Recorded, recordedInputs } from '../plan/record.js'
 import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
-import { planDigest } from '../plan/steps/digest.js'
-import { withHostNotices } from '../plan/warnings/host-notices.js'
-import { comparePlans } from './compare-plans.js'
-import { planLines } from './lines.js'
 import type { Outcome, RunResults } from './outcome.js'
 import { statusAtAGlance } from './status-table.js'
 
@@ -242,77 +235,3 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
 
 export const renderReportJson = (outcome: Outcome, outputs?: ReportDocument['outputs']): string =>
   `${JSON.stringify({ ...reportDocument(outcome), outputs }, undefined, 2)}\n`
-
-/** The result of making the plan of a report again. */
-export interface Replayed {
-  /** The plan, and where it differs from that of the report, for people. */
-  readonly lines: readonly string[]
-  /** The plan does the same as the one in the report, whatever its wording. */
-  readonly same: boolean
-}
-
-/**
- * Plans again from a report's recorded facts, without any connection. Returns lines with the plan and its
- * differences from the reported one. Throws Failure if no plan can be made from the text.
- */
-export const replay = (text: string): Replayed => {
-  const report = parseReport(text)
-  try {
-    return replanAndCompare(report)
-  } catch (cause) {
-    const what = 'no plan can be made from this report'
-    throw new Failure({ what, why: errorClause(cause), cause })
-  }
-}
-
-const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
-  const { now, hides } = recorded
-  const [asked, observed] = [recordedInputs(recorded), fromRecordedObservation(recorded.observed)]
-  const made = planRun(asked, observed, { now: new Date(now) })
-  const shown = shownPlan(withHostNotices(made.plan, observed.hosts))
-  const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })
-  const { differences, unreported } = comparePlans(plan, planJson(shown))
-  const same = differences.length === 0
-  return {
-    same,
-    lines: [
-      ...planLines(shown),
-      ...(same
-        ? ['The plan is the same as in the report.']
-        : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
-      ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
-      ...(again === (digest ?? '')
-        ? []
-        : [
-            `The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
-          ]),
-      ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
-    ],
-  }
-}
-
-type Report = ReportDocument & { readonly recorded: Recorded; readonly plan: PlanDocument }
-
-const parseReport = (text: string): Report => {
-  let report: Partial<Report>
-  try {
-    report = (JSON.parse(text.trim()) ?? {}) as Partial<Report>
-  } catch (cause) {
-    throw new Failure({ what: 'this is not a report', why: 'it is not JSON', next: GIVE_A_REPORT, cause })
-  }
-  if (report.schema !== REPORT_SCHEMA) {
-    const why =
-      report.schema === undefined ? 'it has no schema field' : `its schema is ${String(report.schema)}`
-    throw new Failure({ what: 'this report cannot be replayed', why, next: GIVE_A_REPORT })
-  }
-  if (!report.recorded || !report.plan) {
-    throw new Failure({
-      what: 'there is nothing to replay',
-      why: 'the run of this report made no plan, or an older release wrote it',
-      next: GIVE_A_REPORT,
-    })
-  }
-  return report as Report
-}
-
-const GIVE_A_REPORT = 'give the JSON report of a deploy or plan (output report)'

@@ -1,32 +1,35 @@
 import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
-import { backup, showBackupPlan } from './backup/backup.js'
-import { listSnapshotsAndOldData } from './backup/snapshots.js'
-import { deploy, showDeployPlan } from './deploy/deploy.js'
-import { destroy } from './destroy.js'
-import { diagnose } from './health/diagnose.js'
 import { health, healthWithoutWaiting } from './health/health.js'
-import { restartOrReboot } from './restart.js'
-import { restoreKeys } from './restore/keys.js'
-import { restore } from './restore/restore.js'
+import { loadDeploy, loadExecutors } from './lazy.js'
 import type { Run } from './run.js'
 
 type Work = (run: Run) => Promise<void>
 
+/** Returns work that loads its module when it is called. */
+const lazily =
+  <Name extends string>(load: () => Promise<Readonly<Record<NoInfer<Name>, Work>>>, name: Name): Work =>
+  async (run) =>
+    (await load())[name](run)
+
+const DEPLOY = { plan: lazily(loadDeploy, 'showDeployPlan'), do: lazily(loadDeploy, 'deploy') }
+
+const inBothModes = (work: Work) => ({ plan: work, do: work })
+
 /** The function for each operation and mode. Their requirements are in cluster/operations.ts. */
 const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
-  deploy: { plan: showDeployPlan, do: deploy },
+  deploy: DEPLOY,
   health: { do: health },
   status: { do: healthWithoutWaiting },
-  diagnose: { do: diagnose },
-  backup: { plan: showBackupPlan, do: backup },
+  diagnose: { do: lazily(loadExecutors, 'diagnose') },
+  backup: { plan: lazily(loadExecutors, 'showBackupPlan'), do: lazily(loadExecutors, 'backup') },
   // Defragmentation uses the loop of a deploy, with another plan.
-  defrag: { plan: showDeployPlan, do: deploy },
-  restart: { plan: restartOrReboot('restart'), do: restartOrReboot('restart') },
-  reboot: { plan: restartOrReboot('reboot'), do: restartOrReboot('reboot') },
-  restore: { plan: restore, do: restore },
-  snapshots: { do: listSnapshotsAndOldData },
-  'restore-keys': { plan: restoreKeys, do: restoreKeys },
-  destroy: { plan: destroy, do: destroy },
+  defrag: DEPLOY,
+  restart: inBothModes(lazily(loadExecutors, 'restart')),
+  reboot: inBothModes(lazily(loadExecutors, 'reboot')),
+  restore: inBothModes(lazily(loadExecutors, 'restore')),
+  snapshots: { do: lazily(loadExecutors, 'listSnapshotsAndOldData') },
+  'restore-keys': inBothModes(lazily(loadExecutors, 'restoreKeys')),
+  destroy: inBothModes(lazily(loadExecutors, 'destroy')),
 }
 
 /** Runs the requested operation. Throws Failure unless all of it succeeded. */

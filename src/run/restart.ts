@@ -10,7 +10,7 @@ import { otherEtcdUnits } from '../plan/restart/neighbours.js'
 import { membersIn } from '../plan/stage.js'
 import { hostOf } from '../plan/state/hosts.js'
 import { createApplyContext } from './context/context.js'
-import { decideNextStep } from './deploy/deploy.js'
+import { decideNextStep } from './deploy/decide.js'
 import { finalChecks } from './deploy/final-checks.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import type { ServiceLock } from './locate/sites.js'
@@ -53,7 +53,7 @@ const locksOfOtherEtcds = ({ run, sites, observed }: Observation): readonly Serv
   )
 
 /** Returns the work of an operation: it plans and, unless only that is asked, does it. Throws Failure. */
-export const restartOrReboot =
+const restartOrReboot =
   (operation: RestartOperation) =>
   (asked: Run): Promise<void> =>
     withCluster(asked, async (observe) => {
@@ -87,3 +87,6 @@ export const restartOrReboot =
       await withLocks(run, further, () => carryOut(operation, plan.stages, context))
       await end.close()
     })
+
+export const restart = restartOrReboot('restart')
+export const reboot = restartOrReboot('reboot')

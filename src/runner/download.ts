@@ -1,4 +1,3 @@
-import type { HttpClient } from '@actions/http-client'
 import { createHash } from 'node:crypto'
 import { createWriteStream } from 'node:fs'
 import { readFile } from 'node:fs/promises'
@@ -6,6 +5,7 @@ import type { IncomingMessage } from 'node:http'
 import { Transform } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { HttpClient } from '@actions/http-client'
 import { Failure } from '../failure.js'
 
 const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308]
@@ -171,7 +171,7 @@ const tryDownload = async (
   limits: DownloadLimits,
   { onProgress, signal }: DownloadOptions,
 ): Promise<Downloaded> => {
-  const { HttpClient } = await import(/* webpackMode: "eager" */ '@actions/http-client')
+  const { HttpClient } = await import('@actions/http-client')
   const client = new HttpClient('etcd-deploy', [], {
     allowRetries: false,
     allowRedirects: false,

@@ -15,7 +15,7 @@ const getExecOutput: typeof Exec.getExecOutput = async (name, ...rest) => {
   // Given a bare name, @actions/exec prints a line to stdout for each directory on PATH that it cannot
   // search. It parses its first argument as a command line, so the path is quoted.
   const path = (await programOnPath(name, process.env['PATH'])) ?? name
-  const exec = await import(/* webpackMode: "eager" */ '@actions/exec')
+  const exec = await import('@actions/exec')
   return exec.getExecOutput(`"${path.replaceAll('"', '\\"')}"`, ...rest)
 }
 

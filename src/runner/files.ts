@@ -90,7 +90,7 @@ export const encryptStream = async (
   recipients: readonly string[],
   plain: ReadableStream<Uint8Array>,
 ): Promise<ReadableStream<Uint8Array>> => {
-  const { Encrypter } = await import(/* webpackMode: "eager" */ 'age-encryption')
+  const { Encrypter } = await import('age-encryption')
   const encrypter = new Encrypter()
   for (const recipient of recipients) encrypter.addRecipient(recipient)
   return encrypter.encrypt(plain)

@@ -90,7 +90,7 @@ const decryptWithAge = (content: Content, identities: readonly string[]): Conten
   const next = 'set snapshot-identity to the identity of a recipient in snapshot-encrypt-to'
   if (identities.length === 0) throw new Unsupported({ why: 'it is encrypted with age', next })
   return decodedContent(content, async function* (source) {
-    const { Decrypter } = await import(/* webpackMode: "eager" */ 'age-encryption')
+    const { Decrypter } = await import('age-encryption')
     const decrypter = new Decrypter()
     for (const identity of identities) decrypter.addIdentity(identity)
     yield* await decrypter.decrypt(asWebStream(source)).catch((error: unknown) => {

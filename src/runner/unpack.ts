@@ -82,7 +82,7 @@ async function* singleXzStream(source: Chunks): Chunks {
 }
 
 async function* decompressXz(source: Chunks): Chunks {
-  const { XzReadableStream } = await import(/* webpackMode: "eager" */ 'xz-decompress')
+  const { XzReadableStream } = await import('xz-decompress')
   const stream = new XzReadableStream(asWebStream(singleXzStream(source)))
   try {
     yield* stream.values({ preventCancel: true })
@@ -104,7 +104,7 @@ const requireSupportedFrame = ({ windowBytes, needsDictionary }: ZstdFrame): voi
 }
 
 async function* decompressZstd(source: Chunks): Chunks {
-  const { Decompress } = await import(/* webpackMode: "eager" */ 'fzstd')
+  const { Decompress } = await import('fzstd')
   const blocks: Uint8Array[] = []
   const decoder = new Decompress((block) => void blocks.push(block))
   const scanFrames = zstdFrameScanner(requireSupportedFrame)
@@ -155,7 +155,7 @@ const snapshotAmong = <File extends ArchivedFile>(all: readonly File[]): File =>
 
 /** Yields the entries of a tar archive. Each must be read or resumed before the next one comes. */
 async function* tarEntries(source: Chunks) {
-  const { extract } = await import(/* webpackMode: "eager" */ 'tar-stream')
+  const { extract } = await import('tar-stream')
   const entries = extract()
   pipeline(Readable.from(source), entries, () => undefined)
   yield* entries
@@ -205,7 +205,7 @@ async function* byteRange(source: Chunks, start: number, end: number): Chunks {
  * entries, a password or an unusual compression.
  */
 const snapshotInZip = async (archive: Content): Promise<Content> => {
-  const { default: yauzl } = await import(/* webpackMode: "eager" */ 'yauzl')
+  const { default: yauzl } = await import('yauzl')
   let [size, tail] = [0, Buffer.alloc(0)]
   for await (const chunk of archive.read()) {
     size += chunk.length

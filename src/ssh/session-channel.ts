@@ -193,7 +193,7 @@ export interface StartedCommand {
 }
 
 /** The limits for spare sessions and for all. sshd allows 10 (MaxSessions), and may count a closing one. */
-const SPARES = 4
+const SPARES = 5
 const MAX_OPEN = 9
 
 /**
@@ -204,6 +204,7 @@ const MAX_OPEN = 9
 export const commandStarter = (client: Client, lost: () => string | undefined) => {
   const pool = spareSessionPool(() => openSessionChannel(client))
   let running = 0
+  const refill = (): void => pool.fill(Math.min(SPARES, MAX_OPEN - running))
   const startIn = async (channel: ClientChannel, line: string, input?: Buffer): Promise<StartedCommand> => {
     try {
       return await new Promise<StartedCommand>((resolve, reject) => {
@@ -223,7 +224,7 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
     const taken = pool.take()
     const own = taken ? undefined : openSessionChannel(client)
     // Spares are requested after our own session, because the server may allow only one.
-    pool.fill(Math.min(SPARES, MAX_OPEN - running))
+    refill()
     const spare = await taken
     if (spare) return startIn(spare, line, input)
     return startIn(await (own ?? openSessionChannel(client)), line, input)
@@ -234,7 +235,11 @@ export const commandStarter = (client: Client, lost: () => string | undefined) =
     running += 1
     try {
       const started = await start(line, input)
-      started.channel.once('close', () => (running -= 1))
+      started.channel.once('close', () => {
+        running -= 1
+        // While many commands ran, there was no room for all spares.
+        if (lost() === undefined) refill()
+      })
       return started
     } catch (error) {
       running -= 1

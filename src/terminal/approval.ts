@@ -9,7 +9,7 @@ import { PLAN_NOT_APPROVED, describeStateBeforeStep } from '../plan/blocked.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { planRetention } from '../plan/stages/retention.js'
-import { planOrFinishDeploy } from '../run/deploy/deploy.js'
+import { loadDeploy } from '../run/lazy.js'
 import { performOperation } from '../run/operations.js'
 import type { Progress, Run } from '../run/run.js'
 import { untilAborted } from '../time/abort.js'
@@ -48,7 +48,7 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   const log = logWithoutRepeats(approval.ci)
   const planning = start({ ...inputs, desired: { ...asked, mode: 'plan' } }, log.first)
   if (asked.operation !== 'deploy') await performOperation(planning, planning.inputs.desired)
-  else if (await planOrFinishDeploy(planning, () => start(inputs, log.second))) return
+  else if (await (await loadDeploy()).planOrFinishDeploy(planning, () => start(inputs, log.second))) return
   const { plan, planDigest = '' } = planning.progress
   if (plan?.kind !== 'ready' || planDigest === '') throw new Error(`${asked.operation} has shown no plan`)
   const hasWork =

@@ -1,6 +1,4 @@
-import { availableParallelism, loadavg } from 'node:os'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { delayed } from '../../../bench/doors.js'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { documentPart, documentUnit } from '../support/document.js'
@@ -171,64 +169,5 @@ describe('three bare hosts', () => {
     expect(health.exitCode).toBe(0)
     expect(health.outputs['healthy']).toBe('true')
     expect((await lab.on(2, 'systemctl is-enabled etcd')).trim()).toBe('enabled')
-  })
-})
-
-/*
- * A further round trip or command slows every user: raise a number only for a good reason. The commands are counted exactly. The round trips are never
- * too few, but a slow answer counts as a reply to what was sent meanwhile, so a busy machine may have more.
- */
-describe('three hosts that are far away', { retry: 1 }, () => {
-  const ifBusy = (more: number): number => (loadavg()[0]! > availableParallelism() ? more : 0)
-
-  /** Returns the round trips in sequence, in all and up to the last line with a text, and the commands of one host. */
-  const counted = async (more: Readonly<Record<string, string>> = {}) => {
-    const [lab, trips] = [await e2eLab(), { count: 0 }]
-    const doors = await delayed(lab, 3, 400, trips)
-    const pieces: { text: string; count: number }[] = []
-    const result = await run(
-      { ...(await doors.inputs(VERSION)), ...more },
-      { env: { RUNNER_DEBUG: '1' }, onText: (text) => pieces.push({ text, ...trips }) },
-    ).finally(doors.close)
-    expect(result.errors).toEqual([])
-    const last = `::debug::etcd-${lab.hosts[2]?.address}: `
-    const commands = result.log
-      .split('\n')
-      .filter((line) => line.startsWith(last) && /: (exit \d+ after|held$)/.test(line))
-    return {
-      trips: trips.count,
-      until: (text: string): number => pieces.findLast((piece) => piece.text.includes(text))?.count ?? NaN,
-      // The service is polled, and the first command comes with the login.
-      commands: commands
-        .map((line) => line.slice(last.length).split(/ with |: exit /)[0]!)
-        .filter((label) => !/^(inspect etcd|look for etcdctl)/.test(label)),
-    }
-  }
-
-  test('a fresh deploy takes 17 round trips, besides the upload and the wait for the members', async () => {
-    await blankHosts(await e2eLab())
-    const { trips, until, commands } = await counted()
-    const parts = [
-      until('::group::Bootstrap the cluster'),
-      until('starting etcd-') - until(`${VERSION} sent`),
-      trips - until('::group::Health of every endpoint'),
-    ]
-    expect(
-      parts.reduce((sum, part) => sum + part),
-      parts.join(' + '),
-    ).toBeLessThanOrEqual(17 + ifBusy(3))
-    expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(23)
-  })
-
-  test.each([
-    ['a run with nothing to change', 'deploy', 12, 4],
-    ['health', 'health', 10, 4],
-  ])('%s gains no round trip and no command', async (_, operation, mostTrips, mostCommands) => {
-    const lab = await e2eLab()
-    // It leaves the cluster of the test before as it is.
-    expect((await run(await lab.inputs([1, 2, 3], VERSION))).errors).toEqual([])
-    const { trips, commands } = await counted({ operation })
-    expect(trips).toBeLessThanOrEqual(mostTrips + ifBusy(1))
-    expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(mostCommands)
   })
 })

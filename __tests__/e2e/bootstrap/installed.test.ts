@@ -27,6 +27,8 @@ test.for(Object.entries(SOURCES))('the package from %s, installed elsewhere, dep
   onTestFinished(() => rm(folder, { recursive: true }))
   await writeFile(join(folder, 'package.json'), '{}')
   await sh(`npm install --offline --no-audit --no-fund --cache cache "$(${source})"`, folder)
+  // Each operation loads its own files of the bundle.
+  await sh('diff -r "$1/dist" node_modules/etcd-deploy/dist', folder)
 
   const inputs = Object.entries(await lab.inputs([HOST], VERSION))
   const result = await startElsewhere({

@@ -20,7 +20,7 @@ const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'write etcd.service and have systemd read it': ['guard', 'correct'],
   'write ca.pem, etcd-key.pem, etcd.pem': ['prepare'],
   'send etcd': ['prepare', 'staging', 'tools'],
-  'send the second half of etcd': ['prepare', 'staging', 'tools'],
+  'send a part of etcd': ['prepare', 'staging', 'tools'],
   'switch to etcd': ['prepare', 'tools'],
   'start etcd': ['found'],
   'correct modes, owners and the start at boot': ['correct'],

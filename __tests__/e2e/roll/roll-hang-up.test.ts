@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import sh from '../../../src/host/sh.json'
+import { sh } from '../../../src/host/scripts.js'
 import { longUnless } from '../../long.js'
 import { clusterAtWork } from '../support/cluster-at-work.js'
 import { e2eLab, LATEST, missingIn, OLD, VERSION } from '../support/lab.js'

@@ -1,4 +1,4 @@
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { BUNDLE } from '../../../lab/runner.js'
@@ -17,14 +17,16 @@ export const newerAction = async (
   const remove = () => rm(dist, { recursive: true, force: true })
   try {
     await cp(dirname(BUNDLE), dist, { recursive: true })
-    const program = join(dist, 'index.js')
-    let text = await readFile(program, 'utf8')
+    const files = (await readdir(dist)).filter((name) => name.endsWith('index.js'))
     for (const { from, to } of changes) {
-      const parts = text.split(from)
-      if (parts.length !== 2) throw new Error(`the bundle has ${parts.length - 1} times ${from}`)
-      text = parts.join(to)
+      let found = 0
+      for (const name of files) {
+        const parts = (await readFile(join(dist, name), 'utf8')).split(from)
+        found += parts.length - 1
+        await writeFile(join(dist, name), parts.join(to))
+      }
+      if (found !== 1) throw new Error(`the bundle has ${found} times ${from}`)
     }
-    await writeFile(program, text)
     return { dist, remove }
   } catch (error) {
     await remove()

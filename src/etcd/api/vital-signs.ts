@@ -51,7 +51,11 @@ export const timeoutsInSettings = (settings: Parameters<typeof lastFlag>[0]): Ra
 export const memberIdIn = (text: string): string =>
   /^[\da-f]{1,16}$/.exec(activeLabel(text, METRICS.id, 'server_id'))?.[0] ?? ''
 
-const samplesIn = (text: string): readonly Sample[] => samplesOf(text, ...Object.values(METRICS))
+/** etcd lists every pair of gRPC method and status code. These hundreds of lines add nothing to a sum. */
+const UNUSED_CALLS = /^grpc_server_.{1,300} 0$/gm
+
+const samplesIn = (text: string): readonly Sample[] =>
+  samplesOf(text.replace(UNUSED_CALLS, ''), ...Object.values(METRICS))
 
 const gaugeIn = (samples: readonly Sample[], metric: keyof typeof METRICS): number | undefined =>
   samples.find(({ name }) => name === METRICS[metric])?.value

@@ -1,4 +1,4 @@
-/** The operation `snapshots`, and the check of `max-snapshot-age`. Neither needs a running etcd. */
+/** Lists the snapshots on the hosts, and checks `max-snapshot-age`. Neither needs a running etcd. */
 import { ageAt, type SnapshotListing, type StoredSnapshot } from '../../cluster/data/snapshots.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { errorSentence } from '../../failure.js'
@@ -10,13 +10,10 @@ import {
   requireRecentSnapshot,
   storedSnapshot,
 } from '../../plan/restore/choose-snapshot.js'
-import { oldDataLines, snapshotLines } from '../../report/snapshots.js'
 import type { HostSession } from '../../ssh/port.js'
 import { undefinedIfLate } from '../../time/abort.js'
 import { formatAge } from '../../time/format.js'
-import { findOldData } from '../locate/old-data.js'
 import type { Run } from '../run.js'
-import { withReachable } from '../sessions.js'
 
 export const storedSnapshotsOn = async (
   session: HostSession,
@@ -90,7 +87,7 @@ export const findNewestSnapshot = async (
 }
 
 /** Lists the snapshots for the report. Warns of hosts that cannot be read, and throws Failure if none can. */
-const collectSnapshots = async (
+export const collectSnapshots = async (
   { ci, inputs: { desired }, progress, signal }: Run,
   asked: SnapshotLists,
 ): Promise<readonly StoredSnapshot[]> => {
@@ -106,21 +103,6 @@ const collectSnapshots = async (
   progress.snapshots = { found, hostsRead: lists.length, hosts: desired.members.length }
   return found
 }
-
-/**
- * Runs the operation `snapshots`: logs and reports the snapshots and the data that was set aside, on all
- * hosts that can be reached. Changes nothing.
- */
-export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
-  withReachable(run, async (sessions) => {
-    const found = await run.part('List the snapshots', () =>
-      collectSnapshots(run, startSnapshotLists(run, sessions)),
-    )
-    for (const line of snapshotLines(found)) run.ci.info(line)
-    const { found: oldData } = await run.part('List the old data', () => findOldData(run, sessions))
-    run.progress.oldData = oldData
-    for (const line of oldDataLines(oldData)) run.ci.info(line)
-  })
 
 /**
  * If `max-snapshot-age` is set, logs the cluster's newest snapshot, and lists all for the report. Throws

@@ -17,9 +17,9 @@ import {
   authConfigOfRunningMember,
   type ClusterAuth,
 } from '../../plan/users/client-auth.js'
-import { issueClientCertificates } from '../context/materials.js'
 import type { Run } from '../run.js'
 import type { RunnerTools } from '../runner-tools.js'
+import { issueClientCertificates } from './client-files.js'
 
 /** The authentication of a cluster, or why it cannot be read. Undefined if it is disabled or not needed. */
 export type ClientAccess = ClusterAuth | { readonly unread: string } | undefined

@@ -3,7 +3,7 @@ import type { Credential, DeclaredUser } from '../../cluster/auth/users.js'
 import { Failure } from '../../failure.js'
 import { clientSubject, issueClientCertificate } from '../../pki/issue.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
-import { issuePair } from '../context/materials.js'
+import { issuePair } from '../certificates/issue.js'
 import type { Run } from '../run.js'
 
 /** Checks whether these stages try the login of a user that a certificate names, which must be signed. */

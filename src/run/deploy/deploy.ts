@@ -1,51 +1,31 @@
-import { randomBytes } from 'node:crypto'
-import { carryOut, removeAbandonedFiles } from '../../apply/carry-out.js'
 import { withState } from '../../apply/context.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { Target } from '../../cluster/target.js'
 import { Failure, kindsOf, FIX_LISTED_PROBLEMS, retryAfter } from '../../failure.js'
 import type { Site } from '../../host/site.js'
-import { releaseWarning } from '../../inputs/etcd.js'
 import { invalidInputFacts } from '../../inputs/table.js'
-import {
-  describeFinding,
-  findingsAsProblems,
-  blockedFailure,
-  requireExpectedDigest,
-  describeStateBeforeStep,
-  unapprovedStepFailure,
-} from '../../plan/blocked.js'
+import { describeFinding, findingsAsProblems, describeStateBeforeStep } from '../../plan/blocked.js'
 import { alarmsAfterRepair, alarmFindings } from '../../plan/checks/alarms.js'
-import { firstStep, planRun } from '../../plan/make-plan.js'
-import { allStages, type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/plan.js'
-import { recordFacts } from '../../plan/record.js'
-import { staleVersionAdvice } from '../../plan/release/upgrade.js'
+import { planRun } from '../../plan/make-plan.js'
+import { allStages, type ReadyPlan, stepsIn } from '../../plan/plan.js'
 import { membersIn, stagesBeforeReplan, type Stage } from '../../plan/stage.js'
 import { certifiedIn } from '../../plan/stages/planners.js'
 import { runsWithoutCa } from '../../plan/state/adopted.js'
 import { hostOf } from '../../plan/state/hosts.js'
-import type { PlanFor } from '../../plan/step.js'
-import { compareWithShown } from '../../plan/steps/compare.js'
-import { planDigest, workFingerprint, isApprovedBy } from '../../plan/steps/digest.js'
+import { workFingerprint } from '../../plan/steps/digest.js'
 import { openTlsSteps } from '../../plan/tls/steps.js'
-import { withoutComparedPasswords } from '../../plan/users/plan-users.js'
-import { withHostNotices } from '../../plan/warnings/host-notices.js'
-import { withOrigins } from '../../plan/warnings/origins.js'
-import { planLines } from '../../report/lines.js'
-import { mergeSentences, stageLines } from '../../report/steps.js'
 import { pause } from '../../time/abort.js'
 import { snapshotsForPlan } from '../backup/snapshots.js'
-import { createApplyContext } from '../context/context.js'
-import { issueClientCertificates, makeMaterials, signAhead } from '../context/materials.js'
+import { issueClientCertificates } from '../certificates/client-files.js'
 import { withFailureExplained } from '../ending/why-it-failed.js'
+import { loadExecutors } from '../lazy.js'
 import { sitesForStep } from '../locate/sites.js'
 import { type Observation, withCluster } from '../observation.js'
 import { type Run, runFor } from '../run.js'
 import { logConnectedClients } from './connected-clients.js'
-import { credentialsFor, triesCertificates } from './credentials.js'
+import { triesCertificates } from './credentials.js'
+import { planFrom, type Decision, decideNextStep } from './decide.js'
 import { finalChecks, readWhilePlanning } from './final-checks.js'
-import { rateSandboxes } from './sandbox.js'
 import { requireTlsAsAsked } from './verify-tls.js'
 
 /** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
@@ -70,108 +50,6 @@ export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<Read
   })
 }
 
-/** The step that is carried out next: the first one of `plan`. */
-export interface Decision {
-  readonly plan: ReadyPlan
-  readonly target: Target
-  /** The steps that were shown and come after this one. */
-  readonly remaining: readonly RunStep[]
-  /** The whole plan was printed, because it is the first one or differs from the one that was shown. */
-  readonly isPublished?: true
-}
-
-/**
- * Plans the next step and prints it. Publishes the plan if it is the first, is blocked, or differs from what
- * the previous step, `done`, showed. Throws Failure if blocked or beyond `expect-plan`. Cleanups need no
- * approval.
- */
-export const decideNextStep = (run: Run, observed: Observed, done?: Decision): Decision => {
-  const asked = run.inputs.desired
-  // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
-  const newToken = randomBytes(16).toString('hex')
-  const planned = planRun(asked, observed, { now: run.startedAt, newToken })
-  const { plan, target } = planned
-  if (plan.kind === 'blocked') {
-    publishPlan(run, observed, planned)
-    throw blockedFailure(plan, describeStateBeforeStep(done?.plan))
-  }
-  const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
-  const leftovers = stagesBeforeReplan(plan.stages)
-  if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
-    // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
-    for (const { title, reason } of stageLines(leftovers)) run.ci.info(`${title}: ${reason}`)
-    run.ci.info('the rest is planned after that')
-    return decision
-  }
-  if (done === undefined) {
-    const digest = publishPlan(run, observed, planned)
-    const isApproved = () =>
-      isApprovedBy(asked.expectPlan, plan, target, observed, asked) ||
-      isApprovedWithoutPasswords(run, observed)
-    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) requireExpectedDigest(digest, asked)
-    return { ...decision, isPublished: true }
-  }
-  const step = firstStep(plan, target)
-  const comparison = compareWithShown(step, done.remaining)
-  if (comparison.kind === 'as-shown') {
-    printNextStep(run, step)
-    return { ...decision, remaining: comparison.remaining }
-  }
-  if (done.plan.openEnd === undefined)
-    for (const difference of comparison.differences)
-      run.ci.info(`not in the plan that was shown: ${difference}`)
-  publishPlan(run, observed, planned)
-  if (asked.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, done.plan)
-  return { ...decision, isPublished: true }
-}
-
-/** Checks whether `expect-plan` names the plan made without `user-passwords`, which sets any password. */
-const isApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }: Run, observed: Observed): boolean => {
-  const blind = withoutComparedPasswords(observed)
-  if (blind === undefined) return false
-  const { plan, target } = planRun(desired, blind, { now: startedAt })
-  return plan.kind === 'ready' && isApprovedBy(desired.expectPlan, plan, target, blind, desired)
-}
-
-const printNextStep = ({ ci }: Run, step: RunStep): void => {
-  if (step.stages.length === 0) return ci.info(step.summary)
-  const summary = `continuing as planned: ${step.summary}`
-  for (const line of planLines({ ...step, kind: 'ready', summary })) ci.info(line)
-  for (const warning of mergeSentences(step.warnings ?? [])) ci.warning(warning)
-}
-
-/**
- * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked.
- * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
- * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
- */
-export const publishPlan = (
-  { ci, inputs, progress, startedAt }: Run,
-  observed: Observed,
-  planned: PlanFor,
-): string => {
-  const [{ target }, { desired: asked, origins }] = [planned, inputs]
-  const plan = withOrigins(withHostNotices(planned.plan, observed.hosts), { asked, observed, origins })
-  progress.plan = shownPlan(plan)
-  progress.recorded = recordFacts(asked, observed, startedAt)
-  for (const line of planned.logLines) ci.info(line)
-  const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
-  if (plan.kind === 'blocked' && origins?.['version'] && staleVersionAdvice(asked.release.version, running))
-    ci.info(`version comes from ${origins['version']}`)
-  const advice = asked.release.version === '' ? releaseWarning(target.release.version) : undefined
-  if (advice !== undefined) ci.warning(advice)
-  if (plan.kind === 'blocked') return ''
-  const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info
-  for (const line of planLines(plan).slice(asked.mode === 'plan' ? 1 : 0)) print(line)
-  // A deploy gives the warnings of a later step when it gets there.
-  const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
-  for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
-  const digest = planDigest(plan, target, { asked, hosts: observed.hosts })
-  progress.planDigest = digest
-  print(`plan digest: ${digest}`)
-  return digest
-}
-
 /**
  * Fetches and checks, on the runner, the releases that any step of a plan needs. Leaves out those that the
  * stages in `next` fetch anyway. Throws Failure, with `state` as the state of the hosts.
@@ -191,7 +69,7 @@ const checkReleases = async (
       !fetched.some((other) => other.version === version && other.machine === machine),
   )
   if (archives.length === 0) return
-  const materials = makeMaterials(run)
+  const materials = (await loadExecutors()).makeMaterials(run)
   await run.part('Check the releases', () =>
     Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch(
       (error: unknown) => {
@@ -244,6 +122,10 @@ export const retryWhileBlocked = async (
 
 const anyHostHasUnconfirmedChange = ({ hosts }: Observed): boolean =>
   hosts.some(({ unconfirmed }) => unconfirmed)
+
+/** Checks whether a dead run has left files, which a deploy removes without a stage. */
+const hasAbandonedFiles = ({ hosts }: Observed): boolean =>
+  hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData)
 
 /** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */
 const MAX_ATTEMPTS = 3
@@ -299,8 +181,7 @@ export const planOrFinishDeploy = async (planning: Run, begin: () => Run): Promi
   await withCluster(planning, async (observe) => {
     const seen = await observe()
     const { plan, target } = await showPlanOf(seen)
-    const hasRemains = seen.observed.hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData)
-    if (plan.stages.length > 0 || !target.isFinal || hasRemains) return
+    if (plan.stages.length > 0 || !target.isFinal || hasAbandonedFiles(seen.observed)) return
     const run = runFor(begin(), { ...seen.run.inputs.desired, mode: 'do' })
     run.progress.before = planning.progress.before
     const sameObservation = (): Promise<Observation> => Promise.resolve({ ...seen, run })
@@ -336,14 +217,11 @@ export const deploy = (asked: Run, withObserver = withCluster): Promise<void> =>
         await checkReleases(run, decided.plan, { observed, next: stages, state: untouched })
       const stepRun = runFor(run, decided.target)
       const end = finalChecks(stepRun, { plan: decided.plan, observed, sites, earlyProbe, timeReads })
-      const hosts = { observed, sites, cleanupSites, undone, untouched }
-      const credentials = await credentialsFor(stepRun, stages, untouched)
-      const context = { ...createApplyContext(stepRun, decided.plan, hosts), verify: end.verify, credentials }
-      await removeAbandonedFiles(context)
-      await signAhead(stepRun, stages, context)
-      await rateSandboxes(stepRun, stages, { before: seen.sites, after: sites }, () =>
-        carryOut(decided.target.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
-      )
+      if (stages.length > 0 || hasAbandonedFiles(observed)) {
+        const { applyStep } = await loadExecutors()
+        const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched }
+        await applyStep(stepRun, { ...hosts, plan: decided.plan, stages, verify: end.verify })
+      }
       run.progress.applied = [...(run.progress.applied ?? []), ...stages]
       if (onlyLeftovers) continue
       if (decided.target.isFinal) {
@@ -381,18 +259,15 @@ const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: re
 }
 
 /**
- * Adds the list of stored snapshots to `observed` if the plan's first step takes a snapshot, so that the plan
- * can name the older ones to delete. Later steps delete none, because the host of their snapshot is not known
- * yet.
+ * Decides the first step of a run. If it takes a snapshot, plans again with the stored snapshots, so that the
+ * plan can name the older ones to delete. Later steps delete none, because the host of their snapshot is not
+ * known yet.
  */
-const withStoredSnapshots = async (
-  run: Run,
-  sites: readonly Site[],
-  observed: Observed,
-): Promise<Observed> => {
-  const { plan } = planRun(run.inputs.desired, observed, { now: run.startedAt })
-  if (plan.kind === 'blocked' || membersIn(plan.stages, 'snapshot').length === 0) return observed
-  return { ...observed, snapshots: await snapshotsForPlan(run, sites) }
+const decideFirstStep = async (run: Run, sites: readonly Site[], observed: Observed): Promise<Decision> => {
+  const planned = planFrom(run, observed)
+  return planned.plan.kind === 'ready' && membersIn(planned.plan.stages, 'snapshot').length > 0
+    ? decideNextStep(run, { ...observed, snapshots: await snapshotsForPlan(run, sites) })
+    : decideNextStep(run, observed, undefined, planned)
 }
 
 const decideAndLogClients = async (
@@ -401,7 +276,7 @@ const decideAndLogClients = async (
   observed: Observed,
   done?: Decision,
 ): Promise<Decision> => {
-  const decided = decideNextStep(run, done ? observed : await withStoredSnapshots(run, sites, observed), done)
+  const decided = done ? decideNextStep(run, observed, done) : await decideFirstStep(run, sites, observed)
   const unknown = done ? undefined : unknownAboutClients(run, observed, decided.plan)
   if (unknown !== undefined) await logConnectedClients(run, sites, unknown)
   return decided

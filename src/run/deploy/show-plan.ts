@@ -2,7 +2,7 @@ import type { Observed } from '../../cluster/observed.js'
 import { blockedFailure, requireExpectedDigest } from '../../plan/blocked.js'
 import type { Plan, ReadyPlan } from '../../plan/plan.js'
 import type { Run } from '../run.js'
-import { publishPlan } from './deploy.js'
+import { publishPlan } from './decide.js'
 
 /**
  * Prints a plan of one step and returns it. The report gets no facts to replay the plan, because it depends

@@ -13,7 +13,7 @@ import type { Site } from '../../host/site.js'
 import { readQuota } from '../../observe/loopback.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import { membersIn } from '../../plan/stage.js'
-import { settingWarnings } from '../../plan/warnings/weaknesses.js'
+import { settingWarnings } from '../../plan/warnings/weak-settings.js'
 import { mergeSentences } from '../../report/steps.js'
 import type { Run } from '../run.js'
 

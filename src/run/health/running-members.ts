@@ -16,7 +16,7 @@ import type { Site } from '../../host/site.js'
 import { inspectMemberHost } from '../../observe/health/host-signals.js'
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
 import { riskWarnings } from '../../plan/warnings/risks.js'
-import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weaknesses.js'
+import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weak-settings.js'
 import type { Run } from '../run.js'
 
 export interface Running {

@@ -20,14 +20,14 @@ sweep() { rm -f -- "$file"; }
 trap 'sweep; exit 143' HUP INT TERM
 sweep
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
-timeout "$4" $as sh -c '
+timeout "$4" nice -n 19 $as sh -c '
   exec 3>"$1"
   $3 "$1"
   # etcd preallocates its WAL too.
   fallocate -l $(($2 * 8192)) /proc/self/fd/3 2>/dev/null
   at=0
   while [ $at -lt "$2" ]; do
-    nice -n 19 dd if=/dev/zero of=/proc/self/fd/3 bs=8192 count=1 seek=$at conv=notrunc oflag=dsync || exit
+    dd if=/dev/zero of=/proc/self/fd/3 bs=8192 count=1 seek=$at conv=notrunc oflag=dsync || exit
     at=$((at + 1))
   done
 ' sh "$file" "$3" "$unname" </dev/null 2>&1

@@ -1,5 +1,5 @@
 # Verifies the archive on stdin, and unpacks it into the release store.
-# If stdin ends early, the archive goes on in what upload-rest.sh has received by then.
+# If stdin ends early, the archive goes on in the parts that upload-part.sh has received by then.
 # Arguments: store, folder of the release, digest, size, version, `yes` to record etcd's own digest, and the
 # folder to work in.
 
@@ -33,19 +33,21 @@ umask 022
 mkdir -p -- "$store" && rm -rf -- "$store"/.upload-* || exit 23
 mkdir -m 0700 -- "$work" && mkdir -- "$work/release" || exit 23
 
+# Prints the archive while it saves it. A failed write is reported on descriptor 3.
 receive() {
-  tee -- "$work/archive"
-  [ "$(stat -c %s -- "$work/archive")" -ge "$size" ] || [ ! -f "$work/rest" ] || tee -a -- "$work/archive" <"$work/rest"
+  tee -- "$work/archive" || echo unwritten >&3
+  while part=$work/part-$(stat -c %s -- "$work/archive") && [ -f "$part" ]; do
+    tee -a -- "$work/archive" <"$part" || echo unwritten >&3
+    rm -- "$part" || break
+  done
 }
 # The archive is hashed while it arrives.
-arrived=$(receive | sha256) || exit 23
-rm -f -- "$work/rest"
-[ "$(stat -c %s -- "$work/archive")" -eq "$size" ] && written=yes || written=no
-if [ "${arrived%% *}" != "$digest" ]; then
-  [ "$written" = yes ] || stop 22 "$(stat -c %s -- "$work/archive") of $size bytes"
-  stop 21 "SHA-256 is ${arrived%% *}, expected $digest"
-fi
-[ "$written" = yes ] || exit 23
+arrived=$({ receive | sha256; } 3>&1) || exit 23
+case $arrived in *unwritten*) exit 23 ;; esac
+rm -f -- "$work"/part-*
+received=$(stat -c %s -- "$work/archive") || exit 23
+[ "$received" -eq "$size" ] || stop 22 "$received of $size bytes"
+[ "${arrived%% *}" = "$digest" ] || stop 21 "SHA-256 is ${arrived%% *}, expected $digest"
 
 # Archives of different builders differ only in their top folder. The documentation is not needed.
 # GNU tar copies 10 KiB at a time, unless it is told to take what a pipe holds.

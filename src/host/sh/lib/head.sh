@@ -1,8 +1,8 @@
 # The start of every script. src/ssh/shell.ts sets the environment and frames the answer, but the login's
 # umask would be inherited.
 #
-# `script/generate` turns the scripts into sh.json, each with this head and its includes. Comment lines are
-# dropped, because every byte is sent. ShellCheck reads the scripts, and the tests run them under dash and
-# bash.
+# `script/generate` stores the scripts in sh.json, and src/host/scripts.ts adds this head and their includes.
+# Comment lines are dropped, because every byte is sent. ShellCheck reads the scripts, and the tests run them
+# under dash and bash.
 set -u
 umask 077

@@ -1,0 +1,78 @@
+/**
+ * Counts the work of the most frequent runs on three hosts. Every user pays for a further round trip, process
+ * or file, so raise a limit only for a good reason.
+ */
+import { statSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { delayed } from '../../../bench/doors.js'
+import { run } from '../../../lab/runner.js'
+import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+
+/**
+ * The proxy never counts too few round trips, so one run within the limit verifies it. A reply that takes
+ * longer than the delay counts twice, so a busy machine needs the longer delays.
+ */
+const DELAYS_MS = [400, 1000, 1500]
+
+const runThroughProxy = async (operation: string, delayMs: number) => {
+  const [lab, trips] = [await e2eLab(), { count: 0 }]
+  const doors = await delayed(lab, 3, delayMs, trips)
+  const pieces: { text: string; count: number }[] = []
+  const { log, errors } = await run(
+    { ...(await doors.inputs(VERSION)), operation },
+    {
+      env: { RUNNER_DEBUG: '1', NODE_DEBUG: 'module' },
+      onText: (text) => pieces.push({ text, ...trips }),
+    },
+  ).finally(doors.close)
+  expect(errors).toEqual([])
+  const commands = log.split('\n').filter((line) => /^::debug::etcd-.*: (exit \d+ after .*|held)$/.test(line))
+  const files = [...log.matchAll(/^MODULE \d+: load "(.+\.js)" for module/gm)].map(([, path = '']) => path)
+  return {
+    trips: trips.count,
+    /** The round trips up to the last line with this text. */
+    until: (text: string) => pieces.findLast((piece) => piece.text.includes(text))?.count ?? NaN,
+    // The service is polled, and the first command comes with the login.
+    commands: commands.filter((line) => !/: (inspect etcd|look for etcdctl)/.test(line)),
+    // Each call of etcdctl is in the arguments of a command, with one endpoint.
+    etcdctls: commands.join().split('--endpoints=').length - 1,
+    kilobytes: files.reduce((sum, path) => sum + statSync(path).size, 0) / 1000,
+  }
+}
+
+test('a fresh deploy takes 17 round trips, besides the upload and the wait for the members', async () => {
+  const fixedTrips: number[] = []
+  for (const delayMs of DELAYS_MS) {
+    await blankHosts(await e2eLab())
+    const { trips, until, commands } = await runThroughProxy('deploy', delayMs)
+    expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(3 * 25)
+    const beforeUpload = until('::group::Bootstrap the cluster')
+    const beforeStart = until('starting etcd-') - until(`${VERSION} sent`)
+    fixedTrips.push(beforeUpload + beforeStart + trips - until('::group::Health of every endpoint'))
+    if (fixedTrips.at(-1)! <= 17) break
+  }
+  expect(Math.min(...fixedTrips), fixedTrips.join()).toBeLessThanOrEqual(17)
+})
+
+test.each([
+  ['a deploy with nothing to change', 'deploy', { trips: 12, commands: 12, etcdctls: 12, kilobytes: 5250 }],
+  ['health', 'health', { trips: 10, commands: 12, etcdctls: 10, kilobytes: 4200 }],
+])('%s stays within its limits', async (_, operation, limits) => {
+  const lab = await e2eLab()
+  // It leaves the cluster of the first test as it is.
+  expect((await run(await lab.inputs([1, 2, 3], VERSION))).errors).toEqual([])
+  const runs: Awaited<ReturnType<typeof runThroughProxy>>[] = []
+  for (const delayMs of DELAYS_MS) {
+    runs.push(await runThroughProxy(operation, delayMs))
+    if (runs.at(-1)!.trips <= limits.trips) break
+  }
+  const { commands, etcdctls, kilobytes } = runs[0]!
+  const trips = Math.min(...runs.map((one) => one.trips))
+  const counts = { trips, commands: commands.length, etcdctls, kilobytes }
+  for (const [what, limit] of Object.entries(limits)) {
+    const found = counts[what as keyof typeof counts]
+    // Half the limit would mean that the log has changed, and this test no longer sees the work.
+    expect.soft(found, what).toBeGreaterThan(limit / 2)
+    expect.soft(found, what).toBeLessThanOrEqual(limit)
+  }
+})

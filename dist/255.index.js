@@ -1,0 +1,14307 @@
+"use strict";
+exports.id = 255;
+exports.ids = [255];
+exports.modules = {
+
+/***/ 5654:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B: function() { return /* binding */ askClusterId; },
+/* harmony export */   m: function() { return /* binding */ readClusterId; }
+/* harmony export */ });
+/* harmony import */ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47348);
+/* harmony import */ var _host_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(68160);
+/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+/* harmony import */ var _ask_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(33309);
+/* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45464);
+
+
+
+
+
+const TIMEOUT_MS = 3000;
+/** Asks a member in two ways, because its status needs no quorum, and the member list needs no role. */
+const askClusterId = async (route) => {
+    const status = await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
+    return status.ok ? status : (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH);
+};
+/** Returns the cluster ID that a member reports, or else the one in its WAL. Never rejects. */
+const readClusterId = async (site, { clientUrl }) => {
+    const access = { endpoint: clientUrl, commandTimeoutMs: TIMEOUT_MS };
+    const answer = await askClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
+    if (answer?.ok)
+        return answer.value.clusterId;
+    const excerpts = (0,_discovered_js__WEBPACK_IMPORTED_MODULE_4__/* .hasLayout */ .Dn)(site) ? await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_1__/* .readDataExcerpts */ .XM)(site).catch(() => undefined) : undefined;
+    return excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_0__/* .walIdentity */ .h8)(excerpts.head)?.clusterId;
+};
+
+
+/***/ }),
+
+/***/ 9731:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   x: function() { return /* binding */ createCa; }
+/* harmony export */ });
+/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _authority_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3133);
+/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
+/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+/* harmony import */ var _issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
+
+
+
+
+
+const VALID_DAYS = 3650;
+/** keyCertSign and cRLSign are bits 5 and 6 (RFC 5280 4.2.1.3). */
+const CA_KEY_USAGE = 0b0000_0110;
+/**
+ * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/secrets.md creates with
+ * openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
+ * machine's.
+ */
+const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
+    const { publicKey, privateKeyPem } = await (0,_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .generateKey */ .rh)(keyType);
+    const key = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createPrivateKey)(privateKeyPem());
+    const { digest, algorithm } = (0,_authority_js__WEBPACK_IMPORTED_MODULE_1__/* .signatureScheme */ .E)(key);
+    const name = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeName */ .aA)([['CN', commonName]]);
+    const inDays = (days) => (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .time */ .kB)(new Date(now.getTime() + days * _issue_js__WEBPACK_IMPORTED_MODULE_4__/* .DAY_MS */ .sO));
+    const extensions = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.basicConstraints), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true))))), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.keyUsage), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .bits */ .Lz)(Buffer.from([CA_KEY_USAGE]), 1)))), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.subjectKeyIdentifier), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .keyIdentifierOf */ .om)(publicKey))))));
+    const toBeSigned = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .explicit */ .pc)(0, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .derInteger */ .i5)(Buffer.from([2]))), 
+    // The fixed first octet keeps the serial number positive.
+    (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .derInteger */ .i5)(Buffer.concat([Buffer.from([1]), (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(15)])), algorithm(), name, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)(inDays(-1), inDays(VALID_DAYS)), name, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .decodeDer */ .IY)(publicKey.export({ type: 'spki', format: 'der' })), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .explicit */ .pc)(3, extensions));
+    const signed = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)(toBeSigned, algorithm(), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .bits */ .Lz)((0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.sign)(digest, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)(toBeSigned), key)));
+    return { certificatePem: (0,_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .writePem */ .I6)('CERTIFICATE', (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)(signed)), privateKeyPem };
+};
+
+
+/***/ }),
+
+/***/ 95674:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+// ESM COMPAT FLAG
+__webpack_require__.r(__webpack_exports__);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  applyStep: function() { return /* reexport */ applyStep; },
+  backup: function() { return /* reexport */ backup_backup; },
+  destroy: function() { return /* reexport */ destroy_destroy; },
+  diagnose: function() { return /* reexport */ diagnose; },
+  listSnapshotsAndOldData: function() { return /* reexport */ listSnapshotsAndOldData; },
+  makeMaterials: function() { return /* reexport */ makeMaterials; },
+  reboot: function() { return /* reexport */ reboot; },
+  restart: function() { return /* reexport */ restart; },
+  restore: function() { return /* reexport */ restore_restore; },
+  restoreKeys: function() { return /* reexport */ restoreKeys; },
+  showBackupPlan: function() { return /* reexport */ showBackupPlan; }
+});
+
+// EXTERNAL MODULE: ./src/host/restore.ts
+var restore = __webpack_require__(30132);
+// EXTERNAL MODULE: ./src/host/roll.ts
+var roll = __webpack_require__(33411);
+// EXTERNAL MODULE: ./src/host/refusal.ts
+var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
+var scripts = __webpack_require__(57568);
+;// CONCATENATED MODULE: ./src/host/temporary.ts
+/** Deletes the temporary files and directories that a power loss or a dead run has left. */
+
+
+
+/**
+ * Keeps the files and directories that are in use (sh/lib/temporary.sh lists them). The caller must hold the
+ * service's lock. Throws Failure.
+ */
+const removeTemporary = async (site, snapshotDir, { roots = roll/* ROOTS */.GH, locks = '/run/etcd-deploy' } = {}) => {
+    const { layout } = site;
+    const label = 'delete the temporary files of an earlier run';
+    const args = [(0,roll/* rollStateDir */.OL)(layout, roots), layout.binDir, layout.caDir, snapshotDir, locks];
+    await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['remove-temporary'], args, timeoutMs: 90_000 });
+};
+
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
+var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
+// EXTERNAL MODULE: ./src/apply/context.ts
+var apply_context = __webpack_require__(98655);
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var cluster_places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/failure.ts
+var src_failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/observed.ts
+var cluster_observed = __webpack_require__(96556);
+// EXTERNAL MODULE: ./src/cluster/roll/phase.ts
+var phase = __webpack_require__(1963);
+// EXTERNAL MODULE: ./src/cluster/sizes.ts
+var cluster_sizes = __webpack_require__(49024);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+;// CONCATENATED MODULE: ./src/engine/port.ts
+// The engine never accesses a host directly: it is control flow over a driver, `ClusterDriver`, and reports
+// to a `RollListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in
+// __tests__/simulation.
+//
+// An observation is one query of all members. A gate is a health check that must pass before the engine
+// continues.
+const PASSED = { ok: true };
+/** Returns a refusal that waiting may resolve and that blames no member. */
+const notYet = (reason) => ({ ok: false, reason, final: false });
+/** Returns the reason, prefixed with the member's name unless that is the current member, `inHand`. */
+const describeRefusal = ({ member, reason }, inHand) => (member === undefined || member === inHand ? reason : `${member}: ${reason}`);
+/**
+ * Returns the member and the reason of a failed check, as fields for `rollFailure`; no fields if the check
+ * passed.
+ */
+const refusalFacts = (verdict) => verdict.ok ? {} : { member: verdict.member, why: verdict.reason };
+
+// EXTERNAL MODULE: ./src/cluster/status/divergence.ts
+var divergence = __webpack_require__(78663);
+;// CONCATENATED MODULE: ./src/engine/view.ts
+
+const findMember = (view, name) => view.members.find((member) => member.name === name);
+const findLeader = (view) => view.members.find(({ status }) => status !== undefined && status.leader === status.memberId);
+const findMemberId = (view, name) => view.listed?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId;
+const isHostUnreachable = (view, member) => findMember(view, member)?.activeState === '';
+/**
+ * Returns the newest revision that any member reported, or "0" (etcd's "latest") if none did. The members'
+ * data is compared at this revision, because an older one would hide lost writes.
+ */
+const newestRevision = ({ members }) => (0,divergence/* highestRevision */.se)(members.flatMap(({ status }) => status?.revision ?? []));
+/**
+ * Checks whether a member has already left or has not joined yet, so that its health does not matter. A
+ * leaving member counts until it is removed. `done` names the members whose turn is over.
+ */
+const isOutsideCluster = ({ name, joins, leaves }, done) => (done.includes(name) ? leaves !== undefined : joins !== undefined);
+const voterNames = ({ members }) => members.filter(({ votes }) => votes).map(({ name }) => name);
+const restartsMembers = ({ act = 'roll' }) => ['roll', 'restart', 'reboot', 'move'].includes(act);
+
+;// CONCATENATED MODULE: ./src/engine/gates.ts
+
+
+
+
+
+
+
+/**
+ * Returns the first health check that a member fails, or a pass. With `vouchedFor`, only the service and the
+ * process are checked. Otherwise an active service is not sufficient: etcd also sends READY=1 when it stops
+ * before it has joined (server/etcdmain/etcd.go).
+ */
+const judgeMember = (view, want) => {
+    const refusal = (condition, reason, final) => {
+        return { ok: false, reason, member: want.name, final, condition };
+    };
+    const waiting = (condition, reason) => refusal(condition, reason, false);
+    const finalRefusal = (condition, reason) => refusal(condition, reason, true);
+    const member = findMember(view, want.name);
+    if (!member || member.activeState === '')
+        return waiting('host answers', member?.reason || 'its host does not answer');
+    const { activeState, subState, mainPid, restarts, status } = member;
+    const old = want.notPid !== undefined && want.notPid !== 0 && mainPid === want.notPid;
+    if (old)
+        return waiting('restarted', 'its service has not been restarted yet');
+    if (activeState === 'failed')
+        return finalRefusal('service runs', `systemd reports ${activeState}/${subState}`);
+    if (subState.startsWith('auto-restart'))
+        return finalRefusal('service runs', `etcd exited; systemd reports ${activeState}/${subState}`);
+    if (want.process && (mainPid !== want.process.pid || restarts !== want.process.restarts)) {
+        return finalRefusal('same process', 'etcd has restarted since it was first seen healthy');
+    }
+    if (activeState !== 'active')
+        return waiting('service runs', `systemd reports ${activeState}/${subState}`);
+    if (member.vouchedFor)
+        return PASSED;
+    if (!status)
+        return waiting('answers', member.reason || 'etcd does not answer');
+    if (want.clusterId !== '' && status.clusterId !== want.clusterId) {
+        return finalRefusal('same cluster and id', `it is in ${(0,cluster_observed/* clusterNamed */.Q)(status.clusterId)}, expected ${(0,cluster_observed/* clusterNamed */.Q)(want.clusterId)}`);
+    }
+    if (want.memberId !== undefined && status.memberId !== want.memberId) {
+        return finalRefusal('same cluster and id', `its member id is ${status.memberId}, it was ${want.memberId} before`);
+    }
+    // Waiting helps: a member reports itself as a learner until it has applied its promotion. A voter never
+    // becomes a learner again.
+    if (status.isLearner)
+        return waiting('voter', 'it is a learner, not a voter');
+    if (want.version !== undefined && want.version !== '' && status.version !== want.version) {
+        return finalRefusal('version', `it serves version ${status.version}, expected ${want.version}`);
+    }
+    const alarm = view.alarms?.find(({ memberId }) => memberId === status.memberId);
+    if (alarm)
+        return finalRefusal('no alarm', `it raised the alarm ${alarm.alarm}`);
+    if (status.leader === '')
+        return waiting('sees a leader', 'it sees no leader');
+    if (!member.ready)
+        return waiting('ready', 'it is not ready: it serves no linearizable reads');
+    if (want.index !== undefined && BigInt(status.raftAppliedIndex) < BigInt(want.index)) {
+        return waiting('caught up', `it has applied ${status.raftAppliedIndex} of the ${want.index} entries of the leader`);
+    }
+    return PASSED;
+};
+/**
+ * Checks that the responding members outside `except` are connected in both directions, unless a coming
+ * restart repairs that. With `of`, only that member's links count. `etcd_network_active_peers` is 0 for a
+ * peer that a member cannot dial, even while that peer reaches it. Members without metrics pass.
+ */
+const judgeLinks = (view, want) => {
+    const up = view.members.filter(({ name, status }) => status !== undefined && !want.except.includes(name));
+    for (const from of up) {
+        for (const to of up) {
+            if (from === to || (want.of !== undefined && want.of !== from.name && want.of !== to.name))
+                continue;
+            if (isLinked(from, to, want) || isMissingLinkExcused(from, to, up, want))
+                continue;
+            return {
+                ok: false,
+                reason: `it has no outgoing connection to ${to.name}; search its journal for "dial", then check firewalls and routes to ` +
+                    `the peer port of ${to.name}, and proxy variables in its environment`,
+                member: from.name,
+                final: false,
+            };
+        }
+    }
+    return PASSED;
+};
+/** Checks whether `from` has an outgoing connection to `to`; true if that is unknown. */
+const isLinked = (from, to, { ids }) => {
+    const id = to.status?.memberId ?? ids.get(to.name);
+    return from.peers === undefined || id === undefined || from.peers.includes(id);
+};
+/**
+ * Checks whether a missing connection is tolerated because a coming restart will repair it. Until then the
+ * opposite direction is enough. Two members that both await their restart need no connection at all, as long
+ * as some member reaches a quorum.
+ */
+const isMissingLinkExcused = (from, to, up, want) => {
+    const [own, other] = [pendingLinkRepair(from, want), pendingLinkRepair(to, want)];
+    if (own !== undefined && other !== undefined && someoneReachesQuorum(up, want))
+        return true;
+    return (own !== undefined || other === 'all') && isLinked(to, from, want);
+};
+/**
+ * Returns which missing peer connections the member's coming restart will repair. Undefined if there are
+ * none, or if the member is in `done`.
+ */
+const pendingLinkRepair = ({ name: of }, { members, done }) => done.includes(of) ? undefined : members.find(({ name }) => name === of)?.mendsLinks;
+const someoneReachesQuorum = (up, want) => {
+    const voters = voterNames(want);
+    return up.some((one) => {
+        const reached = up.filter((other) => voters.includes(other.name) &&
+            (other === one || isLinked(one, other, want) || isLinked(other, one, want)));
+        return reached.length >= (0,cluster_member/* quorumOf */.NI)(voters.length);
+    });
+};
+/**
+ * Checks the cluster's health and returns the first refusal: unchanged member list, healthy members, one
+ * leader, no alarm, free quota, no revert timer, peer connections, cluster version. To allow a repair, passes
+ * unchecked if no member returned the member list and the voters outside `except` are no quorum.
+ */
+const judgeCluster = (view, asked) => {
+    const want = forCurrentMembers(asked);
+    if (isQuorumLost(view, want))
+        return PASSED;
+    for (const condition of phase/* CLUSTER_CONDITIONS */.O) {
+        const verdict = JUDGES[condition](view, want);
+        if (!verdict.ok)
+            return { ...verdict, condition };
+    }
+    return PASSED;
+};
+const forCurrentMembers = ({ task, except, ...want }) => {
+    const away = task.members.filter((member) => isOutsideCluster(member, want.done));
+    const members = task.members.filter((member) => !away.includes(member));
+    const changing = task.members.filter(({ joins, leaves }) => joins !== undefined || leaves !== undefined);
+    return {
+        ...want,
+        changing,
+        task: { ...task, members },
+        except: [...except, ...away.map(({ name }) => name)],
+    };
+};
+const isQuorumLost = ({ listed }, { task, except }) => {
+    const voters = voterNames(task);
+    const left = voters.filter((name) => !except.includes(name));
+    return listed === undefined && left.length < (0,cluster_member/* quorumOf */.NI)(voters.length);
+};
+const finalRefusal = (reason, member) => ({
+    ok: false,
+    reason,
+    member,
+    final: true,
+});
+/**
+ * Checks that the member list has exactly the expected members, all of them started voters. Members that are
+ * joining or leaving may be listed or not.
+ */
+const judgeMemberList = ({ listed }, { ids, task, changing, except }) => {
+    if (!listed)
+        return notYet('no healthy member returned the member list');
+    // etcd 3.6 may not know the name of a 3.5 member until that restarts (plan/release/upgrade.ts). Its ID
+    // identifies it.
+    const isUnnamed = (name, row) => row.name === '' && ids.get(name) === row.id && except.includes(name);
+    const isKnown = (name, id) => task.members.some((member) => member.name === name) && (ids.get(name) ?? id) === id;
+    for (const row of listed) {
+        const { name, id, isLearner, peerUrls, clientUrls } = row;
+        if (changing.some(({ leaves, joins = '' }) => leaves === id || (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, joins)))
+            continue;
+        if (task.leftOut?.includes(id) === true || except.some((of) => isUnnamed(of, row)))
+            continue;
+        if (name === '')
+            return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`);
+        if (isLearner)
+            return finalRefusal(`member ${name} is a learner, not a voter`);
+        if (!isKnown(name, id))
+            return finalRefusal(`member ${name} (${id}) was not in the member list before this change`);
+        // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go, publishV3). Members
+        // that lost their disks may have bootstrapped the cluster again, with the same IDs. A member with data
+        // from before that must not be started.
+        if (clientUrls.length === 0) {
+            return finalRefusal('it has never been up in the current cluster (no client URL in the member list), so its data is from before the cluster was re-created', name);
+        }
+    }
+    const missing = task.members.find(({ name, leaves }) => leaves === undefined && !listed.some((row) => row.name === name || isUnnamed(name, row)));
+    return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED;
+};
+const judgeEachMember = (view, { task, ids, done, except, index }) => {
+    for (const { name, version } of task.members) {
+        if (except.includes(name))
+            continue;
+        const asked = done.includes(name) ? version : undefined;
+        const want = { name, clusterId: task.clusterId, memberId: ids.get(name), version: asked, index };
+        const verdict = judgeMember(view, want);
+        if (!verdict.ok)
+            return verdict;
+    }
+    return PASSED;
+};
+const judgeLeader = ({ members, listed }) => {
+    const answered = members.flatMap(({ status }) => (status ? [status] : []));
+    const leaders = new Set(answered.map(({ leader }) => leader).filter((leader) => leader !== ''));
+    const [leader] = leaders;
+    if (leader === undefined)
+        return notYet('no member sees a leader');
+    if (leaders.size > 1)
+        return notYet(`members do not agree on a leader (${[...leaders].join(', ')})`);
+    return listed?.some(({ id }) => id === leader)
+        ? PASSED
+        : notYet(`the leader ${leader} is not in the member list`);
+};
+const judgeAlarms = ({ alarms, members }) => {
+    if (!alarms)
+        return notYet('no healthy member returned the alarms');
+    const alarm = alarms[0];
+    if (!alarm)
+        return PASSED;
+    const raiser = members.find(({ status }) => status?.memberId === alarm.memberId);
+    return finalRefusal(`the alarm ${alarm.alarm} is raised`, raiser?.name);
+};
+const judgeRoomInDatabase = ({ members }, { task }) => {
+    for (const { name, status } of members) {
+        // The requested quota takes precedence: the roll may be raising one that is nearly reached.
+        const quota = task.members.find((member) => member.name === name)?.quotaBytes ?? status?.dbSizeQuota;
+        if (status && quota !== undefined && quota > 0 && (0,cluster_sizes/* isNearQuota */.Bw)(status.dbSize, quota)) {
+            return finalRefusal(`its database holds ${(0,cluster_sizes/* shortSize */.Q$)(status.dbSize)}, 80 % or more of the quota of ${(0,cluster_sizes/* shortSize */.Q$)(quota)}`, name);
+        }
+    }
+    return PASSED;
+};
+const judgeTimers = ({ members }, { except }) => {
+    const armed = members.find((member) => member.armed && !except.includes(member.name));
+    return armed
+        ? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
+        : PASSED;
+};
+/**
+ * Checks that the cluster version has reached the target minor. Passes while a member still awaits its
+ * change, or if that version is unknown. The leader raises it within seconds (etcd
+ * server/etcdserver/version/monitor.go).
+ */
+const judgeClusterVersion = (view, { task, done }) => {
+    const asked = task.members.map(({ version }) => (0,cluster_version/* minorOf */.Hs)(version));
+    const settled = task.members.every(({ name }) => done.includes(name)) && new Set(asked).size === 1 && asked[0] !== '';
+    if (!settled || view.clusterVersion === undefined || (0,cluster_version/* minorOf */.Hs)(view.clusterVersion) === asked[0])
+        return PASSED;
+    return notYet(`all members serve ${asked[0]}, but the cluster version is still ${view.clusterVersion}`);
+};
+/**
+ * Returns why no member may be restarted with the release `target` now, if that is of an older minor than
+ * some run. Their data must have its format, and keep it: the cluster version rises within seconds unless a
+ * downgrade is enabled or some member holds it down. The flag alone says nothing, because a leader on 3.5
+ * ends a downgrade while others still run 3.6 (server/etcdserver/cluster_util.go, isMatchedVersions).
+ */
+const whyCannotGoBack = ({ members }, target) => {
+    const ahead = members.flatMap(({ name, status }) => target !== '' && status?.storageVersion && (0,cluster_version/* compareMinors */.I2)(status.version, target) > 0
+        ? [{ name, ...status }]
+        : []);
+    const unready = ahead.find(({ storageVersion }) => (0,cluster_version/* compareMinors */.I2)(storageVersion, target) > 0);
+    if (unready)
+        return `the data of ${unready.name} has the format of ${(0,cluster_version/* minorOf */.Hs)(unready.storageVersion)}`;
+    return ahead.length === members.length && ahead.every(({ downgradeTo }) => downgradeTo === undefined)
+        ? 'no downgrade is enabled any more, so the cluster version is about to rise'
+        : undefined;
+};
+const judgeAllLinks = (view, { task, ids, done, except }) => judgeLinks(view, { members: task.members, ids, done, except });
+const JUDGES = {
+    'member list': judgeMemberList,
+    'members healthy': judgeEachMember,
+    'one leader': judgeLeader,
+    'no alarms': judgeAlarms,
+    'room in the database': judgeRoomInDatabase,
+    'no timer armed': judgeTimers,
+    'links up': judgeAllLinks,
+    'cluster version': judgeClusterVersion,
+};
+/**
+ * Checks that the members' hashes match. Compares only members of one version, because the hash's input
+ * differs between minors. Different compact revisions mean that a compaction is in progress, and call for a
+ * retry (etcd tests/robustness/client/kvhash.go).
+ */
+const judgeSameData = (hashes, view) => {
+    const firsts = new Map();
+    for (const hash of hashes) {
+        const version = findMember(view, hash.member)?.status?.version ?? '';
+        const first = firsts.get(version);
+        firsts.set(version, first ?? hash);
+        if (!first)
+            continue;
+        const differ = (what, final) => ({
+            ok: false,
+            member: hash.member,
+            reason: `its ${what} differs from that of ${first.member}`,
+            final,
+        });
+        if (hash.compactRevision !== first.compactRevision)
+            return differ('compact revision', false);
+        if (hash.hash !== first.hash)
+            return differ('data (HashKV at one revision)', true);
+    }
+    return PASSED;
+};
+
+;// CONCATENATED MODULE: ./src/engine/work.ts
+
+
+
+const describeUnhealthy = (sick) => sick.map((one) => describeRefusal(one)).join('; ');
+/**
+ * Chooses the next member to restart: an unhealthy one first, then followers whose restart repairs a
+ * connection, then the other followers in the order of `hosts`, and the leader last.
+ *
+ * No member is chosen while another voter is unhealthy. The exception is a member that is down anyway,
+ * because restarting it costs no vote. `done` names the finished members, `sick` all unhealthy voters.
+ */
+const nextMember = (view, task, done, sick) => {
+    const waiting = task.members
+        .filter(({ name, roll }) => roll && !done.includes(name))
+        .map(({ name }) => name);
+    if (waiting.length === 0)
+        return { kind: 'finished' };
+    const repairsLinks = (candidate) => task.members.some(({ name, mendsLinks }) => name === candidate && mendsLinks !== undefined);
+    if (sick.length > 0) {
+        const repairable = sick.find(({ member }) => waiting.includes(member) && (sick.length === 1 ? hostResponds : isDown)(view, member));
+        if (repairable)
+            return { kind: 'next', member: repairable.member };
+        return { kind: 'blocked', ...(sick.find(({ member }) => !waiting.includes(member)) ?? sick[0]) };
+    }
+    const leader = findLeader(view)?.name;
+    const followers = waiting.filter((name) => name !== leader);
+    const member = followers.find(repairsLinks) ?? followers[0] ?? waiting[0];
+    return { kind: 'next', member };
+};
+const hostResponds = (view, name) => !['', undefined].includes(activeState(view, name));
+const isDown = (view, name) => ['failed', 'inactive'].includes(activeState(view, name) ?? '') ||
+    (findMember(view, name)?.subState ?? '').startsWith('auto-restart');
+const activeState = (view, name) => findMember(view, name)?.activeState;
+const createState = (task, policy, driver, signal, rules, listener) => {
+    const work = {
+        task,
+        policy,
+        signal,
+        rules,
+        listener,
+        driver: watchActions(driver, () => {
+            work.cachedView = undefined;
+        }),
+        ids: new Map(),
+        savedBaselines: new Map(),
+        deferredWatches: new Map(),
+        rolled: [],
+        revertedLeftovers: [...(task.undone ?? [])],
+        cancelledAt: signal.aborted ? driver.now() : undefined,
+        leaderIndex: undefined,
+        cachedView: undefined,
+        currentPhase: undefined,
+    };
+    signal.addEventListener('abort', () => (work.cancelledAt ??= driver.now()), { once: true });
+    return work;
+};
+/**
+ * Wraps the driver so that `onAction` runs before every call that changes something or takes time.
+ * Observations and the user's hooks do not trigger `onAction`; `callHook` in turns.ts handles the hooks.
+ */
+const watchActions = (driver, onAction) => {
+    const { health } = driver;
+    const action = (method) => (...args) => {
+        onAction();
+        return method.apply(driver, args);
+    };
+    return {
+        now: () => driver.now(),
+        say: (line) => driver.say(line),
+        writeGap: () => driver.writeGap(),
+        noteRestart: (member) => driver.noteRestart(member),
+        observe: (closely) => driver.observe(closely),
+        hook: (when, member) => driver.hook(when, member),
+        sleep: action(driver.sleep),
+        hashKv: action(driver.hashKv),
+        moveLeader: action(driver.moveLeader),
+        arm: action(driver.arm),
+        swap: action(driver.swap),
+        restart: action(driver.restart),
+        disarm: action(driver.disarm),
+        revert: action(driver.revert),
+        requireRoomToDefragment: action(driver.requireRoomToDefragment),
+        defragment: action(driver.defragment),
+        addLearner: action(driver.addLearner),
+        found: action(driver.found),
+        promote: action(driver.promote),
+        readdress: action(driver.readdress),
+        remove: action(driver.remove),
+        lastWords: action(driver.lastWords),
+        audit: action(driver.audit),
+        ...(driver.leftChange && { leftChange: action(driver.leftChange) }),
+        ...(driver.dependentsDown && { dependentsDown: action(driver.dependentsDown) }),
+        ...(driver.dependentsLeftDown && { dependentsLeftDown: action(driver.dependentsLeftDown) }),
+        connectedPeers: action(driver.connectedPeers),
+        ...(driver.oldMembers && { oldMembers: action(driver.oldMembers) }),
+        ...(health && {
+            health: {
+                read: action(health.read),
+                load: action(health.load),
+                save: action(health.save),
+                delete: action(health.delete),
+                markerPath: health.markerPath,
+            },
+        }),
+    };
+};
+/**
+ * Returns a view of the cluster, with the leader's raft index at the previous observation. Also queries the
+ * hosts in `closely`, by default all. Reuses the last observation if it covers those hosts and no action or
+ * wait has followed. Throws if nothing can be queried.
+ */
+const observe = async (work, closely) => {
+    if (work.cachedView && coversHosts(work.cachedView, closely))
+        return work.cachedView;
+    const view = await work.driver.observe(closely);
+    const index = work.leaderIndex;
+    work.leaderIndex = findLeader(view)?.status?.raftIndex ?? index;
+    work.listener.looked?.(view);
+    work.cachedView = { view, index, closely };
+    return work.cachedView;
+};
+/** The longest call, in milliseconds, after which the preceding observation is still valid. */
+const BRIEF_MS = 500;
+/**
+ * Runs `call`, and keeps the cached observation if the call took at most half a second, because a new
+ * observation puts load on every member. The call must leave the members running as they are. Do not use this
+ * right before a restart, which needs a fresh observation.
+ */
+const callKeepingCachedView = async (work, call) => {
+    const { cachedView, driver } = work;
+    const began = driver.now();
+    const result = await call();
+    if (driver.now() - began <= BRIEF_MS)
+        work.cachedView = cachedView;
+    return result;
+};
+/** Marks a member's rollback timer as stopped in the cached observation, if there is one. */
+const noteConfirmed = (work, member) => {
+    if (!work.cachedView)
+        return;
+    const { view } = work.cachedView;
+    const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen));
+    work.cachedView = { ...work.cachedView, view: { ...view, members } };
+};
+const coversHosts = ({ closely: seen }, closely) => seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false);
+/** Returns the members that need no more work: changed by this run, or up to date already. */
+const doneMembers = ({ task, rolled }) => task.members.filter(({ name, roll }) => !roll || rolled.includes(name)).map(({ name }) => name);
+const remainingMembers = (work) => {
+    const done = doneMembers(work);
+    return work.task.members.map(({ name }) => name).filter((name) => !done.includes(name));
+};
+const successResult = ({ rolled }) => ({
+    rolled: [...rolled],
+    reverted: undefined,
+    untouched: [],
+});
+/**
+ * Returns the option of `waitFor` that says which hosts to query besides etcd. All hosts are queried before
+ * the first member's change and after the last, because an earlier run may have left a revert timer. None are
+ * in between, because the locks keep other runs out.
+ */
+const hostsToQuery = (work) => work.rolled.length > 0 && remainingMembers(work).length > 0 ? { closely: [] } : {};
+/** Returns the version that a member must serve afterwards; empty means any. */
+const targetVersion = ({ task }, member) => task.members.find(({ name }) => name === member)?.version ?? '';
+const memberRequirements = ({ task, ids }, member) => ({
+    name: member,
+    clusterId: task.clusterId,
+    memberId: ids.get(member),
+    version: task.members.find(({ name }) => name === member)?.version,
+});
+const judgeAllExcept = (work, except) => (view, index) => work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index });
+/**
+ * Returns a health check of one member and its peer connections, for repeated use. The check also fails if
+ * etcd is no longer `want.process` or, without that, the first process that passed. For a member in `sick`,
+ * it ignores `want.process` and the connections: that member may need a restart, and a revert would only make
+ * it unhealthy again.
+ */
+const steadyMemberCheck = (work, want, sick = []) => {
+    let process = sick.includes(want.name) ? undefined : want.process;
+    return (view, index) => {
+        const verdict = work.rules.judgeMember(view, { ...want, process, index });
+        const seen = findMember(view, want.name);
+        if (!verdict.ok || !seen)
+            return verdict;
+        process ??= { pid: seen.mainPid, restarts: seen.restarts };
+        return sick.includes(want.name) ? verdict : judgeMemberLinks(work, want.name, view);
+    };
+};
+/** Checks the connections from and to a member, and blames that member whichever end reports a failure. */
+const judgeMemberLinks = (work, member, view) => {
+    const { task, ids } = work;
+    const done = [...doneMembers(work), member];
+    const verdict = judgeLinks(view, { members: task.members, ids, done, except: [], of: member });
+    if (verdict.ok)
+        return verdict;
+    return { ...verdict, reason: describeRefusal(verdict, member), member, condition: 'links up' };
+};
+/** Returns every member that is unhealthy in this view, whatever version it serves. */
+const unhealthyMembers = (work, view, index) => work.task.members.flatMap(({ name }) => {
+    const want = { name, clusterId: work.task.clusterId, memberId: work.ids.get(name), index };
+    const verdict = work.rules.judgeMember(view, want);
+    return verdict.ok ? [] : [{ member: name, reason: verdict.reason }];
+});
+/**
+ * Starts a phase of a member, or of the cluster if `member` is empty, unless it is the current one. Ends the
+ * previous phase as successful.
+ */
+const enterPhase = (work, member, phase, at = work.driver.now()) => {
+    if (work.currentPhase?.member === member && work.currentPhase.phase === phase)
+        return;
+    endPhase(work, true, at);
+    work.currentPhase = { member, phase, from: at };
+    work.listener.began?.(member, phase);
+};
+const endPhase = (work, ok, at = work.driver.now()) => {
+    const { currentPhase, listener } = work;
+    work.currentPhase = undefined;
+    if (!currentPhase)
+        return;
+    const { member, phase, from, verdict } = currentPhase;
+    const summary = verdict && {
+        ok: verdict.ok,
+        condition: verdict.ok ? '' : (verdict.condition ?? ''),
+        reason: verdict.ok ? '' : describeRefusal(verdict, member),
+    };
+    listener.ended?.({ member, phase, from, to: at, ok, ...(summary ? { verdict: summary } : {}) });
+};
+const recordVerdict = (work, verdict) => {
+    if (work.currentPhase)
+        work.currentPhase.verdict = verdict;
+    work.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, work.currentPhase?.member));
+};
+/**
+ * Returns the voters that serve in this view. Removed members are excluded: they respond like voters for
+ * about another second (etcd server/etcdserver/server.go, applyConfChange).
+ */
+const servingVoters = (work, { members }) => {
+    const done = doneMembers(work);
+    const away = work.task.members.filter((member) => isOutsideCluster(member, done)).map(({ name }) => name);
+    return members.filter(({ name, ready, status }) => ready && status && !status.isLearner && !away.includes(name));
+};
+
+;// CONCATENATED MODULE: ./src/engine/stop.ts
+
+
+const ROLL_WORDS = {
+    done: 'updated',
+    finished: 'updated and confirmed',
+    none: 'no member was updated',
+    began: 'the rolling restart began',
+    cannot: 'the rolling restart cannot begin',
+    blocked: 'no member may be restarted while another one is unhealthy',
+    act: 'restart',
+    during: 'restarts',
+};
+const RENEWAL_WORDS = {
+    ...ROLL_WORDS,
+    done: 'renewed',
+    finished: 'renewed and confirmed',
+    none: 'no certificate was replaced',
+    began: 'the first certificate was replaced',
+    cannot: 'no certificate can be replaced',
+    blocked: 'no certificate may be replaced while another member is unhealthy',
+};
+const RESTART_WORDS = {
+    ...ROLL_WORDS,
+    done: 'restarted',
+    finished: 'done and healthy',
+    none: 'this run has finished no member',
+};
+const REBOOT_WORDS = {
+    ...RESTART_WORDS,
+    done: 'rebooted',
+    began: 'the first host was rebooted',
+    cannot: 'no host can be rebooted',
+    blocked: 'no host may be rebooted while a member is unhealthy',
+    act: 'reboot',
+    during: 'reboots',
+};
+const DEFRAGMENT_WORDS = {
+    done: 'defragmented',
+    finished: 'defragmented and healthy',
+    none: 'no member was defragmented',
+    began: 'the first member was defragmented',
+    cannot: 'no member can be defragmented',
+    blocked: 'no member may be defragmented while another one is unhealthy',
+    act: 'defragmentation',
+    during: 'is defragmented',
+};
+const JOIN_WORDS = {
+    done: 'added',
+    finished: 'added as voters',
+    none: 'no member was added',
+    began: 'a member was added',
+    cannot: 'no member can be added',
+    blocked: 'no member may be added while another one is unhealthy',
+    act: 'addition',
+    during: 'is added',
+};
+const REMOVE_WORDS = {
+    done: 'removed',
+    finished: 'removed',
+    none: 'no member was removed',
+    began: 'a member was removed',
+    cannot: 'no member can be removed',
+    blocked: 'no member may be removed while one that stays is unhealthy',
+    act: 'removal',
+    during: 'is removed',
+};
+const MOVE_WORDS = {
+    done: 'moved',
+    finished: 'moved',
+    none: 'no member was moved',
+    began: 'a member was moved',
+    cannot: 'no member can be moved',
+    blocked: 'no member may be moved while another one is unhealthy',
+    act: 'move',
+    during: 'is moved',
+};
+const WORDS = {
+    roll: ROLL_WORDS,
+    renew: RENEWAL_WORDS,
+    restart: RESTART_WORDS,
+    reboot: REBOOT_WORDS,
+    defragment: DEFRAGMENT_WORDS,
+    join: JOIN_WORDS,
+    remove: REMOVE_WORDS,
+    move: MOVE_WORDS,
+};
+const wordsForTask = ({ act = 'roll' }) => WORDS[act];
+/** The failure of a roll that stopped early, with its progress. */
+class RollFailure extends src_failure/* Failure */.HR {
+    result;
+    /** True if a cancel was the only reason to stop. */
+    cancelled;
+    constructor(facts, result, cancelled) {
+        super({ ...facts, isDiagnosed: true });
+        this.name = 'RollFailure';
+        this.result = result;
+        this.cancelled = cancelled;
+    }
+    withFacts(more) {
+        return new RollFailure((0,src_failure/* replaceFacts */.sQ)(this.facts, more), this.result, this.cancelled);
+    }
+}
+const FIX_AND_RESUME = { next: `fix this problem and ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {} };
+/** Builds the failure to throw, which also lists the members that are done, reverted and not touched. */
+const rollFailure = (work, stop) => {
+    const { what, member, why, state, inHand = false, reverted = false, cancelled = false, cause } = stop;
+    const words = wordsForTask(work.task);
+    const touched = [...work.revertedLeftovers, stop.unsettled, ...(inHand ? [member] : [])];
+    const left = work.task.members.filter(({ name }) => remainingMembers(work).includes(name) && !touched.includes(name));
+    const names = (unconfirmed) => left.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name);
+    // An unconfirmed member does not count as untouched: its host may have reverted it by now.
+    const [unsettled, untouched] = [names(true), names(false)];
+    const states = [
+        state,
+        work.rolled.length > 0 ? `${words.finished}: ${work.rolled.join(', ')}` : words.none,
+        work.revertedLeftovers.length > 0
+            ? `rolled back because an earlier run left it unconfirmed: ${work.revertedLeftovers.join(', ')}`
+            : undefined,
+        unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
+        untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
+    ].filter((clause) => clause !== undefined);
+    const step = (0,src_failure/* stepIn */.eC)(stop) ?? (cancelled ? src_failure/* RESUME */.IY : FIX_AND_RESUME);
+    return new RollFailure({
+        what,
+        where: member,
+        why: why && (0,src_failure/* withoutStop */.f6)(why),
+        state: states.join('; '),
+        cause,
+        kinds: stop.kinds,
+        member: stop.blames ?? (stop.shown ? undefined : member),
+        ...(work.slowMember === undefined || cancelled
+            ? step
+            : (0,src_failure/* joinSteps */.c9)([diagnoseSlowMember(work.slowMember), step])),
+    }, { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched }, cancelled);
+};
+const diagnoseSlowMember = (member) => ({
+    next: `${member} answers but does not keep up, and operation: diagnose shows whether its disk or a link is slow`,
+    nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
+});
+const cancelledBefore = (work, what) => rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true });
+/**
+ * Returns the advice ending in "run again: the next run continues from here", without saying "run again"
+ * twice.
+ */
+const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }) => ({
+    next: fixFirst === '' ? src_failure/* RUN_AGAIN */.Bs : `${fixFirst}, then ${src_failure/* RUN_AGAIN */.Bs}`,
+    nextRun,
+    fixFirst,
+});
+/**
+ * Extracts reason, state and advice from the error of a step, as fields for `rollFailure`. Unless it is a
+ * Failure with both reason and advice, its whole message becomes the reason.
+ */
+const causeFacts = (cause) => {
+    const { why, state } = cause instanceof src_failure/* Failure */.HR ? cause.facts : {};
+    const step = cause instanceof src_failure/* Failure */.HR ? (0,src_failure/* stepIn */.eC)(cause.facts) : undefined;
+    if (why === undefined || step === undefined)
+        return { why: (0,src_failure/* errorSentence */.O8)(cause) };
+    return { why, state, ...thenRunAgain(step) };
+};
+
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/time/format.ts
+var format = __webpack_require__(56622);
+// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
+var raft_members = __webpack_require__(94772);
+;// CONCATENATED MODULE: ./src/engine/old-members.ts
+
+
+
+
+/**
+ * Runs `act`, then throws RollFailure if the member restarted with an outdated member list in its raft, a bug
+ * of etcd 3.6. If `act` fails and the member has that bug, the failure names the bug too, because another
+ * member may be the one that looks unhealthy.
+ */
+const withMembershipCheck = async (work, member, act) => {
+    try {
+        await act();
+    }
+    catch (error) {
+        const clause = error instanceof RollFailure && !error.cancelled && (await describeOldMembership(work, member));
+        if (!clause)
+            throw error;
+        const why = [`${member} ${clause}`, error.facts.why].filter((clause) => clause !== undefined).join('; ');
+        throw error.withFacts({ why, ...raft_members/* OLD_MEMBERS_STEP */.RK });
+    }
+    const clause = await describeOldMembership(work, member);
+    if (clause === undefined)
+        return;
+    throw rollFailure(work, {
+        what: 'its restart triggered a bug in etcd 3.6',
+        member,
+        why: `it ${clause}`,
+        state: 'it is running, and no other member is restarted until this is fixed',
+        ...raft_members/* OLD_MEMBERS_STEP */.RK,
+    });
+};
+/**
+ * Describes how a member's raft differs from the member list. Undefined if it matches or is unknown, if the
+ * task restarts nothing, or if the member's version lacks the bug.
+ */
+const describeOldMembership = async (work, member) => {
+    const { driver, task } = work;
+    if (!restartsMembers(task))
+        return undefined;
+    try {
+        const { view } = await observe(work, []);
+        const version = findMember(view, member)?.status?.version;
+        // Unaffected versions are not queried, because that would discard the cached observation.
+        if (!(0,raft_members/* canLoseMembers */.Jf)(version ?? '') || view.listed === undefined)
+            return undefined;
+        return await driver.oldMembers?.(member, version, view.listed);
+    }
+    catch {
+        // The next gate reports a member that does not respond.
+        return undefined;
+    }
+};
+
+// EXTERNAL MODULE: ./src/cluster/group-by.ts
+var group_by = __webpack_require__(47891);
+// EXTERNAL MODULE: ./src/health/finding.ts
+var finding = __webpack_require__(91071);
+// EXTERNAL MODULE: ./src/cluster/status/client-port.ts
+var client_port = __webpack_require__(84220);
+// EXTERNAL MODULE: ./src/health/evaluate.ts + 17 modules
+var evaluate = __webpack_require__(95644);
+;// CONCATENATED MODULE: ./src/engine/regressions.ts
+
+
+const answerOr = (value, reason) => value === undefined ? { ok: false, reason } : { ok: true, value };
+const answersInView = ({ name, ready, status, reason }) => {
+    const endpoint = status?.endpoint ?? name;
+    const healthy = { endpoint, healthy: true, took: '', tookMs: undefined, error: '', cause: '' };
+    const health = answerOr(ready ? healthy : undefined, reason || 'it serves no linearizable reads');
+    return { endpoint, name, health, status: answerOr(status, reason) };
+};
+const evaluateSample = ({ member, view, signals }) => {
+    const queried = view.members.filter(({ vouchedFor }) => !vouchedFor);
+    const unanswered = 'no healthy member answered';
+    return (0,evaluate/* evaluateHealth */.IL)({
+        from: 'hosts',
+        // The engine checks identities itself, because it knows which of them the run changes.
+        expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
+        answers: {
+            endpoints: queried.map(answersInView),
+            members: answerOr(view.listed && { clusterId: '', memberId: '', members: view.listed }, unanswered),
+            alarms: answerOr(view.alarms, unanswered),
+        },
+        members: queried.map(({ name }) => (name === member ? signals : {})),
+    });
+};
+const errorFindings = ({ findings = [] }) => findings.filter(({ severity }) => severity === 'error');
+const errorKeys = ({ kind, members }) => (members.length > 0 ? members : ['*']).map((name) => `${kind} ${name}`);
+const baselineOf = (sample) => {
+    const verdict = evaluateSample(sample);
+    const { clientPort } = sample.signals;
+    const unchecked = (verdict.unchecked ?? []).map(({ kind }) => kind);
+    return {
+        excused: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
+        openAt: clientPort?.ok && clientPort.value.isOpen
+            ? [clientPort.value.address, ...(sample.listeners ?? [])]
+            : [],
+    };
+};
+const uncheckedInSample = (sample) => evaluateSample(sample).unchecked ?? [];
+/** Returns the errors that `before` does not excuse. A client port that has closed counts as an error. */
+const compareWithBaseline = (before, after) => {
+    const isNew = (error) => !before.excused.includes(error.kind) && errorKeys(error).some((key) => !before.excused.includes(key));
+    const errors = errorFindings(evaluateSample(after)).filter(isNew);
+    const port = compareClientPort(before, after);
+    return {
+        regressions: [...errors, ...(port.regressions ?? [])],
+        unchecked: [...uncheckedInSample(after), ...(port.unchecked ?? [])],
+    };
+};
+const compareClientPort = ({ openAt: [oldAddress, ...oldListeners] }, { member, signals: { clientPort }, listeners = oldListeners }) => {
+    if (oldAddress === undefined || !clientPort?.ok || clientPort.value.isOpen)
+        return {};
+    const { address, evidence } = clientPort.value;
+    if (address !== oldAddress || oldListeners.some((listener) => !listeners.includes(listener)))
+        return {
+            unchecked: [
+                {
+                    kind: 'client-port',
+                    text: `its address or port was changed, and other hosts do not reach ${address}`,
+                },
+            ],
+        };
+    const cause = `other hosts could connect to its client port ${address} before, and now cannot`;
+    const next = (0,client_port/* openClientPortAdvice */.F)(address);
+    return {
+        regressions: [{ kind: 'client-port', severity: 'error', members: [member], cause, evidence, next }],
+    };
+};
+
+;// CONCATENATED MODULE: ./src/engine/peers-with-tls.ts
+const PEERS_CANNOT_CONNECT = 'the other members cannot connect to it with TLS';
+/** Members dial a peer ten times a second, so one that can connect has done so long before. */
+const CONNECT_MS = 10_000;
+/** Waits, at most until `latest`, for so many `others` to be connected to a member. Throws Error. */
+const requireConnectedPeers = async (work, member, others, latest = Infinity) => {
+    const { driver } = work;
+    const until = Math.min(driver.now() + CONNECT_MS, latest);
+    for (let connected = 0; connected < others;) {
+        connected = await driver.connectedPeers(member);
+        if (connected < others && (driver.now() > until || work.cancelledAt !== undefined))
+            throw new Error(`${connected} of ${others} are connected; if its journal says "rejected connection", add the address that it names to certificate-sans`);
+    }
+};
+
+// EXTERNAL MODULE: ./src/etcd/exit-reason.ts
+var exit_reason = __webpack_require__(6193);
+;// CONCATENATED MODULE: ./src/engine/wait.ts
+
+
+
+
+
+
+
+/** Conditions that can fail without the member having returned its status. */
+const CONDITIONS_WITHOUT_STATUS = new Set([
+    undefined,
+    'members healthy',
+    ...phase/* MEMBER_CONDITIONS */.Y.slice(0, phase/* MEMBER_CONDITIONS */.Y.indexOf('answers') + 1),
+]);
+/** Checks whether a refusal comes from etcd's own status, rather than from systemd or a missing response. */
+const isBasedOnStatus = ({ condition }) => !CONDITIONS_WITHOUT_STATUS.has(condition);
+/** Keeps the earlier reason so that one missed response does not hide the real cause. */
+const withEarlierReason = (last, earlier) => earlier === undefined || isBasedOnStatus(last)
+    ? last
+    : { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` };
+/** Returns the member that a refusal blames, if it answers and sees a leader, but does not keep up. */
+const slowMemberIn = (view, index, { member }) => {
+    if (member === undefined)
+        return undefined;
+    const own = judgeMember(view, { name: member, clusterId: '', memberId: undefined, index });
+    return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined;
+};
+/**
+ * Polls the cluster until `judge` has passed for `steadyMs`, its refusal is final, the deadline is reached,
+ * or a cancel ends the wait. Returns the last result and view. An observation that throws counts as a failed
+ * check. Never throws.
+ */
+const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop', onPass }) => {
+    const { driver, policy } = work;
+    // Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
+    // seems connected to it until its next dial fails.
+    const samples = steadyMs === undefined ? 1 : 2;
+    let passes = 0;
+    let view;
+    let verdict = notYet('not checked yet');
+    /** The latest refusal that is based on a status, since the check last passed. */
+    let answered;
+    /** The start of the current series of passing observations. */
+    let since;
+    let slowMember;
+    const began = driver.now();
+    const deadline = () => {
+        if (work.cancelledAt === undefined || onCancel === 'stop')
+            return until;
+        const from = onCancel === 'shorten' ? Math.max(began, work.cancelledAt) : work.cancelledAt;
+        return Math.min(until, from + policy.cancelGraceMs);
+    };
+    const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0);
+    for (;;) {
+        const cancelled = work.cancelledAt !== undefined && onCancel !== 'shorten';
+        if (cancelled && (onCancel === 'stop' || earliestPass() > deadline()))
+            return { verdict, view, cancelled };
+        const started = driver.now();
+        try {
+            const seen = await observe(work, closely);
+            view = seen.view;
+            verdict = judge(view, seen.index);
+            if (!verdict.ok)
+                slowMember = slowMemberIn(view, seen.index, verdict);
+        }
+        catch (error) {
+            verdict = notYet((0,src_failure/* errorClause */.Y7)(error));
+        }
+        recordVerdict(work, verdict);
+        if (verdict.ok) {
+            answered = undefined;
+            if (since === undefined)
+                onPass?.(started);
+            since ??= started;
+            passes += 1;
+            // Only the time between the start of the first observation and the start of this one is known to be
+            // healthy.
+            if (passes >= samples && started - since >= (steadyMs ?? 0))
+                return { verdict, view, cancelled: false };
+        }
+        else {
+            since = undefined;
+            passes = 0;
+            if (isBasedOnStatus(verdict))
+                answered = verdict;
+            if (verdict.final)
+                return { verdict, view, cancelled: false };
+        }
+        if (driver.now() + policy.pollMs > deadline()) {
+            work.slowMember ??= slowMember;
+            const unsteady = notYet('it was healthy, but not long enough before the deadline');
+            return { verdict: verdict.ok ? unsteady : withEarlierReason(verdict, answered), view, cancelled };
+        }
+        await driver.sleep(policy.pollMs, work.signal.aborted ? undefined : work.signal);
+    }
+};
+/**
+ * Logs the journal of a restarted member, and returns why the member is unhealthy. That is `reason`, unless
+ * its service is not active and the journal says more. Never throws.
+ */
+const whyUnhealthy = async ({ driver }, member, reason, seen) => {
+    let words = exit_reason/* NO_EXIT_REASON */.yc;
+    try {
+        words = await driver.lastWords(member);
+    }
+    catch (error) {
+        driver.say((0,src_failure/* errorSentence */.O8)(error));
+    }
+    const { ended, said, lastWarning: logged = said } = words;
+    const state = seen && findMember(seen, member)?.activeState;
+    // The journal explains nothing if etcd is running, or if no observation has followed the restart.
+    if (state === undefined || state === '' || state === 'active')
+        return reason;
+    if (ended !== '')
+        return `etcd ${ended}${said === '' ? '' : ` (${said})`}`;
+    return logged === '' ? reason : `${reason}, and etcd logged: ${logged}`;
+};
+
+;// CONCATENATED MODULE: ./src/engine/revert.ts
+// A member's change is confirmed, or its host reverts it. Before a member is stopped, its files are kept on
+// its host, and a systemd timer is started that restores them. Confirming stops the timer. One script serves
+// the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
+
+
+
+
+
+
+
+
+
+/**
+ * Confirms a member's change: stops the host's revert timer and writes the text `done` to the host's journal.
+ * Returns `reverted` if the timer has fired already. Retries until the host responds, and returns `unknown`
+ * once the timer is due or the grace period of a cancel ends.
+ */
+const sendConfirmation = async (work, { member, armedUntil }, done) => {
+    const { driver, policy } = work;
+    for (;;) {
+        try {
+            return await driver.disarm(member, done);
+        }
+        catch (error) {
+            const graceEnd = work.cancelledAt === undefined ? Infinity : work.cancelledAt + 2 * policy.cancelGraceMs;
+            if (driver.now() > Math.min(armedUntil, graceEnd))
+                return 'unknown';
+            driver.say(`${member}: the confirmation may not have arrived, sending it again: ${(0,src_failure/* errorSentence */.O8)(error)}`);
+            await driver.sleep(policy.pollMs);
+        }
+    }
+};
+const ATTEMPTS = 3;
+/** A change must be confirmed at least this long before the timer fires. */
+const RESERVE_MS = 15_000;
+/**
+ * Reverts the member, waits for its health, and returns the failure for the caller to throw. Keeps the change
+ * if the cluster rejects the old version, or if a revert would take a second member down. Leaves the revert
+ * to the host's timer if the host does not respond. Never throws.
+ */
+const revertAndExplain = async (work, pending, { what, why: reason, blames, cause, seen, started = true }) => {
+    const { member } = pending;
+    endPhase(work, false);
+    const cancelled = work.cancelledAt !== undefined;
+    const silent = seen !== undefined && isHostUnreachable(seen, member);
+    // A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
+    const shown = started && !cancelled && !silent && reason !== undefined;
+    const why = shown ? await whyUnhealthy(work, member, reason, seen) : reason;
+    const stop = {
+        what,
+        why,
+        blames,
+        cause,
+        member,
+        inHand: true,
+        shown,
+        cancelled: cancelled && reason === undefined,
+    };
+    if (isPastPointOfNoReturn(work, pending, seen)) {
+        const kept = (await sendConfirmation(work, pending)) === 'confirmed';
+        return rollFailure(work, {
+            ...stop,
+            state: `it was not rolled back because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
+        });
+    }
+    // Once the timer runs, a revert restarts any new process, whether this run or systemd has started it.
+    const mayRestart = started || pending.pid !== undefined;
+    const obstacle = mayRestart ? await findRevertObstacle(work, pending) : undefined;
+    if (obstacle?.silent)
+        return rollFailure(work, { ...stop, state: `its host does not answer; ${describeTimer(work, pending)}` });
+    if (obstacle) {
+        const kept = (await sendConfirmation(work, pending)) === 'confirmed';
+        return rollFailure(work, {
+            ...stop,
+            blames: obstacle.member,
+            state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
+        });
+    }
+    enterPhase(work, member, 'revert');
+    const error = await tryRevert(work, member);
+    if (error !== undefined) {
+        return rollFailure(work, {
+            ...stop,
+            state: `it could not be rolled back (${error}); ${describeTimer(work, pending)}`,
+        });
+    }
+    await pending.afterRevert?.();
+    const state = await awaitAndDescribeRevert(work, pending);
+    endPhase(work, work.currentPhase?.verdict?.ok === true);
+    return rollFailure(work, { ...stop, reverted: true, state });
+};
+const describeTimer = ({ driver }, { armedUntil }) => `its host rolls it back automatically within ${(0,format/* formatDuration */.a3)(Math.max(0, armedUntil - driver.now()))}`;
+/**
+ * Returns why reverting the member would take a second member down, or undefined if a revert is safe. It is
+ * safe if the member still runs its old process or is unhealthy itself, or if all others are healthy. Waits
+ * for that as long as the revert timer allows.
+ */
+const findRevertObstacle = async (work, { member, armedUntil, pid }) => {
+    const judge = (view, index) => {
+        if (pid && pid === findMember(view, member)?.mainPid)
+            return PASSED;
+        const sick = unhealthyMembers(work, view, index);
+        const other = sick.find((each) => each.member !== member);
+        const fails = sick.some((each) => each.member === member) && !isHostUnreachable(view, member);
+        return other === undefined || fails ? PASSED : { ok: false, ...other, final: false };
+    };
+    const wait = { until: armedUntil - RESERVE_MS, closely: [member], onCancel: 'shorten' };
+    const { verdict, view } = await waitFor(work, judge, wait);
+    if (verdict.ok || !view)
+        return undefined;
+    return { reason: describeRefusal(verdict), member: verdict.member, silent: isHostUnreachable(view, member) };
+};
+/**
+ * Waits until a rolled-back member has stayed healthy for the soak time, records the rollback in its host's
+ * journal, and returns a clause that describes the member's state, healthy or not. After a cancel the wait is
+ * short, and one healthy observation is enough.
+ */
+const awaitAndDescribeRevert = async (work, { member, version }) => {
+    const { driver, policy, task, ids } = work;
+    const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version };
+    const steady = work.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {};
+    const { verdict, view } = await waitFor(work, steadyMemberCheck(work, want), {
+        until: driver.now() + policy.timeoutMs + policy.soakMs,
+        ...steady,
+        closely: [member],
+        onCancel: 'shorten',
+    });
+    await driver.audit(member, 'reverted').catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
+    if (!verdict.ok) {
+        const { reason, final } = verdict;
+        const why = work.cancelledAt === undefined ? await whyUnhealthy(work, member, reason, view) : reason;
+        return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${(0,src_failure/* withoutStop */.f6)(why)}`;
+    }
+    return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`;
+};
+const callWithRetries = async ({ driver, policy }, call) => {
+    for (let attempt = 1; attempt < ATTEMPTS; attempt++) {
+        try {
+            return await call();
+        }
+        catch {
+            await driver.sleep(policy.pollMs);
+        }
+    }
+    return call();
+};
+/** Reverts a member, with retries. Returns the error of the last attempt, or undefined on success. */
+const tryRevert = (work, member) => callWithRetries(work, () => work.driver.revert(member)).then(() => undefined, src_failure/* errorClause */.Y7);
+/**
+ * Checks whether the cluster version has moved to the new minor, after which the old binary refuses to start.
+ * That happens within seconds once all members run the new one.
+ */
+const isPastPointOfNoReturn = (work, { member, version }, seen) => {
+    if (!work.task.minorUpgrade || version === undefined)
+        return false;
+    const asked = (0,cluster_version/* minorOf */.Hs)(targetVersion(work, member));
+    return (0,cluster_version/* minorOf */.Hs)(version) !== asked && (0,cluster_version/* minorOf */.Hs)(seen?.clusterVersion ?? '') === asked;
+};
+const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either';
+/**
+ * Confirms or rolls back each member that an earlier run left with a rollback timer, which could otherwise
+ * fire while another member is down. A member that needs this run's change is rolled back, so that a later
+ * rollback restores files that are known to work. An up-to-date member is checked and confirmed, but it is
+ * rolled back if its certificate is newer than its process, because open connections do not verify that
+ * certificate.
+ *
+ * Rolling back an up-to-date member makes the plan outdated, so this function then throws RollFailure unless
+ * `then` is `replan`. It also throws if a host does not respond or a step fails.
+ */
+const settleUnconfirmedMembers = async (work, then) => {
+    const { driver, policy } = work;
+    const until = driver.now() + policy.timeoutMs;
+    const { verdict, view, cancelled } = await waitFor(work, judgeHostsRespond, { until });
+    if (cancelled)
+        throw cancelledBefore(work, 'the rolling restart began');
+    if (!verdict.ok) {
+        const what = 'cannot check whether an earlier run left it unconfirmed';
+        throw rollFailure(work, { what, ...refusalFacts(verdict) });
+    }
+    for (const seen of view?.members ?? []) {
+        const { name, armed } = seen;
+        // The timer may have fired since the task was built. The host reports that when it is disarmed.
+        const unconfirmed = work.task.members.some((member) => member.name === name && member.unconfirmed);
+        if (!armed && !unconfirmed)
+            continue;
+        if (work.signal.aborted)
+            throw cancelledBefore(work, `an earlier run's change of ${name} was confirmed or rolled back`);
+        enterPhase(work, name, 'earlier run');
+        driver.say(`${name} was left unconfirmed by an earlier run`);
+        // The timer's real deadline is unknown here. The host's response to `disarm` decides.
+        const armedUntil = driver.now() + policy.timeoutMs + policy.soakMs;
+        const pending = { member: name, version: undefined, armedUntil };
+        if (!doneMembers(work).includes(name)) {
+            await revertWhenSafe(work, pending);
+            continue;
+        }
+        const outcome = await settleLeftover(work, pending, seen);
+        if (outcome === 'confirmed')
+            continue;
+        const why = outcome === 'reverted'
+            ? 'its host has rolled it back since'
+            : 'it was rolled back because its process is older than the change, so the change cannot be checked';
+        if (then === 'continue')
+            throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: name, inHand: true, reverted: true });
+        if (outcome === 'reverted')
+            await recordRevert(work, pending);
+        else
+            await recordCertificateRevert(work, name);
+    }
+};
+const judgeHostsRespond = ({ members }) => {
+    const silent = members.find(({ activeState }) => activeState === '');
+    if (!silent)
+        return PASSED;
+    const { name, reason } = silent;
+    return { ok: false, reason: reason || 'its host does not answer', member: name, final: false };
+};
+/**
+ * Confirms or reverts an earlier run's change of a member whose files are up to date. Returns `taken back` if
+ * it reverted a change that cannot be verified, and `reverted` if the timer fired first. Without a quorum, a
+ * member that was down and now runs with its new certificate is confirmed without a health check. Throws
+ * RollFailure.
+ */
+const settleLeftover = async (work, pending, { mainPid, subState }) => {
+    const { driver, task } = work;
+    const { member } = pending;
+    // Without this answer, the health of an old process could confirm a certificate that it has never used.
+    const change = await callWithRetries(work, async () => driver.leftChange?.(member)).catch((cause) => {
+        const state = 'its host rolls it back automatically when its timer fires';
+        throw rollFailure(work, {
+            what: STILL_UNCONFIRMED,
+            why: (0,src_failure/* errorClause */.Y7)(cause),
+            member,
+            inHand: true,
+            state,
+            cause,
+        });
+    });
+    const startedWithoutQuorum = change === 'started' && task.clusterId === '';
+    const runs = mainPid !== 0 && !subState.startsWith('auto-restart');
+    if (startedWithoutQuorum && runs)
+        return confirmLeftover(work, pending);
+    if (!startedWithoutQuorum && change !== 'same-process')
+        return soakAndConfirm(work, pending);
+    await revertLeftover(work, member);
+    return 'taken back';
+};
+/**
+ * Confirms an earlier run's change once the member has stayed healthy. Returns `reverted` if the timer fires
+ * first. Reverts an unhealthy member and throws RollFailure.
+ */
+const soakAndConfirm = async (work, pending) => {
+    const { driver, policy } = work;
+    const { member } = pending;
+    const waited = await waitFor(work, steadyMemberCheck(work, memberRequirements(work, member)), {
+        until: driver.now() + policy.timeoutMs + policy.soakMs,
+        steadyMs: policy.soakMs,
+    });
+    if (waited.cancelled)
+        throw cancelledBefore(work, `an earlier run's change of ${member} was confirmed`);
+    const { verdict, view } = waited;
+    const fired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false;
+    if (!verdict.ok && fired) {
+        await revertLeftover(work, member);
+        return 'reverted';
+    }
+    if (!verdict.ok) {
+        const what = 'an earlier run left it unconfirmed, and it did not become healthy';
+        throw await revertAndExplain(work, pending, { what, why: verdict.reason, seen: view });
+    }
+    if (work.task.members.some(({ name, gotPeerTls }) => name === member && gotPeerTls)) {
+        const others = view?.members.filter(({ name, status }) => name !== member && status !== undefined) ?? [];
+        await requireConnectedPeers(work, member, others.length).catch(async (cause) => {
+            const what = `an earlier run left it unconfirmed, and ${PEERS_CANNOT_CONNECT}`;
+            throw await revertAndExplain(work, pending, { what, why: (0,src_failure/* errorClause */.Y7)(cause), cause });
+        });
+    }
+    return confirmLeftover(work, pending);
+};
+const confirmLeftover = async (work, pending) => {
+    const outcome = await sendConfirmation(work, pending);
+    if (outcome !== 'unknown')
+        return outcome;
+    const why = 'its host did not answer';
+    throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true });
+};
+/** A rollback restarts the member, so if the member is serving, all other members must be healthy first. */
+const revertWhenSafe = async (work, pending) => {
+    const { driver, policy } = work;
+    const { member } = pending;
+    const until = driver.now() + policy.timeoutMs;
+    const rest = judgeAllExcept(work, [member]);
+    // A member in a crash loop may serve again at any time, so this is decided at every observation.
+    const judge = (view, index) => !isHostUnreachable(view, member) && findMember(view, member)?.status === undefined
+        ? PASSED
+        : rest(view, index);
+    const { verdict, cancelled } = await waitFor(work, judge, { until });
+    if (cancelled)
+        throw cancelledBefore(work, `an earlier run's change of ${member} was rolled back`);
+    if (!verdict.ok) {
+        throw rollFailure(work, {
+            what: `an earlier run left ${member} unconfirmed, and it cannot be rolled back while the cluster is not healthy`,
+            ...refusalFacts(verdict),
+            unsettled: member,
+            state: `the host of ${member} rolls it back automatically when its timer fires`,
+        });
+    }
+    await revertLeftover(work, member);
+    await recordRevert(work, pending);
+};
+const revertLeftover = async (work, member) => {
+    const error = await tryRevert(work, member);
+    if (error === undefined)
+        return;
+    const what = 'an earlier run left it unconfirmed, and it could not be rolled back';
+    throw rollFailure(work, { what, member, inHand: true, why: error });
+};
+const recordRevert = async (work, pending) => {
+    work.revertedLeftovers.push(pending.member);
+    work.driver.say(`${pending.member}: ${await awaitAndDescribeRevert(work, pending)}`);
+};
+const recordCertificateRevert = async (work, member) => {
+    const { driver } = work;
+    work.revertedLeftovers.push(member);
+    driver.say(`${member}: the new certificate was rolled back because it is unknown whether the other members accept it`);
+    await driver.audit(member, 'reverted').catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
+};
+
+;// CONCATENATED MODULE: ./src/engine/regression-gate.ts
+// The gate that stops a rolling operation at the first member that is less healthy after its restart than
+// before. The baseline stays in a marker file on that host until the member passes. Otherwise each rerun
+// would accept the damage as the normal state, and repeat it on one more host.
+
+
+
+
+
+
+
+
+
+/** Longer than the engine's poll interval, because each attempt starts processes on the host. */
+const RETRY_MS = 500;
+const hasRegressionGate = ({ driver, task }) => driver.health !== undefined && restartsMembers(task);
+/** Reads a member's host before its restart. Returns undefined if the task restarts nothing. */
+const sampleHostBeforeRestart = async (work, member) => {
+    if (!hasRegressionGate(work))
+        return undefined;
+    enterPhase(work, member, 'gate');
+    return readGateSignals(work, member);
+};
+const readGateSignals = (work, member) => callKeepingCachedView(work, async () => {
+    const reading = await work.driver.health.read(member);
+    // One lost response must not disable the comparison.
+    const isIncomplete = [reading.signals.clientPort, reading.signals.host].some((answer) => answer?.ok === false);
+    return isIncomplete && !work.signal.aborted ? work.driver.health.read(member) : reading;
+});
+/** Sets the baseline for a member's turn. One that an earlier run has left takes precedence. */
+const recordBaseline = async (work, member, view, host) => {
+    const sample = { ...host, member, view };
+    const earlier = work.savedBaselines.get(member);
+    const watch = { member, baseline: earlier ?? baselineOf(sample), unchecked: uncheckedInSample(sample) };
+    work.healthWatch = watch;
+    // Without a rollback, the damage also stays if this run is killed or stops at another gate.
+    const isIrreversible = work.task.act === 'restart' || work.task.act === 'reboot';
+    // A repair has not read the marker files, and must not overwrite one.
+    if (isIrreversible && work.hasLoadedBaselines)
+        await persistBaseline(work, watch);
+};
+/** Rolls back an unconfirmed member that has a new error of its own, and throws RollFailure. */
+const revertIfRegressed = async (work, pending) => {
+    const { healthWatch: watch, driver, policy } = work;
+    if (!watch)
+        return;
+    const isOwn = concernsMember(watch.member);
+    const until = Math.min(driver.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS);
+    const regressions = await waitForBaseline(work, watch, isOwn, until);
+    // A member whose data files are gone would not start again, so only the end of its turn stops the run.
+    if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing'))
+        return;
+    await persistBaseline(work, watch);
+    const { what, why, kinds, next, nextRun } = regressionFacts(work, watch, regressions);
+    const failure = await revertAndExplain(work, pending, { what, why });
+    if (work.signal.aborted || failure.result.reverted === undefined)
+        throw failure.withFacts({ kinds, next, nextRun });
+    if (remainingRegressions(regressions, await compareHealthNow(work, watch), isOwn).length > 0)
+        throw failure.withFacts({ kinds, next, nextRun, why: `${why}; the rollback did not fix that` });
+    await dropBaseline(work, watch.member);
+    throw failure.withFacts({
+        kinds,
+        ...thenRunAgain({ next: 'the rollback fixed the problem, so correct the change that caused it' }),
+    });
+};
+/** Ends a member's turn with RollFailure if there is a new error. `sick` were unhealthy before the turn. */
+const requireNoRegression = async (work, sick) => {
+    const { healthWatch: watch } = work;
+    if (!watch)
+        return;
+    // During a repair, errors of the other members only become visible as the quorum returns.
+    const isRelevant = sick.length > 0 ? concernsMember(watch.member) : () => true;
+    await requireBaseline(work, watch, dueBeforeHook(work, isRelevant));
+};
+/** Throws RollFailure if `after-member` has not reopened a client port that closed in the member's turn. */
+const requireReopenedPort = async (work, member) => {
+    const watch = work.deferredWatches.get(member);
+    if (!watch)
+        return;
+    work.deferredWatches.delete(member);
+    await requireBaseline(work, { ...watch, reading: undefined }, concernsMember(member));
+};
+const requireBaseline = async (work, watch, isRelevant) => {
+    const regressions = await waitForBaseline(work, watch, isRelevant);
+    if (regressions.length === 0)
+        return acceptOrDefer(work, watch);
+    await persistBaseline(work, watch);
+    const state = 'it is running, and no other member is restarted until this is fixed';
+    throw rollFailure(work, { ...regressionFacts(work, watch, regressions), state });
+};
+/**
+ * Throws RollFailure if a member that an earlier run restarted is still less healthy than before. `next` is
+ * exempt until the end of its own turn, which may be the fix. `after-member` is about to run for
+ * the members in `unfinished`.
+ */
+const requireNoEarlierRegression = async (work, { next, unfinished = [] }) => {
+    if (!hasRegressionGate(work))
+        return;
+    if (!work.hasLoadedBaselines)
+        await loadSavedBaselines(work);
+    for (const [member, baseline] of work.savedBaselines) {
+        if (member === next)
+            continue;
+        const watch = { member, baseline, unchecked: [] };
+        const isOwn = concernsMember(member);
+        const isRelevant = unfinished.includes(member) ? dueBeforeHook(work, isOwn) : isOwn;
+        const regressions = await waitForBaseline(work, watch, isRelevant);
+        if (regressions.length > 0) {
+            const what = 'it still has a problem that began when an earlier run restarted it';
+            throw rollFailure(work, { ...regressionFacts(work, watch, regressions), what });
+        }
+        await acceptOrDefer(work, watch);
+    }
+    if (work.signal.aborted)
+        throw cancelledBefore(work, 'the next member was touched');
+};
+const loadSavedBaselines = async (work) => {
+    try {
+        const saved = await callKeepingCachedView(work, () => work.driver.health.load());
+        for (const [member, baseline] of saved)
+            work.savedBaselines.set(member, baseline);
+        work.hasLoadedBaselines = true;
+    }
+    catch (cause) {
+        const what = 'cannot check whether an earlier run left a member with a new problem';
+        throw rollFailure(work, { what, why: (0,src_failure/* errorClause */.Y7)(cause), cause });
+    }
+};
+const concernsMember = (member) => ({ members }) => members.includes(member);
+const isClosedPort = ({ kind }) => kind === 'client-port';
+/** Excludes a closed client port if `after-member` is set, because that hook may reopen it. */
+const dueBeforeHook = ({ policy }, isRelevant) => policy.hasAfterHook ? (finding) => isRelevant(finding) && !isClosedPort(finding) : isRelevant;
+/** Returns the relevant regressions that remain at the deadline, or after a cancel. */
+const waitForBaseline = async (work, watch, isRelevant, until = work.driver.now() + work.policy.timeoutMs) => {
+    const { driver, signal } = work;
+    enterPhase(work, watch.member, 'compare health');
+    let regressions = watch.closedPort ? [watch.closedPort] : [];
+    for (;;) {
+        const comparison = await compareHealthNow(work, watch);
+        regressions = remainingRegressions(regressions, comparison, isRelevant);
+        recordVerdict(work, regressions[0] ? notYet((0,finding/* causeWithEvidence */.tw)(regressions[0])) : PASSED);
+        if (regressions.length === 0) {
+            watch.unchecked = [...watch.unchecked, ...comparison.unchecked];
+            watch.closedPort = comparison.regressions.find(isClosedPort);
+            return [];
+        }
+        watch.reading = undefined;
+        if (driver.now() + RETRY_MS > until)
+            return regressions;
+        await driver.sleep(RETRY_MS, signal);
+        if (signal.aborted)
+            return regressions;
+    }
+};
+/** An earlier problem is not over just because its signal can no longer be read. */
+const remainingRegressions = (earlier, { regressions, unchecked }, isRelevant) => regressions.some(isRelevant)
+    ? regressions.filter(isRelevant)
+    : earlier.filter(({ kind }) => unchecked.some((gap) => gap.kind === kind));
+const compareHealthNow = async (work, watch) => {
+    const { member, baseline } = watch;
+    watch.reading ??= await readGateSignals(work, member);
+    try {
+        const { view } = await observe(work, []);
+        return compareWithBaseline(baseline, { ...watch.reading, member, view });
+    }
+    catch (error) {
+        const next = 'check the network between this machine and the hosts';
+        return {
+            regressions: [
+                { kind: 'unread', severity: 'error', members: [member], cause: (0,src_failure/* errorClause */.Y7)(error), next },
+            ],
+            unchecked: [],
+        };
+    }
+};
+const acceptOrDefer = async (work, watch) => {
+    if (!watch.closedPort)
+        return acceptHealth(work, watch);
+    // The hook may fail, or the run may be killed during it.
+    await persistBaseline(work, watch);
+    work.deferredWatches.set(watch.member, watch);
+};
+const acceptHealth = async (work, { member, unchecked }) => {
+    for (const gaps of (0,group_by/* groupBy */.$)(unchecked, ({ reason, text }) => reason ?? text)) {
+        const kinds = [...new Set(gaps.map(({ kind }) => kind))];
+        const text = `health rules skipped for the ${wordsForTask(work.task).act} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`;
+        // Gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
+        if (kinds.includes('client-port'))
+            work.listener.leftOut?.(text);
+        else
+            work.driver.say(text);
+    }
+    await dropBaseline(work, member);
+};
+const regressionFacts = (work, { member }, regressions) => {
+    const cause = regressions.find(({ isRootCause }) => isRootCause) ?? regressions[0];
+    const { next, nextRun } = thenRunAgain(cause.next === '' ? { next: 'fix this problem' } : cause);
+    const marker = work.driver.health.markerPath(member);
+    return {
+        what: `a new problem appeared after its ${wordsForTask(work.task).act}`,
+        member,
+        shown: true,
+        why: regressions.map(finding/* causeWithEvidence */.tw).join('; '),
+        kinds: [...new Set(regressions.map(({ kind }) => kind))],
+        next: `${next}; if the new state is intended, first run on that host as root: rm ${marker}`,
+        nextRun,
+    };
+};
+const persistBaseline = async (work, { member, baseline }) => {
+    if (work.savedBaselines.has(member))
+        return;
+    try {
+        await work.driver.health.save(member, baseline);
+        work.savedBaselines.set(member, baseline);
+    }
+    catch (error) {
+        work.listener.leftOut?.(`a later run cannot compare the health of ${member} with that before its restart: ${(0,src_failure/* errorClause */.Y7)(error)}`);
+    }
+};
+const dropBaseline = async (work, member) => {
+    if (!work.savedBaselines.delete(member))
+        return;
+    // A marker file that stays only makes the next run repeat the comparison.
+    await callKeepingCachedView(work, () => work.driver.health.delete(member)).catch((error) => work.driver.say(`${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
+};
+
+;// CONCATENATED MODULE: ./src/engine/turns.ts
+// Members take turns in one place: restarts, defragmentation and membership changes all go through
+// `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
+
+
+
+
+
+
+
+
+
+
+const turns_ATTEMPTS = 3;
+/**
+ * Moves the leadership away from a member that leads, unless it is the only voter, and returns the latest
+ * view. Before the stop, this keeps clients connected and shows a failed transfer while nothing is down.
+ * Throws RollFailure without touching the member. Any transfer, also a stopping leader's own, can drop a
+ * write that a follower was forwarding (about one in ten under load), and the client only notices by its
+ * timeout. So the leader is changed last, and the leadership moves only once.
+ */
+const transferLeadership = async (work, member, seen) => {
+    const { driver, policy, task } = work;
+    const voters = voterNames(task);
+    let view = seen;
+    let why = '';
+    for (let attempt = 0; attempt < turns_ATTEMPTS; attempt++) {
+        if (voters.length === 1 || findLeader(view)?.name !== member)
+            return view;
+        const successors = rankSuccessors(work, member, view);
+        const successor = successors[attempt % Math.max(1, successors.length)];
+        if (successor === undefined)
+            break;
+        if (work.signal.aborted)
+            throw cancelledBefore(work, `leadership was transferred from ${member} to ${successor.name}`);
+        enterPhase(work, member, 'hand over');
+        try {
+            await driver.moveLeader(member, successor);
+        }
+        catch (error) {
+            why = (0,src_failure/* errorClause */.Y7)(error);
+        }
+        const wait = { until: driver.now() + policy.timeoutMs, closely: [] };
+        const waited = await waitFor(work, (latest) => judgeNewLeader(latest, member), wait);
+        if (waited.cancelled)
+            throw cancelledBefore(work, `${member} was touched`);
+        view = waited.view ?? view;
+        if (!waited.verdict.ok)
+            why ||= waited.verdict.reason;
+        const leader = findLeader(view)?.name;
+        if (leader !== undefined && leader !== member)
+            work.listener.decided?.(`leadership transferred from ${member} to ${leader}`);
+    }
+    if (findLeader(view)?.name !== member)
+        return view;
+    throw rollFailure(work, {
+        what: `leadership could not be transferred away from it before its ${wordsForTask(task).act}`,
+        member,
+        why,
+    });
+};
+const hasOldMembership = ({ task }, member) => task.members.some((candidate) => candidate.name === member && candidate.isOld === true);
+/**
+ * Moves the leadership away from a leader whose raft has an outdated member list. Call this before any health
+ * check, because new members are unhealthy under such a leader. Throws RollFailure.
+ */
+const moveLeadershipIfOutdated = async (work, view) => {
+    const leader = findLeader(view)?.name;
+    if (leader !== undefined && hasOldMembership(work, leader))
+        await transferLeadership(work, leader, view);
+};
+/**
+ * Returns the serving voters that could take over the leadership from `member`, best first: finished members,
+ * then waiting ones, then leaving ones, each group by highest applied index. Voters whose raft has an
+ * outdated member list are left out.
+ */
+const rankSuccessors = (work, member, view) => {
+    const done = doneMembers(work);
+    const leaving = work.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name);
+    return servingVoters(work, view)
+        .filter(({ name }) => name !== member && !hasOldMembership(work, name))
+        .map(({ name, status }) => ({
+        heir: { name, id: status.memberId },
+        rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
+        applied: BigInt(status.raftAppliedIndex),
+    }))
+        .sort((a, b) => a.rank - b.rank || (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1))
+        .map(({ heir }) => heir);
+};
+/**
+ * Checks that the members that see a leader, at least two, all see the same new one. The refusal is final if
+ * all still name `member`, so that the transfer is retried at once.
+ */
+const judgeNewLeader = ({ members }, member) => {
+    const answered = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []));
+    const leaders = new Set(answered.map(({ leader }) => leader));
+    const old = members.find(({ name }) => name === member)?.status?.memberId;
+    const waiting = {
+        ok: false,
+        reason: 'the members do not agree on a new leader',
+        member,
+        final: leaders.size === 1 && old !== undefined && leaders.has(old),
+    };
+    return leaders.size === 1 && answered.length >= 2 && !waiting.final ? PASSED : waiting;
+};
+/**
+ * Throws RollFailure if stopping one member would stop writes, as with one or two voters. Passes if downtime
+ * is allowed, or if there was no quorum to lose.
+ */
+const refuseDowntime = (work) => {
+    const voters = voterNames(work.task).length;
+    if (voters > 2 || work.policy.allowDowntime || work.task.clusterId === '')
+        return;
+    throw rollFailure(work, {
+        what: `a cluster of ${(0,src_text/* count */.U9)(voters, 'member')} accepts no writes while one ${wordsForTask(work.task).during}`,
+        next: 'set allow-downtime to accept that, or add members',
+    });
+};
+/**
+ * Throws RollFailure between two members if the run was cancelled or `max-write-gap` was exceeded. Does
+ * nothing once all members are done.
+ */
+const stopIfCancelledOrWritesStalled = (work) => {
+    const { driver, policy, signal } = work;
+    if (remainingMembers(work).length === 0)
+        return;
+    if (signal.aborted)
+        throw cancelledBefore(work, 'the next member was touched');
+    const longest = driver.writeGap()?.longestMs ?? 0;
+    if (policy.maxWriteGapMs === undefined || longest <= policy.maxWriteGapMs)
+        return;
+    throw rollFailure(work, {
+        what: `writes stopped for ${(0,format/* formatDuration */.a3)(longest)}, longer than max-write-gap allows (${(0,format/* formatDuration */.a3)(policy.maxWriteGapMs)})`,
+        next: 'find the cause (operation: diagnose) or raise max-write-gap, then run again: the next run continues from here',
+        nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
+    });
+};
+/**
+ * Calls `act` for each remaining member, one at a time, and chooses each member after a fresh observation.
+ * Throws RollFailure at the first failure and leaves the remaining members untouched.
+ */
+const oneByOne = async (work, act) => {
+    for (;;) {
+        stopIfCancelledOrWritesStalled(work);
+        const turn = await chooseNext(work);
+        if (!turn)
+            return;
+        // A repair takes nothing down that runs, and must not wait for other services.
+        if (turn.sick.length === 0) {
+            await requireNoEarlierRegression(work, { next: turn.member });
+            await requireEarlierDependents(work, turn.member);
+        }
+        await act(turn);
+        work.slowMember = undefined;
+    }
+};
+/**
+ * Chooses the next member to change, waiting while an unhealthy one blocks it. Returns undefined when all are
+ * done. Throws RollFailure after the health timeout or a cancel.
+ */
+const chooseNext = async (work) => {
+    const { driver, policy, task, rules } = work;
+    if (remainingMembers(work).length === 0)
+        return undefined;
+    enterPhase(work, '', 'choose');
+    let next = { kind: 'finished' };
+    let sick = [];
+    const judge = (view, index) => {
+        sick = unhealthyMembers(work, view, index);
+        next = rules.nextMember(view, task, work.rolled, sick);
+        return next.kind === 'blocked'
+            ? { ok: false, reason: next.reason, member: next.member, final: false }
+            : PASSED;
+    };
+    const wait = { until: driver.now() + policy.timeoutMs, ...hostsToQuery(work) };
+    const { verdict, cancelled } = await waitFor(work, judge, wait);
+    if (cancelled)
+        throw cancelledBefore(work, 'the next member was touched');
+    if (!verdict.ok)
+        throw rollFailure(work, { what: wordsForTask(task).blocked, ...refusalFacts(verdict) });
+    const chosen = next;
+    return chosen.kind === 'next'
+        ? { member: chosen.member, sick: sick.map(({ member }) => member), whySick: describeUnhealthy(sick) }
+        : undefined;
+};
+/**
+ * Runs one member's turn: `before-member`, a health check, a move of the leadership away from it, `act`,
+ * checks of the cluster and of its raft's member list, `after-member`, a check of the dependent units. Throws
+ * RollFailure.
+ */
+const changeMemberWithChecks = async (work, turn, act) => {
+    await runBeforeHook(work, turn.member);
+    await actBetweenGates(work, turn, act);
+    await finishTurn(work, turn.member);
+};
+/** Runs the part of a turn between its hooks. Throws RollFailure. */
+const actBetweenGates = async (work, turn, act) => {
+    const { member } = turn;
+    const host = await sampleHostBeforeRestart(work, member);
+    const view = await transferLeadership(work, member, await gateBefore(work, turn));
+    if (host)
+        await recordBaseline(work, member, view, host);
+    if (work.signal.aborted)
+        throw cancelledBefore(work, `${member} was touched`);
+    await withMembershipCheck(work, member, async () => {
+        await act(work, turn, view);
+        await gateAfter(work, turn);
+        await requireNoRegression(work, turn.sick);
+    });
+};
+/** Runs `after-member`, and checks the member's client port and dependent units. Throws RollFailure. */
+const finishTurn = async (work, member) => {
+    await runAfterHook(work, member);
+    await requireReopenedPort(work, member);
+    await requireDependents(work, member);
+};
+/** The facts of a failure because units that depend on etcd are down. */
+const DEPENDENTS_DOWN = {
+    what: 'units that were stopped with etcd are still down',
+    ...(0,src_failure/* retryAfter */.P9)('read the journal of each unit there (journalctl -u UNIT) and start it'),
+    kinds: ['dependent-unit-down'],
+};
+/**
+ * A unit that was stopped with etcd and does not run again stops the run, because the same would happen on
+ * the next host.
+ */
+const requireDependents = async (work, member) => {
+    if (!work.driver.dependentsDown)
+        return;
+    enterPhase(work, member, 'other services');
+    const down = await work.driver.dependentsDown(member).catch((cause) => [(0,src_failure/* errorClause */.Y7)(cause)]);
+    if (down.length === 0)
+        return;
+    throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true });
+};
+/**
+ * Throws RollFailure if a unit that an earlier run has stopped on another host still does not start.
+ * Otherwise each new run would take that unit down on one more host.
+ */
+const requireEarlierDependents = async (work, member) => {
+    if (!work.driver.dependentsLeftDown)
+        return;
+    enterPhase(work, member, 'gate');
+    const down = await work.driver.dependentsLeftDown(member).catch((cause) => causeFacts(cause));
+    if (work.signal.aborted)
+        throw cancelledBefore(work, `${member} was touched`);
+    if (down === undefined)
+        return;
+    const what = `${DEPENDENTS_DOWN.what}, so ${member} was not touched`;
+    throw rollFailure(work, { ...DEPENDENTS_DOWN, ...down, what, shown: true });
+};
+const gateBefore = async (work, { member, sick }) => {
+    enterPhase(work, member, 'gate');
+    const wait = { until: work.driver.now() + work.policy.timeoutMs, ...hostsToQuery(work) };
+    const { verdict, view, cancelled } = await waitFor(work, judgeAllExcept(work, sick), wait);
+    if (cancelled)
+        throw cancelledBefore(work, `${member} was touched`);
+    if (verdict.ok && view)
+        return view;
+    throw rollFailure(work, {
+        what: `the cluster is not healthy, so ${member} was not touched`,
+        ...refusalFacts(verdict),
+    });
+};
+/**
+ * Waits until the cluster is healthy after a member's change, apart from the others in `sick`. Otherwise
+ * throws RollFailure, and reverts nothing.
+ */
+const gateAfter = async (work, { member, sick }) => {
+    const { driver, policy } = work;
+    enterPhase(work, member, 'gate after');
+    const except = sick.filter((name) => name !== member);
+    const waited = await waitFor(work, judgeAllExcept(work, except), {
+        until: driver.now() + policy.timeoutMs,
+        ...hostsToQuery(work),
+        onCancel: 'finish',
+    });
+    if (waited.verdict.ok)
+        return;
+    if (waited.cancelled)
+        throw cancelledBefore(work, 'the next member was touched');
+    const itself = work.task.act === 'remove' ? '' : ` (${member} itself is healthy)`;
+    throw rollFailure(work, {
+        what: `the cluster is not healthy after ${member} was ${wordsForTask(work.task).done}${itself}`,
+        ...refusalFacts(waited.verdict),
+    });
+};
+const runBeforeHook = async (work, member) => {
+    enterPhase(work, member, 'before-member');
+    try {
+        await callHook(work, 'before', member);
+    }
+    catch (cause) {
+        if (work.signal.aborted)
+            throw cancelledBefore(work, `${member} was touched`);
+        throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause });
+    }
+};
+/** A hook may change anything, so running one discards the cached observation. */
+const callHook = async (work, when, member) => {
+    const { cachedView } = work;
+    work.cachedView = undefined;
+    if (!(await work.driver.hook(when, member)))
+        work.cachedView = cachedView;
+};
+const runAfterHook = async (work, member) => {
+    enterPhase(work, member, 'after-member');
+    try {
+        await callHook(work, 'after', member);
+    }
+    catch (cause) {
+        if (work.signal.aborted)
+            throw cancelledBefore(work, 'the next member was touched');
+        throw rollFailure(work, {
+            what: `after-member failed; the member itself was ${wordsForTask(work.task).done}`,
+            member,
+            ...causeFacts(cause),
+            cause,
+        });
+    }
+};
+
+// EXTERNAL MODULE: ./src/host/etcdctl.ts
+var etcdctl = __webpack_require__(63869);
+;// CONCATENATED MODULE: ./src/host/dependents.ts
+/** The units that depend on a member's service. sh/lib/dependents.sh records and starts them. */
+
+
+
+
+/**
+ * Starts the units that were stopped with etcd, and deletes the host's list of them. Waits up to `timeoutMs`
+ * for those among `units`, and returns their states. Also starts those among `units` that an earlier run
+ * could not start. Does nothing if etcd is not active. Throws Failure.
+ */
+const resumeDependents = async (site, { units, timeoutMs }) => {
+    const label = 'start the units that depend on etcd';
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        label,
+        script: scripts.sh['resume-dependents'],
+        args: [
+            `${cluster_places/* STATE_DIR */.e$}/${site.layout.serviceName}`,
+            site.layout.serviceName,
+            String(Math.ceil(timeoutMs / 1000)),
+            ...units,
+        ],
+        timeoutMs: timeoutMs + 30_000,
+    });
+    return (0,etcdctl/* linesIn */.hl)(stdout).map((line) => {
+        const [unit = '', state = ''] = line.split('\t');
+        return { unit, state };
+    });
+};
+/**
+ * Deletes the host's list of the units that were stopped with the etcd service, so that no later run starts
+ * them. Throws Failure.
+ */
+const forgetDependents = async (site) => {
+    const label = 'forget the units that depended on etcd';
+    const args = [`${cluster_places/* STATE_DIR */.e$}/${site.layout.serviceName}`, site.layout.serviceName];
+    await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['forget-dependents'], args, timeoutMs: 30_000 });
+};
+
+// EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
+var dependents = __webpack_require__(13817);
+;// CONCATENATED MODULE: ./src/apply/dependents.ts
+/** Sees that the units which were stopped or restarted with etcd run again. Asks no host that has none. */
+
+
+
+
+
+
+/**
+ * Returns the hosts on which systemd units depend on etcd, each with those units. They include those that an
+ * earlier run has stopped and not started again.
+ */
+const hostsWithDependentUnits = ({ observed, hosts }) => hosts.flatMap(({ member, site }) => {
+    const service = observed.hosts.find((host) => host.member === member.name)?.service;
+    const units = [...new Set([...(service?.dependents ?? []), ...(service?.notedDependents ?? [])])];
+    const leftDown = service?.downDependents ?? [];
+    return units.length + leftDown.length > 0 ? { site, units, leftDown } : [];
+});
+/** Returns the advice for units that a second run could not start either. */
+const adviceOnUnitsLeftDown = (serviceName) => `read the journal of each unit there (journalctl -u UNIT) and start it; if they may stay down, run there as root: rm ${cluster_places/* STATE_DIR */.e$}/${serviceName}/dependents-down`;
+const isRunningState = (state) => state === 'active' || state === 'reloading';
+/**
+ * Starts the systemd units that depend on etcd on one host, and waits for them. Returns a clause for each
+ * that does not run. Throws Failure.
+ */
+const startDependentUnits = async ({ desired, say }, { site, units }) => {
+    const states = await resumeDependents(site, { units, timeoutMs: desired.health.timeoutMs });
+    const running = states.filter(({ state }) => isRunningState(state)).map(({ unit }) => unit);
+    if (running.length > 0)
+        say(`${site.member}: running again: ${(0,dependents/* listUnits */.EN)(running)}`);
+    return states.flatMap(({ unit, state }) => isRunningState(state) ? [] : `${(0,dependents/* listUnits */.EN)([unit])} is ${state}`);
+};
+/**
+ * Wraps an engine so that it starts the systemd units that depend on a member's etcd, and waits for them,
+ * before it stops the next member. That goes for the units that an earlier run has left down too. Their own
+ * member may have its turn, because that may be the change that they need.
+ */
+const waitingForDependentUnits = (context, engine) => (task, policy, driver, ...rest) => {
+    const hosts = hostsWithDependentUnits(context);
+    const waiting = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0));
+    const triedAfterTurn = new Set();
+    const hostWith = (member) => hosts.find(({ site }) => site.member === member);
+    const dependentsDown = async (member) => {
+        const host = hostWith(member);
+        // After a cancel the host starts them by itself, and no other member is stopped.
+        if (!host || context.signal.aborted)
+            return [];
+        const units = [...new Set([...host.units, ...(triedAfterTurn.has(host) ? host.leftDown : [])])];
+        return startDependentUnits(context, { site: host.site, units });
+    };
+    const dependentsLeftDown = async (member) => {
+        const own = hostWith(member);
+        if (own && waiting.delete(own))
+            return void triedAfterTurn.add(own);
+        for (const host of waiting) {
+            const { site, leftDown } = host;
+            const down = await startDependentUnits(context, { site, units: leftDown });
+            const step = thenRunAgain({ next: adviceOnUnitsLeftDown(site.layout.serviceName) });
+            if (down.length > 0)
+                return { why: `on ${site.member}, ${down.join(', ')}`, ...step };
+            waiting.delete(host);
+        }
+        return undefined;
+    };
+    const checks = { dependentsDown, ...(waiting.size > 0 && { dependentsLeftDown }) };
+    return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest);
+};
+/**
+ * Starts the systemd units that depend on etcd on hosts whose member these stages have started. Throws
+ * Failure if such a unit does not run. On hosts whose member was stopped for good, keeps later runs from
+ * starting those units.
+ */
+const resumeDependentsAfterStages = async (stages, context) => {
+    const among = (members) => hostsWithDependentUnits(context).filter(({ site }) => members.includes(site.member));
+    await Promise.all(among((0,dependents/* stoppedForGood */.wd)(stages)).map(({ site }) => forgetDependents(site)));
+    const hosts = among((0,dependents/* startedIn */.dW)(stages));
+    if (hosts.length === 0)
+        return;
+    await context.part('Check the units that depend on etcd', async () => {
+        const down = await Promise.all(hosts.map(async (host) => (await startDependentUnits(context, host)).map((one) => `${host.site.member}: ${one}`)));
+        if (down.flat().length > 0)
+            throw new src_failure/* Failure */.HR({ ...DEPENDENTS_DOWN, state: 'etcd runs on those hosts', each: down.flat() });
+    });
+};
+
+// EXTERNAL MODULE: ./src/host/data.ts
+var data = __webpack_require__(68160);
+// EXTERNAL MODULE: ./src/host/files.ts
+var files = __webpack_require__(73285);
+// EXTERNAL MODULE: ./src/host/release.ts + 1 modules
+var host_release = __webpack_require__(87790);
+// EXTERNAL MODULE: ./src/host/service.ts
+var service = __webpack_require__(39609);
+// EXTERNAL MODULE: ./src/plan/changes.ts
+var changes = __webpack_require__(51766);
+// EXTERNAL MODULE: ./src/plan/state/bootstrap-marker.ts
+var bootstrap_marker = __webpack_require__(88738);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var state_hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/observe/health/percentiles.ts
+var percentiles = __webpack_require__(17947);
+;// CONCATENATED MODULE: ./src/apply/disk.ts
+
+
+
+/**
+ * Above this p99, heartbeats are late and cause needless elections (etcd.io, FAQ:
+ * wal_fsync_duration_seconds).
+ */
+const SLOW_MS = 10;
+/**
+ * Starts measuring the fsync time of a member's WAL disk. Call the returned function once nothing else writes
+ * to the disk: it logs the result and warns if slow. With `max-fsync`, it repeats a slow or failed
+ * measurement once, and throws Failure if the second is no better.
+ */
+const startDiskCheck = ({ desired, say, warn }, { member, site }) => {
+    const { maxFsyncMs } = desired;
+    const measure = () => (0,data/* measureSyncTimes */.WR)(site).then((times) => ({ ok: true, value: (0,percentiles/* percentilesOf */.i)(times) }), (error) => ({ ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) }));
+    const isRefused = (measured) => maxFsyncMs !== undefined && (!measured.ok || measured.value.p99 > maxFsyncMs);
+    const firstMeasurement = measure();
+    return async () => {
+        const first = await firstMeasurement;
+        // Other writes may have slowed down the first measurement.
+        const measured = isRefused(first) ? await measure() : first;
+        const clause = measured.ok
+            ? `its disk takes ${formatMs(measured.value.p50)} (p50), ${formatMs(measured.value.p99)} (p99) for a write of etcd's log`
+            : measured.reason;
+        if (isRefused(measured)) {
+            throw new src_failure/* Failure */.HR({
+                what: measured.ok
+                    ? 'its disk is too slow for a member'
+                    : 'the speed of its disk could not be measured',
+                where: member.name,
+                why: `${clause}, and max-fsync is ${formatMs(maxFsyncMs ?? 0)}`,
+                next: 'put data-dir, or only wal-dir, on a faster disk, or raise max-fsync',
+            });
+        }
+        if (measured.ok && measured.value.p99 > SLOW_MS) {
+            warn(`${member.name}: ${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`);
+        }
+        else
+            say(`${member.name}: ${clause}`);
+    };
+};
+const formatMs = (ms) => `${Number(ms.toPrecision(2))} ms`;
+
+;// CONCATENATED MODULE: ./src/host/judge-pair.ts
+
+
+/**
+ * Returns whether etcd accepts a key and certificate, or why they could not be tried. Without
+ * `privateKeyPem`, tries the installed key. A temporary etcd on 127.0.0.1, run as the service user, and its
+ * etcdctl both use the pair. So Go checks name constraints (crypto/x509/verify.go) and the host's clock.
+ * Leaves nothing behind. Throws Failure if the session is lost.
+ */
+const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, privateKeyPem }, scratch = `${cluster_places/* SCRATCH */.Zc}-${site.layout.serviceName}`) => {
+    const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) => Buffer.from(text));
+    const { code, stdout, stderr } = await site.run({
+        label: 'check the key and certificate with etcd',
+        script: scripts.sh['judge-pair'],
+        args: [
+            scratch,
+            etcd,
+            etcd.replace(/etcd$/, 'etcdctl'),
+            site.layout.serviceUser,
+            privateKeyPem ? '' : (0,cluster_places/* tlsFilePaths */.kT)(site.layout).serverKey,
+            ...parts.map(({ length }) => String(length)),
+        ],
+        stdin: Buffer.concat(parts),
+        timeoutMs: 60_000,
+    });
+    if (code !== 0) {
+        const why = stderr.trim().split('\n').at(-1) || `exit status ${code}`;
+        return { kind: 'untried', why };
+    }
+    return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', said: stderr };
+};
+
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+;// CONCATENATED MODULE: ./src/apply/release.ts
+
+
+
+
+
+/**
+ * Returns the path of the etcd binary in `release` or, without a release, of the binary that the member's
+ * next start runs.
+ */
+const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_places/* toolPath */.Ou)(layout, 'etcd');
+/** An upload slower than this many bytes a second counts as stalled. */
+const MIN_UPLOAD_RATE = 50_000;
+/**
+ * Uploads, checks and unpacks the desired release on a host, unless it is there already, and does not
+ * activate it. With `isMissing`, the host is not asked first. Throws Failure.
+ */
+const sendRelease = async (context, host, isMissing = false) => {
+    const [{ desired, materials, say, debug, live }, { member, machine, site }] = [context, host];
+    const [{ layout }, { release }] = [site, desired];
+    const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version);
+    const place = { binDir: layout.binDir, version: release.version, sha256 };
+    if (!isMissing && (await (0,host_release/* releaseInstalled */.m8)(site, place)))
+        debug(`${member.name}: etcd ${release.version} is already installed`);
+    else {
+        const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_RATE);
+        const onBytes = (bytes) => live.set(`sending etcd ${release.version} to ${member.name}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, member.name);
+        onBytes(0);
+        const recordsDigest = layout.adopted !== undefined;
+        await (0,host_release/* uploadArchive */.wG)(site, {
+            ...place,
+            archive: path,
+            size,
+            arch,
+            timeoutMs,
+            recordsDigest,
+            onBytes,
+        }).finally(() => live.clear(member.name));
+        say(`${member.name}: etcd ${release.version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
+    }
+    return { version: release.version, sha256 };
+};
+/**
+ * Sends the release and switches `bin-dir` to it. In another tool's layout, first creates the member's
+ * directories. Throws Failure.
+ */
+const installRelease = async (context, host) => {
+    const { layout } = host.site;
+    if (layout.adopted)
+        await (0,files/* ensureDirectories */.m5)(host.site);
+    const release = await sendRelease(context, host);
+    await (0,host_release/* activateRelease */.jD)(host.site, { binDir: layout.binDir, ...release });
+};
+
+;// CONCATENATED MODULE: ./src/apply/judge-pair.ts
+/*
+ * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So the etcd that
+ * will use a certificate checks it, in a scratch member on the host (host/judge-pair.ts). If that check
+ * cannot run, the run continues: a restart or renewal that fails is still rolled back.
+ */
+
+
+
+
+
+
+
+/**
+ * Has a temporary etcd on the host try a new key and certificate before they are installed. Throws Failure
+ * with the TLS error if etcd rejects them, and only logs if they could not be tried.
+ */
+const requireEtcdAcceptsNewPair = async (context, host, pair, setup) => {
+    const { say } = context;
+    const { member, site } = host;
+    const result = await tryPair(site, pair, setup);
+    if (result.kind === 'accepted')
+        return context.debug(`${member.name}: etcd accepts its new certificate, checked in ${result.took}`);
+    if (result.kind === 'untried')
+        return say(`${member.name}: could not check whether etcd accepts its new certificate: ${result.why}`);
+    throw new src_failure/* Failure */.HR({
+        what: 'etcd rejects its new certificate',
+        where: (0,refusal/* describeHost */.Ys)(site),
+        why: result.why,
+        next: adviceOnNewPair(result.why),
+    });
+};
+const adviceOnNewPair = (why) => {
+    if (why.includes('not authorized to sign for this name') || why.includes('constraint'))
+        return 'remove the names that the CA may not sign for from certificate-sans and hosts, or use another CA';
+    if (why.includes('not yet valid'))
+        return CLOCK_ADVICE;
+    return "use a CA whose certificates Go's TLS library accepts";
+};
+const CLOCK_ADVICE = 'synchronise the clocks of that host and this machine (NTP)';
+/**
+ * Has a temporary etcd on the host try the key and certificate that a member keeps, with the release and CA
+ * file that its restart brings. The key stays on the host. Throws Failure if they work now and would not work
+ * after the restart.
+ */
+const requireEtcdAcceptsKeptPair = async (context, host, { release, caChanges }) => {
+    const { desired, observed, plan, materials, say } = context;
+    const { member, site } = host;
+    const files = observed.hosts.find((seen) => seen.member === member.name)?.files;
+    // An earlier stage may have replaced the certificate that was observed.
+    const certificatePem = (0,stage/* membersIn */.Jp)(plan.stages, 'certificates').includes(member.name)
+        ? (await materials.certificateFor(member)).certificatePem
+        : files?.serverCertificate?.text;
+    if (certificatePem === undefined)
+        return;
+    const { caPem } = desired.certificates;
+    const etcd = `etcd ${desired.release.version}${caChanges ? ' with the new ca-cert' : ''}`;
+    const after = await tryPair(site, { certificatePem }, { release, caPem });
+    if (after.kind === 'accepted')
+        return context.debug(`${member.name}: ${etcd} accepts the member's current certificate, checked in ${after.took}`);
+    if (after.kind === 'rejected') {
+        // The scratch member also rejects pairs that a real one can use, such as one without 127.0.0.1. The
+        // change is to blame only if the same test passes without it.
+        const before = await tryPair(site, { certificatePem }, { caPem: files?.ca?.text ?? caPem });
+        if (before.kind === 'accepted') {
+            throw new src_failure/* Failure */.HR({
+                what: `${etcd} rejects the member's current certificate`,
+                where: (0,refusal/* describeHost */.Ys)(site),
+                why: after.why,
+                state: 'no member was restarted for this change',
+                next: after.why.includes('not yet valid') ? CLOCK_ADVICE : KEPT_ADVICE,
+            });
+        }
+    }
+    say(`${member.name}: could not check whether ${etcd} accepts the member's current certificate: ${after.why}`);
+};
+const KEPT_ADVICE = 'if the problem is in the CA, correct ca-cert; otherwise reissue the certificates first: deploy with the current version and ca-cert and another certificate-key';
+/**
+ * Tries a certificate in a temporary etcd on the host, as server and as client, with the given key or else
+ * the member's own. Only a TLS error counts as a rejection.
+ */
+const tryPair = async (site, pair, { release, caPem }) => {
+    const start = performance.now();
+    const judged = await tryKeyAndCertificate(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair });
+    if (judged.kind === 'accepted')
+        return { kind: 'accepted', took: (0,format/* formatDuration */.a3)(performance.now() - start) };
+    if (judged.kind === 'untried')
+        return judged;
+    const why = (0,exit_reason/* whyKeyPairRejected */.Gh)(judged.said);
+    return why === ''
+        ? { kind: 'untried', why: 'the temporary etcd did not answer' }
+        : { kind: 'rejected', why };
+};
+
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var cluster_addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/ssh/port.ts
+var port = __webpack_require__(18143);
+// EXTERNAL MODULE: ./src/ssh/tls.ts
+var tls = __webpack_require__(30979);
+// EXTERNAL MODULE: ./src/time/poll.ts
+var poll = __webpack_require__(99136);
+// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
+var api_etcdctl = __webpack_require__(50322);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+;// CONCATENATED MODULE: ./src/etcd/settings/initial-check.ts
+/*
+ * etcd's initial check for corruption. A member asks each peer in turn for a hash, after it has opened its
+ * peer port and before it answers there (server/embed/etcd.go, StartEtcd). So members that start together
+ * wait for each other, one request timeout for each peer. kubespray enables the check.
+ */
+
+
+/** Checks whether a boolean setting has a value other than Go's words for false (strconv.ParseBool). */
+const isSetAndNotFalse = (value) => value !== undefined && !/^(?:0|f|false)$/i.test(value);
+/**
+ * Checks whether the inputs or any host's unit turn on etcd's check for corruption at the next start, by flag
+ * or by feature gate. One unit is enough, because a host without one gets the settings of another.
+ */
+const runsInitialCorruptCheck = ({ etcd }, hosts) => {
+    const valuesOf = (flag) => [
+        ...hosts.map((host) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value),
+        ...(0,cluster_desired/* valuesAskedFor */.Om)(etcd, flag),
+    ];
+    return (valuesOf('experimental-initial-corrupt-check').some(isSetAndNotFalse) ||
+        valuesOf('feature-gates').some((gates = '') => isSetAndNotFalse(/\bInitialCorruptCheck=(\w+)/.exec(gates)?.[1])));
+};
+
+;// CONCATENATED MODULE: ./src/apply/start-in-turn.ts
+/** Keeps members that check for corruption at their start from waiting for each other. */
+
+
+
+
+/**
+ * Returns a function that starts members which run etcd's initial corruption check one after another. Each
+ * waits until the previous one is past its check, for at most `health-timeout`, so that every peer either
+ * answers or refuses the connection. Without that check, or after a cancel, all start at once.
+ */
+const newStartQueue = ({ desired, observed, signal, }) => {
+    const { timeoutMs } = desired.health;
+    let afterPrevious = () => Promise.resolve();
+    return (site, start) => {
+        if (signal.aborted || !runsInitialCorruptCheck(desired, observed.hosts))
+            return start();
+        const turn = afterPrevious();
+        const started = turn.then(start);
+        afterPrevious = async () => {
+            await turn;
+            const checked = started.then(() => (0,service/* awaitInitialCheck */.Hb)(site, timeoutMs));
+            await (0,abort/* waitAtMost */._R)(Promise.allSettled([checked]), timeoutMs);
+        };
+        return started;
+    };
+};
+/**
+ * Returns the milliseconds that members get to join the cluster after a start. That is `health-timeout`, plus
+ * one request timeout for each peer if etcd checks for corruption at its start, because a peer's host may be
+ * gone.
+ */
+const timeToJoin = ({ desired, observed }) => {
+    const peers = runsInitialCorruptCheck(desired, observed.hosts)
+        ? Math.max(desired.members.length, observed.offlineData?.[0]?.members.length ?? 0) - 1
+        : 0;
+    return desired.health.timeoutMs + peers * (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, observed.hosts);
+};
+
+;// CONCATENATED MODULE: ./src/apply/serving.ts
+
+
+
+
+
+
+
+
+
+
+/**
+ * Runs a correction on a host, and throws Failure if the member accepted peer connections before but no
+ * longer does. etcd reads its key at each handshake, so a wrong mode or owner breaks new connections.
+ */
+const correctAndCheckServing = async ({ member, site }, correct) => {
+    const served = () => (0,tls/* servedSerial */.C)(site, (0,cluster_addresses/* peerAddressOf */.uN)(member), (0,cluster_member/* portOf */.HM)(member.peerUrl));
+    const before = await served().catch(() => undefined);
+    await correct();
+    if (before === undefined)
+        return;
+    await served().catch((error) => {
+        if (error instanceof port/* OpenFailure */.B && error.kind !== 'refused')
+            return;
+        throw new src_failure/* Failure */.HR({
+            what: 'it has accepted no new connections since its file modes and owners were corrected',
+            where: member.name,
+            why: (0,src_failure/* errorSentence */.O8)(error),
+            state: 'it was not restarted, and no host after it was corrected',
+            ...(0,src_failure/* retryAfter */.P9)('check that the user that etcd runs as can read the key'),
+            member: member.name,
+        });
+    });
+};
+const POLL_INTERVAL_MS = 100;
+/**
+ * Waits until systemd reports every member as active, which means that it has joined the cluster. Calls
+ * `onActive` for each as soon as it is. Throws Failure when a process exits or the time is up, and stops or
+ * undoes nothing. A cancel rejects with the signal's reason.
+ */
+const waitUntilActive = async (context, onActive) => {
+    const { hosts, live, signal } = context;
+    const timeoutMs = timeToJoin(context);
+    let waiting = hosts;
+    const targets = async (host) => {
+        const state = await (0,service/* serviceState */.Lj)(host.site, { awaitsStart: true });
+        // A member that has become active is told of even if another one still starts, or has failed.
+        if (state.activeState === 'active')
+            onActive(host);
+        return { host, state };
+    };
+    const observe = async () => {
+        // `onActive` must not be called after this has thrown.
+        const states = await (0,apply_context/* awaitAllThenThrowFirst */.DP)(waiting.map(targets));
+        for (const { host, state } of states)
+            if (hasServiceFailed(state))
+                throw exitFailure(host, state);
+        return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host));
+    };
+    const onWaiting = () => live.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(waiting)} to join the cluster`);
+    const [late] = await (0,poll/* pollUntil */.g)(observe, ({ length }) => length === 0, {
+        timeoutMs,
+        everyMs: POLL_INTERVAL_MS,
+        signal,
+        onWaiting,
+    });
+    if (late)
+        throw timeoutFailure(late, (0,apply_context/* namesOfHosts */.Z2)(waiting), timeoutMs);
+};
+const hasServiceFailed = ({ activeState, subState }) => activeState === 'failed' || subState.startsWith('auto-restart');
+const exitFailure = ({ member, site }, state) => new src_failure/* Failure */.HR({
+    what: `etcd did not start`,
+    where: `${member.name} (${site.target})`,
+    why: `systemd reports ${state.activeState}/${state.subState}, result ${state.result || 'unknown'}`,
+    next: `see the last lines of its journal (journalctl -u ${site.layout.serviceName}) in the log and fix the reported error`,
+    member: member.name,
+});
+const timeoutFailure = ({ member, site }, names, timeoutMs) => new src_failure/* Failure */.HR({
+    what: `etcd was started but did not join the cluster within ${(0,format/* formatDuration */.a3)(timeoutMs)}`,
+    where: names,
+    next: `see the last lines of the journal (journalctl -u ${site.layout.serviceName}) in the log, and check that the peer port is open between the hosts`,
+    member: member.name,
+});
+
+;// CONCATENATED MODULE: ./src/apply/stages/bootstrap.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Enables and starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
+ * server/etcdmain/etcd.go). Throws Failure. The lowest peer URL starts first, the others once it listens.
+ * Members that start together lose a second for each peer: each asks its peers, in URL order, whether it was
+ * started before, and answers nobody meanwhile (etcd server/etcdserver/cluster_util.go,
+ * isMemberBootstrapped).
+ */
+const startNewCluster = async (items, context) => {
+    const { desired, say, signal } = context;
+    const starting = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    say(`starting ${starting.map(({ member }) => member.name).join(', ')}`);
+    const start = async (host, waits = false) => {
+        const until = waits ? { listensOn: desired.etcd.peerPort } : undefined;
+        await (0,service/* enableAndStart */.xq)(host.site, until);
+        // The journal line is not awaited, because members may already be active.
+        void context.audit(host, `started as a member of a new cluster, etcd ${desired.release.version}`);
+    };
+    const [first] = [...starting].sort(byPeerUrl);
+    const firstStart = first && start(first, starting.length > 1);
+    const work = async (host) => {
+        if (host === first)
+            return firstStart;
+        // The others start even if the first one fails. The next run then has only one host to repair.
+        await firstStart?.catch(() => undefined);
+        await start(host);
+    };
+    await (0,apply_context/* onAllHosts */.ko)(starting, 'members that were started are left as they are', work, signal);
+};
+/** Orders hosts as etcd orders the peers that it asks: by the bytes of their URLs. */
+const byPeerUrl = (a, b) => (a.member.peerUrl < b.member.peerUrl ? -1 : 1);
+const removeBootstrapMarkers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the cluster is healthy; the next run removes the bootstrap markers', ({ site }) => (0,files/* removeBootstrapMarker */.Vx)(site), context.signal);
+/** Downloads and checks every archive of the plan on the runner, and changes no host. Throws Failure. */
+const fetchReleases = async (items, context) => {
+    try {
+        await Promise.all((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => context.materials.archiveFor(host.machine, item.version)));
+    }
+    catch (error) {
+        throw (0,apply_context/* withState */.Q2)(error, context.unchangedState);
+    }
+};
+const STARTED = 'members were started and are left as they are';
+/**
+ * Waits for the members of a new cluster, and makes each unit require the WAL directory as soon as its member
+ * is active. An active member has had a quorum (Type=notify, etcd server/etcdmain/etcd.go), so clients may
+ * have written to it. A member that was never active can be bootstrapped again. Throws Failure.
+ */
+const requireWalOnceActive = async (items, context) => {
+    const { say, signal } = context;
+    const guarding = [];
+    const guardOne = ({ member, site, unit }) => {
+        const guarded = (0,files/* putUnit */.Yj)(site, unit().settled);
+        // The error is logged at once, because the run may go on to fail with another member's error.
+        guarded.catch((error) => say(`${member.name}: its unit does not yet check that the data exists: ${(0,src_failure/* errorSentence */.O8)(error)}`));
+        guarding.push(guarded);
+    };
+    try {
+        const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
+        await waitUntilActive({ ...context, hosts }, guardOne);
+    }
+    catch (error) {
+        await Promise.allSettled(guarding);
+        if (error === signal.reason || !(error instanceof src_failure/* Failure */.HR))
+            throw (0,apply_context/* withState */.Q2)(error, `the ${STARTED}`);
+        const step = (0,src_failure/* stepIn */.eC)(error.facts);
+        throw error.withState(`the other ${STARTED}`).withFacts(step ? thenRunAgain(step) : {});
+    }
+    await (0,apply_context/* awaitAll */.AV)(guarding, { signal }).catch((error) => {
+        throw (0,apply_context/* withState */.Q2)(error, `the ${STARTED}`);
+    });
+};
+const NOTHING_STARTED = 'no member was started by this run';
+/**
+ * Does what is planned on all hosts at once: user, directories with a disk check, setting a failed start
+ * aside, bootstrap marker, release, unit. Certificates come last, and only if etcd has rejected none. Throws
+ * Failure.
+ */
+const prepareHosts = async (items, context) => {
+    const { hosts, materials, observed, signal } = context;
+    const has = ({ member }, act) => items.some((item) => item.member === member.name && item.act === act);
+    const perform = async (host, act) => {
+        if (has(host, act))
+            await PREPARATIONS[act](context, host);
+    };
+    const work = async (host) => {
+        const { member, site } = host;
+        let diskIsFast;
+        const setUp = async () => {
+            await perform(host, 'create-user');
+            await perform(host, 'make-directories');
+            await perform(host, 'clear-failed-start');
+            if (has(host, 'make-directories'))
+                diskIsFast = startDiskCheck(context, host);
+            await perform(host, 'note-bootstrap');
+        };
+        let release;
+        const send = withDurationLogged('send release', async () => {
+            if (site.layout.adopted)
+                await (0,files/* ensureDirectories */.m5)(site);
+            // A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
+            // release.
+            const isMissing = has(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w)(observed, member).binDir?.exists === false;
+            release = await sendRelease(context, host, isMissing);
+        });
+        const places = has(host, 'place-certificates');
+        // The upload needs the network and the key needs the processor, so they run beside the rest.
+        await (0,apply_context/* awaitAll */.AV)([
+            setUp(),
+            ...(has(host, 'install-release') ? [send(context, host)] : []),
+            ...(places ? [materials.certificateFor(member).then(() => undefined)] : []),
+        ], { where: member.name, signal });
+        // The unit is written after the disk check: the next run skips the check on a host that has its files.
+        const unit = async () => {
+            await diskIsFast?.();
+            await perform(host, 'write-unit');
+        };
+        const activate = async () => {
+            if (release)
+                await (0,host_release/* activateRelease */.jD)(site, { binDir: site.layout.binDir, ...release });
+        };
+        await (0,apply_context/* awaitAll */.AV)([activate(), unit(), ...(places ? [requireEtcdAcceptsFirstPair(context, host, release)] : [])], { where: member.name, signal });
+    };
+    await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, work, signal);
+    await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal);
+};
+/**
+ * Issues the certificate of a new member, and has a temporary etcd on its host try it: that of `release`, if
+ * one was sent. Throws Failure if etcd rejects it.
+ */
+const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtcdAcceptsNewPair(context, host, await context.materials.certificateFor(host.member), {
+    release,
+    caPem: context.desired.certificates.caPem,
+}).catch((error) => {
+    throw (0,apply_context/* withState */.Q2)(error, 'no certificate was sent');
+});
+const withDurationLogged = (what, act) => (context, host) => (0,apply_context/* logDuration */.NQ)({ say: context.debug }, host, `${what}: done`, () => act(context, host));
+/** The work of each preparation on one host, except that of the release, which is done in parts. */
+const PREPARATIONS = {
+    'create-user': withDurationLogged('create user', async (_, { site }) => {
+        await (0,files/* ensureUser */.yw)(site, site.layout.serviceUser);
+    }),
+    'make-directories': async (_, { site }) => {
+        await (0,files/* ensureDirectories */.m5)(site);
+    },
+    'note-bootstrap': ({ desired }, { site }) => (0,files/* writeBootstrapMarker */.sf)(site, (0,bootstrap_marker/* bootstrapMarker */.Zn)(desired)),
+    'clear-failed-start': async ({ startedAt, say }, { member, site }) => {
+        const paths = await (0,data/* retireRemovedMember */.aM)(site, { id: changes/* UNKNOWN_MEMBER_ID */._, at: startedAt });
+        for (const path of paths)
+            say(`${member.name}: the files of its failed start are kept in ${path}`);
+    },
+    'place-certificates': withDurationLogged('install certificates', async ({ desired, materials }, { member, site }) => {
+        const { serviceUser } = site.layout;
+        const paths = (0,cluster_places/* tlsFilePaths */.kT)(site.layout);
+        const { certificatePem, privateKeyPem } = await materials.certificateFor(member);
+        // Key and certificate go in one call: etcd reads both at each handshake, and they must match.
+        await (0,files/* putFiles */.po)(site, [
+            { path: paths.ca, mode: '644', owner: 'root', group: 'root', content: desired.certificates.caPem },
+            { path: paths.serverKey, mode: '600', owner: serviceUser, group: '', content: privateKeyPem() },
+            { path: paths.serverCertificate, mode: '644', owner: 'root', group: 'root', content: certificatePem },
+        ]);
+    }),
+    'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
+        const path = (0,cluster_places/* unitPath */._c)(site.layout);
+        const content = unit().firstStart ?? unit().settled;
+        await (0,files/* putFiles */.po)(site, [{ path, mode: '644', owner: 'root', group: 'root', content }]);
+    }),
+};
+
+// EXTERNAL MODULE: ./src/cluster/data/restore-record.ts
+var restore_record = __webpack_require__(71959);
+// EXTERNAL MODULE: ./src/host/stored-snapshots.ts
+var stored_snapshots = __webpack_require__(219);
+// EXTERNAL MODULE: ./src/plan/restore/cancel.ts
+var cancel = __webpack_require__(41826);
+// EXTERNAL MODULE: ./src/observe/ask.ts
+var ask = __webpack_require__(33309);
+// EXTERNAL MODULE: ./src/plan/recovery/stopped.ts
+var stopped = __webpack_require__(1666);
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __webpack_require__(77030);
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __webpack_require__(58500);
+// EXTERNAL MODULE: ./src/etcd/api/replies.ts
+var replies = __webpack_require__(43941);
+// EXTERNAL MODULE: ./src/observe/loopback.ts
+var loopback = __webpack_require__(34567);
+;// CONCATENATED MODULE: ./src/apply/ask-member.ts
+/**
+ * The individual queries that make up the engine's observation of a member. Each uses the fastest method that
+ * works.
+ */
+
+
+
+
+
+
+
+
+
+
+
+const NO_SESSION = 'there is no SSH connection to its host';
+/** A timer that does not keep the process alive. */
+const UNREF = { ref: false };
+/** Time limits: for etcdctl's request, for its process, and for any answer during an observation. */
+const COMMAND_MS = 2000;
+const PROCESS_MS = 3000;
+const ANSWER_MS = 3500;
+/** A member that has taken this long to answer is not asked again in the same observation. */
+const ask_member_SLOW_MS = 1500;
+/** The time within which a member that serves usually answers. */
+const QUICK_MS = 500;
+const readServiceState = ({ siteOf }, { name }) => {
+    const site = siteOf(name);
+    return answerInTime(site &&
+        (0,roll/* memberState */.m)(site, ANSWER_MS).then((value) => ({
+            ok: true,
+            value,
+        })));
+};
+/** Returns undefined if the metrics are not available. */
+const readMetrics = async (hosts, member) => {
+    const ask = metricsClientFor(hosts, member);
+    return ask && (0,loopback/* readMetricsPort */.V_)(ask, COMMAND_MS);
+};
+/** Returns undefined if there is no session to the member's host. */
+const metricsClientFor = ({ siteOf, loopbackOf }, { name }) => {
+    const site = siteOf(name);
+    return site && (loopbackOf?.(name) ?? (0,loopback/* askLoopback */.Z1)(site));
+};
+/**
+ * Checks whether a member serves linearizable reads. A learner never does, and a request to it may hang until
+ * its timeout (etcd server/etcdserver/api/v3rpc/interceptor.go). So a status that shows a learner ends the
+ * check at once.
+ */
+const checkReady = (hosts, member, status) => {
+    const isLearner = status.then((reported) => reported.ok && reported.value.isLearner);
+    const ready = servesReads(hosts, member, isLearner);
+    return Promise.race([ready, isLearner.then((is) => (is ? false : ready))]);
+};
+/**
+ * Checks whether a member serves linearizable reads. Asks its metrics port. Without a verdict, asks etcdctl,
+ * unless the member is a learner or its port is closed. Without a session, asks from other hosts.
+ */
+const servesReads = async (hosts, member, isLearner) => {
+    const site = hosts.siteOf(member.name);
+    const ask = metricsClientFor(hosts, member);
+    if (!site || !ask) {
+        const health = await askFromOtherHosts(hosts, member, api_etcdctl/* endpointHealth */.ck, (result) => (0,replies/* healthAnswer */.FY)(result, member.clientUrl));
+        return health.ok && readSucceeded(health.value);
+    }
+    const ready = await (0,loopback/* isReady */.i_)(ask, COMMAND_MS);
+    if (ready !== undefined)
+        return ready;
+    if (await Promise.race([nobodyListens(site, member), (0,promises_.setTimeout)(COMMAND_MS, false, UNREF)]))
+        return false;
+    if (await Promise.race([isLearner, (0,promises_.setTimeout)(QUICK_MS, false, UNREF)]))
+        return false;
+    const health = await answerInTime(runEtcdctlFrom(hosts, member, member, api_etcdctl/* endpointHealth */.ck, (result) => (0,replies/* healthAnswer */.FY)(result, member.clientUrl)));
+    return health.ok && readSucceeded(health.value);
+};
+/**
+ * Checks whether the test read of `etcdctl endpoint health` succeeded. An alarm counts as success: the
+ * command checks alarms only after its read (etcdctl/ctlv3/command/ep_command.go), and the engine checks them
+ * separately.
+ */
+const readSucceeded = ({ healthy, error }) => healthy || error.startsWith('Active Alarm');
+/** Runs etcdctl against a member that has no session, from one other host after another until it answers. */
+const askFromOtherHosts = async (hosts, member, command, read) => {
+    const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name));
+    let answer = { ok: false, reason: NO_SESSION };
+    for (const other of others) {
+        answer = await answerInTime(runEtcdctlFrom(hosts, other, member, command, read));
+        if (answer.ok)
+            return answer;
+    }
+    return answer;
+};
+const readStatus = (hosts, member) => gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member));
+/** `quick` is the answer of etcd's HTTP gateway. */
+const gatewayOrEtcdctl = async (quick, byEtcdctl) => {
+    const answer = await answerInTime(quick);
+    return answer.ok ? answer : byEtcdctl();
+};
+/**
+ * Reads a member's status with etcdctl on its host, and elsewhere if that host could not ask.
+ * A closed port fails at once, because etcdctl would wait for its whole timeout.
+ */
+const statusByEtcdctl = async (hosts, member) => {
+    const site = hosts.siteOf(member.name);
+    if (!site) {
+        return askFromOtherHosts(hosts, member, api_etcdctl/* endpointStatus */.WR, (result) => (0,replies/* statusAnswer */.p6)(result, member.clientUrl));
+    }
+    const isClosed = await Promise.race([nobodyListens(site, member), (0,promises_.setTimeout)(COMMAND_MS, undefined, UNREF)]);
+    if (isClosed)
+        return { ok: false, reason: `nothing listens on ${member.clientUrl}` };
+    const ask = (from) => answerInTime(runEtcdctlFrom(hosts, from, member, api_etcdctl/* endpointStatus */.WR, (result) => (0,replies/* statusAnswer */.p6)(result, member.clientUrl)));
+    const { members } = hosts;
+    const index = members.indexOf(member);
+    const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) => hosts.siteOf(name));
+    // A stalled host would cost a further timeout, and an observation must end well before a rollback timer
+    // fires.
+    if (isClosed === undefined && other)
+        return ask(other);
+    const own = await ask(member);
+    // A timeout without a connection error means that the member is slow, whoever asks.
+    if (own.ok || /deadline exceeded\)?$/.test(own.reason))
+        return own;
+    const second = other && (await ask(other));
+    return second?.ok ? second : own;
+};
+/** Checks whether a member's client port refuses connections. False if unknown, as for a host name. */
+const nobodyListens = async (site, { address, clientUrl }) => {
+    // sshd would resolve a name while everything else on the connection waits.
+    if ((0,external_node_net_.isIP)(address) === 0)
+        return false;
+    try {
+        const stream = await site.openTcp(address, (0,cluster_member/* portOf */.HM)(clientUrl), ANSWER_MS);
+        stream.destroy();
+        return false;
+    }
+    catch (error) {
+        return error instanceof port/* OpenFailure */.B && error.kind === 'refused';
+    }
+};
+/**
+ * Reads the member list from the first member that is ready. Asks the next one if that fails or the list has
+ * a member without client URLs, and in the end returns the most complete list, if any.
+ */
+const readMemberList = async (hosts, readiness) => {
+    const asked = new Set();
+    const lists = [];
+    for (;;) {
+        const found = await Promise.any(hosts.members.map(async (member, index) => {
+            if (asked.has(member) || !(await readiness[index]))
+                throw new Error('not that one');
+            return member;
+        })).catch(() => undefined);
+        if (!found)
+            return (0,raft_members/* mostCompleteList */.ds)(lists);
+        asked.add(found);
+        const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () => answerInTime(runEtcdctlFrom(hosts, found, found, api_etcdctl/* memberList */.JD, (result) => (0,replies/* toAnswer */.Gl)(result, replies/* parseMemberList */.Gv))));
+        // If a member seems never to have started, another member's list may be more complete.
+        if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
+            return listed.value;
+        if (listed.ok)
+            lists.push(listed.value);
+    }
+};
+/** Returns undefined if there is no session to the host of `from`. */
+const runEtcdctlFrom = ({ siteOf }, from, to, command, read) => {
+    const site = siteOf(from.name);
+    const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS });
+    return site && (0,etcdctl/* etcdctlOn */.z$)(site)(argv, PROCESS_MS).then(read);
+};
+/** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
+const answerInTime = async (work) => {
+    if (!work)
+        return { ok: false, reason: NO_SESSION };
+    const late = (0,promises_.setTimeout)(ANSWER_MS, { ok: false, reason: 'its host does not answer' }, UNREF);
+    try {
+        return await Promise.race([work, late]);
+    }
+    catch (error) {
+        return { ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) };
+    }
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/start.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+const start_POLL_INTERVAL_MS = 200;
+const start_ANSWER_MS = 3000;
+const KEEP_RUNNING = 'the members that were started keep running';
+/**
+ * Starts stopped members together, because none is ready without a quorum, and waits until they serve. A
+ * member that does not serve is only a warning if the others have a quorum: the next plan repairs it. Throws
+ * Failure if there is no quorum in the end. Nothing is stopped again.
+ */
+const startStoppedMembers = async (items, context) => {
+    const { observed, say, signal } = context;
+    // They start with the units that they have, whatever ports the inputs ask for.
+    const starting = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => ({
+        ...host,
+        member: (0,settings_settings/* atAddressIn */.nK)((0,settings_settings/* unitSettings */.Ys)((0,state_hosts/* hostOf */.w)(observed, host.member)), host.member),
+    }));
+    say(`starting ${(0,apply_context/* namesOfHosts */.Z2)(starting)}`);
+    const refused = new Map();
+    const inTurn = newStartQueue(context);
+    await Promise.all(starting.map(async (host) => {
+        try {
+            await inTurn(host.site, () => (0,service/* startStopped */.IJ)(host.site));
+            void context.audit(host, 'started, because it was stopped');
+        }
+        catch (error) {
+            signal.throwIfAborted();
+            refused.set(host, (0,src_failure/* errorSentence */.O8)(error));
+        }
+    }));
+    const { serving, others } = await waitUntilServing(context, starting, refused);
+    say(`${(0,apply_context/* namesOfHosts */.Z2)(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`);
+    for (const { member } of others)
+        context.warn(`${member.name}: etcd was started and does not serve; the cluster has a quorum without it`);
+};
+/**
+ * Waits until the started members serve, and returns which do. `refused` holds the errors of failed start
+ * commands. Throws Failure if too many have exited for a quorum, or if none serves in time.
+ */
+const waitUntilServing = async (context, starting, refused) => {
+    const { desired, observed, live, signal, startedAt } = context;
+    // If the cluster has a quorum, what comes next needs every one of these.
+    const { quorum, waiting: before } = (0,stopped/* quorumShortfall */.nK)(desired, observed, startedAt) ?? {
+        quorum: starting.length,
+        waiting: 0,
+    };
+    const observe = async () => {
+        const members = await Promise.all(starting.map((host) => readStartState(host, refused.get(host))));
+        const ended = members.filter(({ is }) => is === 'ended');
+        if (before + members.length - ended.length < quorum)
+            throw startFailure(ended, observed.cluster !== undefined);
+        const running = members.filter(({ is }) => is !== 'ended').map(({ host }) => host);
+        const isReady = members.every(({ is }) => is !== 'waiting');
+        return { running, serving: isReady ? await servingHosts(context, running) : undefined };
+    };
+    const last = await (0,poll/* pollUntil */.g)(observe, ({ running, serving }) => running.length > 0 && serving?.length === running.length, {
+        timeoutMs: timeToJoin(context),
+        everyMs: start_POLL_INTERVAL_MS,
+        signal,
+        onWaiting: ({ running, serving }) => live.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(running.filter((host) => !serving?.includes(host)))} to serve`),
+    });
+    const serving = last.serving ?? (await servingHosts(context, last.running));
+    if (serving.length === 0)
+        throw noQuorumFailure(context, last.running);
+    return { serving, others: starting.filter((host) => !serving.includes(host)) };
+};
+/** `refused` is the error of the member's start command, if that failed. */
+const readStartState = async (host, refused) => {
+    if (refused !== undefined)
+        return { host, is: 'ended', why: refused };
+    const state = await (0,service/* serviceState */.Lj)(host.site);
+    const { activeState, subState, result } = state;
+    return hasEnded(state)
+        ? { host, is: 'ended', why: `systemd reports ${activeState}/${subState}, result ${result || 'unknown'}` }
+        : { host, is: activeState === 'active' ? 'active' : 'waiting', why: '' };
+};
+const hasEnded = ({ activeState, subState }) => activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart');
+/**
+ * Returns the hosts whose member serves a read, which verifies that there is a quorum; not every unit reports
+ * readiness. An alarm does not matter. A host with this action's unit and no etcdctl counts without being
+ * asked, because that unit is active only with a quorum.
+ */
+const servingHosts = async ({ observed, hosts: all }, hosts) => {
+    const serve = await Promise.all(hosts.map(async ({ member, site }) => {
+        const { binaries, adopted } = (0,state_hosts/* hostOf */.w)(observed, member);
+        // Our unit is active only with a quorum, and the next step installs the tool.
+        if (!binaries.etcdctl && !adopted)
+            return true;
+        const asker = binaries.etcdctl
+            ? site
+            : (all.find((host) => (0,state_hosts/* hostOf */.w)(observed, host.member).binaries.etcdctl)?.site ?? site);
+        const access = { endpoint: member.clientUrl, commandTimeoutMs: start_ANSWER_MS };
+        const answer = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(asker), access }, ask/* HEALTH */.Pg);
+        return answer.ok && readSucceeded(answer.value);
+    }));
+    return hosts.filter((_, index) => serve[index]);
+};
+const startFailure = (ended, hasQuorum) => new src_failure/* Failure */.HR({
+    what: `etcd did not start, and the ${hasQuorum ? 'run cannot continue' : 'cluster cannot serve'} without it`,
+    where: (0,apply_context/* namesOfHosts */.Z2)(ended.map(({ host }) => host)),
+    why: ended[0]?.why,
+    state: KEEP_RUNNING,
+    ...thenRunAgain({
+        next: `read the last lines of its journal in the log (journalctl -u ${ended[0]?.host.site.layout.serviceName}) and fix the reported error`,
+    }),
+    member: ended[0]?.host.member.name,
+});
+const noQuorumFailure = (context, hosts) => new src_failure/* Failure */.HR({
+    what: `etcd was started but does not serve after ${(0,format/* formatDuration */.a3)(timeToJoin(context))} (health-timeout)`,
+    where: (0,apply_context/* namesOfHosts */.Z2)(hosts),
+    state: KEEP_RUNNING,
+    ...thenRunAgain({
+        next: `read the last lines of the journal in the log (journalctl -u ${hosts[0]?.site.layout.serviceName}), and check that the peer port is open between the hosts`,
+    }),
+    member: hosts[0]?.member.name,
+});
+
+;// CONCATENATED MODULE: ./src/apply/stages/cancel-restore.ts
+/*
+ * Cancels a restore that an earlier run has left uncommitted. The records are removed last, so a run that
+ * dies in between leaves the same work to the next one.
+ */
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Cancels a restore that an earlier run has left uncommitted: puts the old cluster back, and runs
+ * `after-member` for all members. Throws Failure, also if a host has committed the restore since the plan.
+ */
+const cancelRestore = async (items, context) => {
+    const hosts = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => {
+        const observed = (0,state_hosts/* hostOf */.w)(context.observed, host.member);
+        const former = observed.unfinishedRestore ?? { suffix: '', wasRunning: false };
+        return {
+            ...host,
+            site: {
+                ...host.site,
+                layout: (0,cancel/* layoutOfRestore */.y)(context.desired, context.observed, observed) ?? host.site.layout,
+            },
+            former,
+        };
+    });
+    await Promise.all(hosts.map((host) => mustNotBeCommitted(context, host)));
+    await putOldClusterBack(context, hosts).catch((error) => {
+        if (!(error instanceof src_failure/* Failure */.HR))
+            throw error;
+        throw error.withFacts({
+            state: 'the restore is not cancelled on all hosts yet, and nothing of it is committed',
+            ...((0,src_failure/* stepIn */.eC)(error.facts) ?? {
+                next: 'run deploy with cancel-restore: true again, which continues from here',
+                nextRun: (0,src_failure/* runOf */.ng)('deploy', { 'cancel-restore': 'true' }),
+            }),
+        });
+    });
+};
+/**
+ * Throws Failure if a host has committed the restore since the plan was made. Before it reads the host's
+ * record of the restore, it waits for any script that a dead run has left running.
+ */
+const mustNotBeCommitted = async ({ unchangedState }, host) => {
+    const { record } = await (0,restore/* readRestoreTraces */.Zb)(host.site);
+    if (!(0,restore_record/* isRestoreUnfinished */.sz)(record) || record?.phase === 'begun')
+        return;
+    throw new src_failure/* Failure */.HR({
+        what: 'the restore cannot be cancelled',
+        where: host.member.name,
+        why: 'this host has committed it since the plan was made',
+        state: unchangedState,
+        next: restore_record/* FINISH_COMMITTED_RESTORE */.Cp.next,
+        advice: [restore_record/* FINISH_COMMITTED_RESTORE */.Cp.advice],
+        kinds: ['restore-committed'],
+    });
+};
+/**
+ * Puts the old data back on `hosts`, and starts the members that were running. Then, on every host,
+ * unprotects the snapshots and runs `after-member`, whose failure only warns. Removes the restore's records
+ * last. Throws Failure.
+ */
+const putOldClusterBack = async (context, hosts) => {
+    const { desired, signal, warn } = context;
+    const inTurn = newStartQueue(context);
+    await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => {
+        await inTurn(host.site, () => (0,restore/* putOldDataBack */.ag)(host.site, host.former, { keepsRecord: true }));
+        void context.audit(host, 'cancelled an unfinished restore');
+    }), { signal });
+    await letOldMembersServe(context, hosts.filter(({ former }) => former.wasRunning));
+    for (const { member, site } of context.hosts) {
+        await (0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir);
+        await context.restoreHook('after', member).catch((reason) => {
+            signal.throwIfAborted();
+            warn(`after-member did not complete for ${member.name}: ${(0,src_failure/* errorSentence */.O8)(reason)}`);
+        });
+    }
+    await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => void (await (0,restore/* putOldDataBack */.ag)(host.site, { ...host.former, wasRunning: false }))), { signal });
+};
+const cancel_restore_POLL_INTERVAL_MS = 200;
+/**
+ * Waits, up to a time limit, until each restarted member of the old cluster serves or has exited. A member
+ * that does not serve is no failure: it may have been broken before the restore, and the next plan deals with
+ * it.
+ */
+const letOldMembersServe = async (context, started) => {
+    const isSettled = async (host) => {
+        const { activeState, subState } = await (0,service/* serviceState */.Lj)(host.site);
+        if (activeState === 'activating')
+            return subState.startsWith('auto-restart');
+        if (activeState !== 'active')
+            return true;
+        return (await servingHosts(context, [{ ...host, member: host.currentMember }])).length > 0;
+    };
+    await (0,poll/* pollEach */.j)(started, isSettled, {
+        timeoutMs: timeToJoin(context),
+        everyMs: cancel_restore_POLL_INTERVAL_MS,
+        signal: context.signal,
+        onWaiting: (waiting) => context.live.set(`waiting for ${(0,apply_context/* namesOfHosts */.Z2)(waiting)} to serve`),
+    });
+};
+
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
+;// CONCATENATED MODULE: ./src/engine/engine.ts
+
+
+
+
+
+
+
+
+
+const ROLL_RULES = { judgeMember: judgeMember, judgeCluster: judgeCluster, nextMember: nextMember };
+/**
+ * Wraps a procedure as an `Engine`: creates the state, makes the first observation, and ends the last phase.
+ */
+const defineEngine = (procedure) => async (task, policy, driver, signal, rules = ROLL_RULES, listener = {}) => {
+    const work = createState(task, policy, driver, signal, rules, listener);
+    try {
+        await identifyMembers(work);
+        const result = await procedure(work);
+        endPhase(work, true);
+        return result;
+    }
+    catch (error) {
+        endPhase(work, false);
+        throw error;
+    }
+};
+/**
+ * Records the member IDs, which later observations must match, and transfers leadership away from a member
+ * with an outdated member list. Waits for the member list only if the plan saw a quorum, and continues if no
+ * member returns it. Throws RollFailure if no observation succeeds, if leadership cannot be transferred, or
+ * if the run is cancelled.
+ */
+const identifyMembers = async (work) => {
+    const { driver, policy, task, ids } = work;
+    enterPhase(work, '', 'look');
+    const recordIds = (view) => {
+        for (const { name } of task.members) {
+            const id = findMemberId(view, name);
+            if (id !== undefined)
+                ids.set(name, id);
+        }
+        return view.listed ? PASSED : notYet('no healthy member returned the member list');
+    };
+    // Without a quorum at planning time there is no point in waiting: only this change can restore it.
+    const wait = task.clusterId === '' ? 0 : policy.timeoutMs;
+    const { verdict, view, cancelled } = await waitFor(work, recordIds, { until: driver.now() + wait });
+    if (cancelled)
+        throw cancelledBefore(work, wordsForTask(task).began);
+    if (view)
+        await moveLeadershipIfOutdated(work, view);
+    if (!verdict.ok && !view)
+        throw rollFailure(work, { what: wordsForTask(task).cannot, why: verdict.reason });
+};
+/**
+ * Waits until all members but `except` are healthy and, with `soak`, have stayed so. Otherwise throws
+ * RollFailure with the message `what`.
+ */
+const waitForCluster = async (work, except, what, soak = true) => {
+    const { driver, policy } = work;
+    enterPhase(work, '', 'whole cluster');
+    const until = driver.now() + policy.timeoutMs + policy.soakMs;
+    const wait = soak ? { until, steadyMs: policy.soakMs } : { until };
+    const { verdict, cancelled } = await waitFor(work, judgeAllExcept(work, except), wait);
+    if (cancelled)
+        throw cancelledBefore(work, 'the health check of the whole cluster had finished');
+    if (verdict.ok)
+        return;
+    throw rollFailure(work, { what, ...refusalFacts(verdict) });
+};
+const HASH_ATTEMPTS = 4;
+/**
+ * Compares the HashKV of all members at one revision, with retries. Returns true if they match, and otherwise
+ * throws RollFailure. Unless `compare` is `always`, returns false without comparing if a member is unhealthy
+ * and the remaining changes may still repair it.
+ */
+const requireSameData = async (work, when, compare = 'if all are healthy') => {
+    const { driver, policy } = work;
+    enterPhase(work, '', 'compare data');
+    let why = '';
+    let step;
+    for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
+        if (work.signal.aborted)
+            throw cancelledBefore(work, `the data was compared ${when}`);
+        if (attempt > 0)
+            await driver.sleep(policy.pollMs * attempt, work.signal);
+        try {
+            const { view } = await observe(work);
+            const sick = unhealthyMembers(work, view, undefined);
+            if (sick.length > 0 && remainingMembers(work).length > 0 && compare !== 'always') {
+                driver.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`);
+                return false;
+            }
+            const pace = (0,divergence/* hashPaceFor */.FG)(view.members.flatMap(({ status }) => status ?? []));
+            const hashes = await callKeepingCachedView(work, () => driver.hashKv(newestRevision(view), pace));
+            const verdict = judgeSameData(hashes, view);
+            if (verdict.ok)
+                return true;
+            why = describeRefusal(verdict);
+            if (verdict.final) {
+                step = divergence/* DIVERGED_STEP */.oJ;
+                break;
+            }
+        }
+        catch (error) {
+            why = (0,src_failure/* errorClause */.Y7)(error);
+        }
+    }
+    throw rollFailure(work, {
+        what: `could not verify that the members have the same data ${when}`,
+        why,
+        ...step,
+    });
+};
+/**
+ * Like `oneByOne`, but compares the members' data first, or else as soon as all are healthy. Only a repair
+ * goes ahead without that, and the listener is told. Throws RollFailure.
+ */
+const oneByOneWithSameData = async (work, when, act) => {
+    let compared = await requireSameData(work, when);
+    await oneByOne(work, async (turn) => {
+        const { member, sick, whySick } = turn;
+        const order = `${member} goes first, whatever the plan's order, because it is unhealthy (${whySick})`;
+        if (sick.length === 0)
+            compared ||= await requireSameData(work, `before ${member} was touched`, 'always');
+        else if (compared)
+            work.driver.say(order);
+        else
+            work.listener.leftOut?.(`the members' data was not compared before the restart of ${member}: ${order}`);
+        await act(turn);
+        // A member that was down may come back with different data.
+        if (sick.length > 0)
+            compared = false;
+    });
+};
+
+;// CONCATENATED MODULE: ./src/engine/swap.ts
+// The steps that a roll and a renewal share: start the revert timer, swap the files, and confirm them. What
+// happens between the swap and the confirmation is their own.
+
+
+
+
+
+
+/**
+ * Extra time on the rollback timer beyond the health timeout and the soak time, for slow connections and
+ * observations.
+ */
+const SLACK_MS = 60_000;
+const FILES_WORDS = {
+    why: (cause) => causeFacts(cause).why,
+    notSwapped: 'its new files could not be put in place',
+    tooLate: 'its host rolled it back before it could be confirmed',
+    notConfirmed: 'it became healthy but could not be confirmed',
+    timerActs: (leftMs) => `rolls it back automatically ${leftMs > 0 ? `within ${(0,format/* formatDuration */.a3)(leftMs)}` : 'now'}`,
+};
+const CERTIFICATE_WORDS = {
+    why: src_failure/* errorClause */.Y7,
+    notSwapped: 'its new certificate could not be put in place',
+    tooLate: 'its host rolled back its certificate before the new one could be confirmed',
+    notConfirmed: 'its new certificate is served but could not be confirmed',
+    timerActs: () => 'rolls back to the old certificate automatically',
+};
+const swapWords = ({ task }) => (task.act === 'renew' ? CERTIFICATE_WORDS : FILES_WORDS);
+/**
+ * Starts the member's revert timer, calls `beforeSwap`, and puts the staged files in place. After a cancel it
+ * skips what is left, and the caller must revert. On a failure it reverts the member and throws RollFailure.
+ */
+const armAndSwap = async (work, member, view, beforeSwap) => {
+    const { driver, policy } = work;
+    const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000);
+    const pending = {
+        member,
+        version: findMember(view, member)?.status?.version,
+        armedUntil: driver.now() + seconds * 1000,
+    };
+    pending.pid = await stepOrRevert(work, pending, {
+        phase: 'arm',
+        what: 'the rollback timer on its host could not be started',
+        call: () => driver.arm(member, seconds),
+    });
+    if (work.cancelledAt === undefined)
+        await beforeSwap?.(pending);
+    if (work.cancelledAt !== undefined)
+        return pending;
+    await stepOrRevert(work, pending, {
+        phase: 'swap',
+        what: swapWords(work).notSwapped,
+        call: () => driver.swap(member),
+    });
+    return pending;
+};
+/**
+ * Runs one step of a member's change and returns its result. A failed step may still have taken effect, so
+ * this then reverts the member and throws RollFailure.
+ */
+const stepOrRevert = async (work, pending, { phase, what, call, started = false }) => {
+    enterPhase(work, pending.member, phase);
+    try {
+        return await call();
+    }
+    catch (cause) {
+        throw await revertAndExplain(work, pending, { what, why: swapWords(work).why(cause), cause, started });
+    }
+};
+/**
+ * Makes a member's new files final: stops the revert timer and writes the text `done` to the host's journal.
+ * Throws RollFailure if the timer has fired already or the host does not respond.
+ */
+const confirmSwap = async (work, pending, done) => {
+    const { member, armedUntil } = pending;
+    const words = swapWords(work);
+    enterPhase(work, member, 'confirm');
+    const outcome = await sendConfirmation(work, pending, done);
+    if (outcome === 'confirmed')
+        return;
+    if (outcome === 'reverted') {
+        const state = await awaitAndDescribeRevert(work, pending);
+        throw rollFailure(work, { what: words.tooLate, member, inHand: true, reverted: true, state });
+    }
+    throw rollFailure(work, {
+        what: words.notConfirmed,
+        member,
+        inHand: true,
+        why: 'its host did not answer',
+        state: `unless the confirmation reached it, its host ${words.timerActs(armedUntil - work.driver.now())}`,
+    });
+};
+
+;// CONCATENATED MODULE: ./src/engine/renew.ts
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Chooses the next member to get a new certificate. Members whose certificate the others reject come first:
+ * they are down already. Then comes a single unhealthy member, then followers in the order of `hosts`, and
+ * the leader last. These are blocked while another voter is unhealthy.
+ */
+const nextRenewal = (view, task, done, sick) => {
+    const waiting = task.members.filter(({ name, roll }) => roll && !done.includes(name));
+    if (waiting.length === 0)
+        return { kind: 'finished' };
+    const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name));
+    if (cutOff)
+        return { kind: 'next', member: cutOff.name };
+    const other = sick.find(({ member }) => sick.length > 1 || !waiting.some(({ name }) => name === member));
+    if (other)
+        return { kind: 'blocked', ...other };
+    const repair = waiting.find(({ name }) => name === sick[0]?.member);
+    if (repair)
+        return { kind: 'next', member: repair.name };
+    const leader = findLeader(view)?.name;
+    const next = waiting.find(({ name }) => name !== leader) ?? waiting[0];
+    return { kind: 'next', member: next.name };
+};
+/** etcd reads the certificate at each handshake, so one that is rejected for this long stays rejected. */
+const VERIFY_MS = 10_000;
+/**
+ * After the health gate, replaces one member's key and certificate under its host's revert timer, and
+ * confirms them once they work on new connections. Starts etcd only if it is not running. On a failure,
+ * restores the old pair and throws RollFailure.
+ */
+const renewMember = async (work, turn, prove) => {
+    const { member } = turn;
+    const { driver } = work;
+    const view = await gateBeforeRenewal(work, turn);
+    const pending = await armAndSwap(work, member, view);
+    if (work.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
+        const call = () => driver.restart(member);
+        await stepOrRevert(work, pending, { phase: 'restart', what: 'it could not be started', call });
+    }
+    if (work.cancelledAt !== undefined) {
+        const what = 'the run was cancelled before it was confirmed';
+        throw await revertAndExplain(work, pending, { what, started: false });
+    }
+    await verifyOrRollBack(work, turn, pending, prove);
+    if (!wasCutOff(work, member))
+        await soakOrRevert(work, turn, pending, view);
+    await confirmSwap(work, pending, 'certificate renewed, without a restart');
+    work.rolled.push(member);
+    endPhase(work, true);
+};
+const wasCutOff = ({ task }, member) => task.members.some(({ name, cutOff }) => name === member && cutOff === true);
+/**
+ * Waits until the cluster is healthy, apart from the members in `sick`, and returns that view, or throws
+ * RollFailure. Skips the check if the others reject this member's old certificate: the member is down
+ * already.
+ */
+const gateBeforeRenewal = async (work, { member, sick }) => {
+    enterPhase(work, member, 'gate');
+    const until = work.driver.now() + work.policy.timeoutMs;
+    const judge = wasCutOff(work, member) ? () => ({ ok: true }) : judgeAllExcept(work, sick);
+    const { verdict, view, cancelled } = await waitFor(work, judge, { until, closely: [member] });
+    if (cancelled)
+        throw cancelledBefore(work, `${member} was touched`);
+    if (verdict.ok && view)
+        return view;
+    throw rollFailure(work, {
+        what: `the cluster is not healthy, so the certificate of ${member} was not replaced`,
+        ...refusalFacts(verdict),
+    });
+};
+const verifyOrRollBack = async (work, turn, pending, prove) => {
+    enterPhase(work, turn.member, 'prove');
+    const failed = await verifyWithRetries(work, turn, pending, prove);
+    if (failed === undefined)
+        return;
+    throw await revertAndExplain(work, pending, {
+        what: hadNoHandshake(failed.error)
+            ? 'its new certificate could not be checked'
+            : 'its new certificate is rejected',
+        why: (0,src_failure/* errorClause */.Y7)(failed.error),
+        started: false,
+    });
+};
+/** The errors of sshd and the kernel for connections that fail before any certificate is shown. */
+const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachable|timed out/i;
+const hadNoHandshake = (error) => (0,src_failure/* errorChain */.eB)(error).some((one) => one instanceof src_failure/* NoAnswer */.W_) || NO_HANDSHAKE.test((0,src_failure/* errorClause */.Y7)(error));
+/**
+ * Verifies a member's new certificate on new connections. Retries for a limited time, because connections
+ * also fail for other reasons. Returns the last error, or undefined on success.
+ */
+const verifyWithRetries = async (work, { member, sick }, pending, prove) => {
+    const { driver, policy, task } = work;
+    const timeoutMs = wasCutOff(work, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs);
+    const until = Math.min(driver.now() + timeoutMs, pending.armedUntil - RESERVE_MS);
+    const beside = task.members
+        .map(({ name }) => name)
+        .filter((name) => name !== member && (work.rolled.includes(name) || !isUnfitAsPeer(work, sick, name)));
+    for (;;) {
+        try {
+            await prove(member, { beside, serves: task.clusterId !== '' });
+            return undefined;
+        }
+        catch (error) {
+            if (work.cancelledAt !== undefined || driver.now() + policy.pollMs > until)
+                return { error };
+        }
+        await driver.sleep(policy.pollMs, work.signal);
+    }
+};
+/**
+ * A member cannot verify another member's certificate if it is unhealthy or its own certificate is rejected.
+ */
+const isUnfitAsPeer = (work, sick, name) => wasCutOff(work, name) || sick.includes(name);
+/**
+ * Waits until the renewed member and all others outside `sick` have stayed healthy for the soak time.
+ * Otherwise restores the old key and certificate, and throws RollFailure.
+ */
+const soakOrRevert = async (work, { member, sick }, pending, before) => {
+    const { driver, policy } = work;
+    const seen = findMember(before, member);
+    const process = seen && seen.mainPid !== 0 ? { pid: seen.mainPid, restarts: seen.restarts } : undefined;
+    enterPhase(work, member, 'soak');
+    const itself = steadyMemberCheck(work, { ...memberRequirements(work, member), process }, sick);
+    const others = judgeAllExcept(work, [member, ...sick]);
+    const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS);
+    const { verdict, view, cancelled } = await waitFor(work, (latest, index) => {
+        const verdict = itself(latest, index);
+        return verdict.ok ? others(latest, index) : verdict;
+    }, { until, steadyMs: policy.soakMs, closely: [member], onCancel: 'finish' });
+    if (verdict.ok)
+        return;
+    throw await revertAndExplain(work, pending, {
+        what: cancelled
+            ? 'the run was cancelled before it was confirmed'
+            : 'it did not stay healthy with its new certificate',
+        ...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
+        seen: view,
+        started: false,
+    });
+};
+/** Neither an alarm nor a full database may block the renewal of a certificate. */
+const ignoringAlarmsAndSize = (view) => ({
+    ...view,
+    alarms: [],
+    members: view.members.map((member) => member.status ? { ...member, status: { ...member.status, dbSize: 0 } } : member),
+});
+const RENEW_RULES = {
+    judgeMember: (view, want) => judgeMember(ignoringAlarmsAndSize(view), want),
+    judgeCluster: (view, want) => judgeCluster(ignoringAlarmsAndSize(view), want),
+    nextMember: nextRenewal,
+};
+/**
+ * Returns the engine that settles an earlier run's unconfirmed changes, then replaces certificates one member
+ * at a time, without restarts. Each is confirmed or reverted after `prove` has tried it on new connections.
+ * Rejected certificates come first and need no healthy cluster. Needs `RENEW_RULES`; throws RollFailure.
+ */
+const createRenewalEngine = (prove) => defineEngine(async (work) => {
+    await settleUnconfirmedMembers(work, 'continue');
+    await oneByOne(work, (turn) => renewMember(work, turn, prove));
+    await verifyAfterRenewal(work);
+    return successResult(work);
+});
+/**
+ * If there was no quorum before the renewal, an unhealthy cluster is only logged, because the caller observes
+ * the hosts and plans again.
+ */
+const verifyAfterRenewal = async (work) => {
+    const { driver, policy, task } = work;
+    if (work.rolled.length === 0)
+        return;
+    enterPhase(work, '', 'whole cluster');
+    const { verdict, cancelled } = await waitFor(work, (view, index) => judgeRenewed(work, view, index), {
+        until: driver.now() + policy.timeoutMs,
+    });
+    if (cancelled)
+        throw cancelledBefore(work, 'the health check of the whole cluster had finished');
+    if (verdict.ok)
+        return;
+    if (task.clusterId === '')
+        return driver.say(`the new certificates are served, but ${describeRefusal(verdict)}`);
+    throw rollFailure(work, {
+        what: 'the new certificates are served, but the cluster is not healthy',
+        ...refusalFacts(verdict),
+    });
+};
+/**
+ * Checks the health of the whole cluster after a renewal. If a rejected certificate was replaced, checks only
+ * the renewed members: later stages handle the others.
+ */
+const judgeRenewed = (work, view, index) => {
+    const { task, rules } = work;
+    const repaired = task.members.some(({ name, cutOff }) => cutOff === true && work.rolled.includes(name));
+    if (!repaired)
+        return judgeAllExcept(work, [])(view, index);
+    for (const name of work.rolled) {
+        const clusterId = task.clusterId || (findMember(view, name)?.status?.clusterId ?? '');
+        const verdict = rules.judgeMember(view, { ...memberRequirements(work, name), clusterId });
+        if (!verdict.ok)
+            return verdict;
+    }
+    return PASSED;
+};
+
+;// CONCATENATED MODULE: ./src/engine/members.ts
+
+
+
+
+
+
+
+
+
+/** The pause between attempts, each of which starts several processes on a host. */
+const members_RETRY_MS = 500;
+/**
+ * Repeats a request until it succeeds. Throws RollFailure after the health timeout or a cancel. etcd rejects
+ * membership changes for transient reasons: a member that started less than five seconds ago, or a learner
+ * that has not caught up (server/etcdserver/server.go, AddMember, mayPromote).
+ */
+const retryRequest = async (work, member, { phase, what, state, ask }) => {
+    const { driver, policy, signal } = work;
+    enterPhase(work, member, phase);
+    const until = driver.now() + policy.timeoutMs;
+    for (;;) {
+        try {
+            return await ask();
+        }
+        catch (cause) {
+            if (signal.aborted)
+                throw cancelledBefore(work, `the change of ${member} was complete; ${state}`);
+            if (driver.now() + members_RETRY_MS > until)
+                throw rollFailure(work, { what, member, ...causeFacts(cause), state, cause });
+            await driver.sleep(members_RETRY_MS, signal);
+        }
+    }
+};
+/**
+ * Returns the serving voter through which to change `member` in the member list. Prefers the leader, and
+ * chooses `member` itself only if no other voter serves. Throws Error if no voter serves.
+ */
+const chooseCoordinator = async (work, member) => {
+    const { view } = await observe(work, []);
+    const serving = servingVoters(work, view);
+    const others = serving.filter(({ name }) => name !== member);
+    const leader = findLeader(view)?.name;
+    const through = others.find(({ name }) => name === leader) ?? others[0] ?? serving[0];
+    if (!through)
+        throw new Error('no voting member is healthy');
+    return through.name;
+};
+/** The state that failures report between adding a member and promoting it. */
+const STILL_A_LEARNER = 'it is still a learner without a vote; the next run continues with it';
+/**
+ * A new member asks another one for the member list, and exits if that one has not heard of it yet (etcd
+ * server/etcdserver/api/membership/cluster.go, ValidateClusterAndAssignIDs).
+ */
+const MAX_START_RETRIES = 2;
+/**
+ * Starts a learner unless it runs already, and waits until it has caught up with the leader. Starts it again,
+ * at most twice, if it exits. Throws RollFailure.
+ */
+const startLearnerAndCatchUp = async (work, member, { before, runs }) => {
+    const { driver, policy } = work;
+    for (let again = 0;; again++) {
+        if (!runs || again > 0) {
+            await retryRequest(work, member, {
+                phase: 'start',
+                what: 'it could not be started',
+                state: STILL_A_LEARNER,
+                ask: () => driver.found(member),
+            });
+        }
+        enterPhase(work, member, 'catch up');
+        // Copying takes longer for a larger database.
+        const busyMs = (0,cluster_sizes/* timeForDatabase */.eH)(findLeader(before)?.status?.dbSize ?? 0);
+        const waited = await waitFor(work, judgeLearner(work, member), {
+            until: driver.now() + busyMs + policy.timeoutMs,
+            closely: [member],
+        });
+        if (waited.verdict.ok)
+            return;
+        if (waited.cancelled)
+            throw cancelledBefore(work, `${member} had caught up; ${STILL_A_LEARNER}`);
+        if (hasExited(waited) && again < MAX_START_RETRIES)
+            continue;
+        const why = await whyUnhealthy(work, member, waited.verdict.reason, waited.view);
+        throw rollFailure(work, {
+            what: 'it did not catch up with the others',
+            member,
+            why,
+            shown: true,
+            state: STILL_A_LEARNER,
+        });
+    }
+};
+/**
+ * Throws Error unless the learner is healthy and caught up right now. After its promotion, the quorum may
+ * need its vote.
+ */
+const assertCaughtUp = async (work, member) => {
+    const { view, index } = await observe(work, []);
+    const verdict = judgeLearner(work, member)(view, index);
+    if (!verdict.ok)
+        throw new Error(verdict.reason);
+};
+const hasExited = ({ verdict }) => !verdict.ok && verdict.final && verdict.condition === 'service runs';
+const judgeLearner = (work, member) => (view, index) => acceptsNoLogin(findMember(view, member))
+    ? { ok: true }
+    : work.rules.judgeMember(asVoter(view, member), { ...memberRequirements(work, member), index });
+/**
+ * Checks whether a member serves as a learner, but tells its status only after a login, which no learner
+ * accepts (server/etcdserver/api/v3rpc/interceptor.go). etcd itself promotes none that has not caught up.
+ */
+const acceptsNoLogin = (member) => member?.reason.includes('not supported for learner') === true;
+/** Returns the view with a learner marked as a ready voter, so that the usual member check can pass. */
+const asVoter = (view, name) => ({
+    ...view,
+    members: view.members.map((member) => member.name === name && member.status
+        ? { ...member, ready: true, status: { ...member.status, isLearner: false } }
+        : member),
+});
+/**
+ * Returns the engine that adds members one at a time: each joins as a learner, and is promoted once it has
+ * caught up. `beforePromotion` runs before each attempt to promote and must succeed, so a killed run cannot
+ * skip it. `settle` finishes the host's setup after the promotion, and its failure is only logged. The engine
+ * needs `MEMBER_RULES` and throws RollFailure; a new run continues from there.
+ */
+const createJoinEngine = (settle, beforePromotion) => defineEngine(async (work) => {
+    const { driver } = work;
+    await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, async (_, { member }, view) => {
+        const id = await joinMember(work, member, view, beforePromotion);
+        work.rolled.push(member);
+        const logDeferred = (error) => driver.say(`${member}: left to the next run: ${(0,src_failure/* errorSentence */.O8)(error)}`);
+        await settle(member).catch(logDeferred);
+        await driver.audit(member, `joined the cluster as member ${id}`).catch(logDeferred);
+    }));
+    return successResult(work);
+});
+const joinMember = async (work, member, before, beforePromotion) => {
+    const { driver } = work;
+    const id = await retryRequest(work, member, {
+        phase: 'add',
+        what: 'it could not be added to the member list',
+        state: 'the cluster is unchanged',
+        ask: async () => driver.addLearner(member, await chooseCoordinator(work, member)),
+    });
+    work.ids.set(member, id);
+    // An earlier run may have started it, and it may have copied a lot already.
+    const runs = findMember(before, member)?.status?.memberId === id;
+    await startLearnerAndCatchUp(work, member, { before, runs });
+    await retryRequest(work, member, {
+        phase: 'promote',
+        what: 'it could not be promoted to a voter',
+        state: STILL_A_LEARNER,
+        ask: async () => {
+            await beforePromotion?.(member);
+            const through = await chooseCoordinator(work, member);
+            await assertCaughtUp(work, member);
+            await driver.promote(member, id, through);
+        },
+    });
+    await soakNewVoter(work, member);
+    return id;
+};
+const soakNewVoter = async (work, member) => {
+    const { driver, policy } = work;
+    enterPhase(work, member, 'join');
+    const { verdict, cancelled } = await waitFor(work, steadyMemberCheck(work, memberRequirements(work, member)), {
+        until: driver.now() + policy.timeoutMs + policy.soakMs,
+        steadyMs: policy.soakMs,
+        closely: [member],
+        onCancel: 'finish',
+        onPass: (at) => enterPhase(work, member, 'soak', at),
+    });
+    if (verdict.ok)
+        return;
+    if (cancelled)
+        throw cancelledBefore(work, `${member} was seen to stay healthy; it is a voter now`);
+    throw rollFailure(work, {
+        what: 'it was promoted to a voter but is not healthy',
+        ...refusalFacts(verdict),
+        member,
+        state: 'it remains a member, and the others are unchanged',
+    });
+};
+/**
+ * Returns the engine that calls `move` for one member at a time between health checks. A leader first
+ * transfers leadership. A cluster with one or two voters needs `allow-downtime`. The engine needs
+ * `MEMBER_RULES` and throws RollFailure; a new run continues from there.
+ */
+const createMoveEngine = (move) => defineEngine(async (work) => {
+    refuseDowntime(work);
+    await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, async (_, { member }) => {
+        enterPhase(work, member, 'move');
+        try {
+            await move(member, () => chooseCoordinator(work, member));
+        }
+        catch (cause) {
+            throw rollFailure(work, {
+                what: 'it could not be moved',
+                member,
+                ...causeFacts(cause),
+                inHand: true,
+                cause,
+            });
+        }
+        work.driver.noteRestart(member);
+        work.rolled.push(member);
+    }));
+    return successResult(work);
+});
+/**
+ * Removes members one at a time. The remaining members must be healthy before and after, and a leader first
+ * transfers leadership. A removed member exits by itself (etcd server/etcdserver/server.go, applyConfChange).
+ *
+ * Needs `MEMBER_RULES`. Throws RollFailure; a new run continues from there.
+ */
+const removeEngine = defineEngine(async (work) => {
+    await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, removeMember));
+    return successResult(work);
+});
+const removeMember = async (work, { member, sick }) => {
+    const { driver, task } = work;
+    const id = task.members.find(({ name }) => name === member)?.leaves ?? '';
+    await retryRequest(work, member, {
+        phase: 'remove',
+        what: 'it could not be removed from the member list',
+        state: 'unless the answer was lost, it is still a member',
+        ask: async () => {
+            // Another member may have gone down since the gate, above all before a retry.
+            const { view, index } = await observe(work);
+            const others = judgeAllExcept(work, [...sick, member])(view, index);
+            if (!others.ok)
+                throw new Error(others.reason);
+            return driver.remove(id, await chooseCoordinator(work, member));
+        },
+    });
+    work.rolled.push(member);
+};
+/**
+ * Chooses the next member to add, remove or move: unhealthy members first, because their votes are useless,
+ * and the leader last. Returns `blocked` while another member is unhealthy and is not leaving.
+ */
+const nextChange = (view, { members }, done, sick) => {
+    const waiting = members.filter(({ name, roll }) => roll && !done.includes(name)).map(({ name }) => name);
+    if (waiting.length === 0)
+        return { kind: 'finished' };
+    const taskFor = (name) => members.find((member) => member.name === name);
+    const ill = sick.filter(({ member }) => !isOutsideCluster(taskFor(member), done));
+    const leader = findLeader(view)?.name;
+    const next = waiting.find((name) => ill.some(({ member }) => member === name)) ??
+        waiting.find((name) => name !== leader) ??
+        waiting[0];
+    const other = ill.find(({ member }) => member !== next && taskFor(member).leaves === undefined);
+    return other ? { kind: 'blocked', ...other } : { kind: 'next', member: next };
+};
+const MEMBER_RULES = { ...ROLL_RULES, nextMember: nextChange };
+
+;// CONCATENATED MODULE: ./src/engine/roll.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Restarts one member with its staged files under its host's revert timer, and confirms the change once the
+ * member is healthy. Also writes a new peer URL to the member list. On a failure it reverts the member, if
+ * that is still possible, and throws RollFailure.
+ */
+const rollMember = async (work, turn, view) => {
+    const { member } = turn;
+    const target = targetVersion(work, member);
+    const why = whyCannotGoBack(view, target);
+    if (why !== undefined) {
+        const next = 'run again, with allow-downgrade set to true: that prepares the data again';
+        throw rollFailure(work, { what: `it would not start on etcd ${target}`, member, why, shown: true, next });
+    }
+    const moves = work.task.members.find(({ name }) => name === member)?.moves;
+    // Changing the member list needs a quorum, which may only return with this restart.
+    const canReaddressNow = servingVoters(work, view).length > 0;
+    const pending = await armAndSwap(work, member, view, async (armed) => {
+        if (moves && canReaddressNow)
+            await readdressBeforeRestart(work, armed, moves);
+    });
+    await checkBeforeRestart(work, turn, pending);
+    await stepOrRevert(work, pending, {
+        phase: 'restart',
+        what: 'it could not be restarted',
+        call: () => work.driver.restart(member),
+        started: true,
+    });
+    const want = { ...memberRequirements(work, member), notPid: pending.pid };
+    await gateAndConfirm(work, turn, pending, want);
+    if (moves && !canReaddressNow)
+        await readdressAfterRestart(work, member, moves);
+    work.rolled.push(member);
+};
+/**
+ * Writes the member's new peer URL to the member list before its restart, because one or two voters have no
+ * quorum without it. The member's outgoing connections keep it in the cluster meanwhile. A later revert
+ * writes the old URL back. On a failure, reverts the member and throws RollFailure.
+ */
+const readdressBeforeRestart = async (work, pending, { id, from, to }) => {
+    const { member, version } = pending;
+    // The old address is only worth restoring if the member served there.
+    if (version !== undefined)
+        pending.afterRevert = () => restoreOldAddress(work, member, { id, from, to });
+    await stepOrRevert(work, pending, {
+        phase: 'move',
+        what: 'its new address could not be written to the member list',
+        call: async () => work.driver.readdress(id, to, await chooseCoordinator(work, member)),
+    });
+};
+/** Writes the new peer URL to the member list once the member's restart has restored the quorum. */
+const readdressAfterRestart = async (work, member, { id, to }) => retryRequest(work, member, {
+    phase: 'move',
+    what: 'its new address could not be written to the member list',
+    state: `it serves at ${to}, and the next run updates the member list`,
+    ask: async () => work.driver.readdress(id, to, await chooseCoordinator(work, member)),
+});
+/**
+ * Writes a reverted member's old peer URL back to the member list. Retries for a limited time, because the
+ * only voter may still be starting, and then only logs the failure.
+ */
+const restoreOldAddress = async (work, member, { id, from, to }) => {
+    const { driver, policy } = work;
+    const until = driver.now() + (work.cancelledAt === undefined ? policy.timeoutMs : policy.cancelGraceMs);
+    for (;;) {
+        try {
+            return await driver.readdress(id, from, await chooseCoordinator(work, member));
+        }
+        catch (error) {
+            if (driver.now() + policy.pollMs > until) {
+                return driver.say(`${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${(0,src_failure/* errorClause */.Y7)(error)}`);
+            }
+            await driver.sleep(policy.pollMs);
+        }
+    }
+};
+/**
+ * Waits until the other members are healthy, after a member's new files are in place and before its restart.
+ * Reverts the member and throws RollFailure if they are not, if it has become the leader again, if its revert
+ * timer leaves too little time, or after a cancel.
+ */
+const checkBeforeRestart = async (work, turn, pending) => {
+    const { driver, policy, task } = work;
+    const what = 'it was not restarted';
+    const latest = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS;
+    const until = Math.min(driver.now() + policy.timeoutMs, latest);
+    const wait = { until, closely: [turn.member] };
+    // A member that was down at the start of its turn may serve again. All others must then be healthy.
+    const judge = (view, index) => {
+        const serves = findMember(view, turn.member)?.status !== undefined;
+        return judgeAllExcept(work, serves ? [turn.member] : [turn.member, ...turn.sick])(view, index);
+    };
+    const waited = await waitFor(work, judge, wait);
+    const { verdict, view } = waited;
+    const trouble = { what, started: false };
+    if (waited.cancelled)
+        throw await revertAndExplain(work, pending, { ...trouble, what: `the run was cancelled and ${what}` });
+    if (!verdict.ok)
+        throw await revertAndExplain(work, pending, {
+            ...trouble,
+            why: describeRefusal(verdict),
+            blames: verdict.member,
+        });
+    if (voterNames(task).length > 1 &&
+        view &&
+        findLeader(view)?.name === turn.member &&
+        turn.sick.length === 0) {
+        throw await revertAndExplain(work, pending, { ...trouble, why: 'it has become the leader again' });
+    }
+    if (driver.now() > latest) {
+        throw await revertAndExplain(work, pending, {
+            ...trouble,
+            why: 'its host was too slow, so not enough time was left to restart it safely',
+        });
+    }
+};
+/**
+ * Waits until the restarted member has stayed healthy and confirms it, or else reverts it and throws
+ * RollFailure. The last member of a minor upgrade is confirmed as soon as it is healthy, and is not reverted
+ * if it fails after that.
+ */
+const gateAndConfirm = async (work, turn, pending, want) => {
+    const { driver, policy, task } = work;
+    const { member } = turn;
+    const judge = steadyMemberCheck(work, want, turn.sick);
+    enterPhase(work, member, 'join');
+    const onPass = (at) => enterPhase(work, member, 'soak', at);
+    const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS);
+    // Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
+    // confirmed first and soaked afterwards.
+    const isLast = task.minorUpgrade && remainingMembers(work).length === 1;
+    const steady = isLast ? {} : { steadyMs: policy.soakMs };
+    const common = { closely: [member], onCancel: 'finish', onPass };
+    const waited = await waitFor(work, judge, { ...common, until, ...steady });
+    if (!waited.verdict.ok)
+        throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs));
+    await requirePeersWithTls(work, turn, pending);
+    // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
+    if (!isLast && !turn.sick.includes(member))
+        await revertIfRegressed(work, pending);
+    const send = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`);
+    await (isLast ? send() : callKeepingCachedView(work, send));
+    if (!isLast)
+        return noteConfirmed(work, member);
+    const wait = { until: driver.now() + policy.timeoutMs, steadyMs: policy.soakMs };
+    const soaked = await waitFor(work, judge, { ...common, ...wait });
+    if (!soaked.verdict.ok && !soaked.cancelled) {
+        const why = await whyUnhealthy(work, member, soaked.verdict.reason, soaked.view);
+        throw rollFailure(work, {
+            what: 'it did not stay healthy',
+            member,
+            inHand: true,
+            why,
+            shown: true,
+            state: `it was not rolled back and stays on ${want.version}: the cluster moves to ${(0,cluster_version/* minorOf */.Hs)(want.version ?? '')} once its last member serves, and rejects the previous version`,
+        });
+    }
+};
+/**
+ * Reverts a member and throws RollFailure if its peer port has just got TLS, and the others cannot connect to
+ * it. Its own connections to them keep it healthy, so without metrics no health check would notice before the
+ * last member has changed too, and the quorum is lost.
+ */
+const requirePeersWithTls = async (work, turn, pending) => {
+    const { members } = work.task;
+    const { moves } = members.find(({ name }) => name === turn.member) ?? {};
+    if (!moves || !(0,cluster_member/* isPlainUrl */.Aj)(moves.from) || (0,cluster_member/* isPlainUrl */.Aj)(moves.to))
+        return;
+    const others = members.filter(({ name }) => name !== turn.member && !turn.sick.includes(name)).length;
+    const call = () => requireConnectedPeers(work, turn.member, others, pending.armedUntil - RESERVE_MS);
+    await stepOrRevert(work, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true });
+};
+const revertReason = ({ verdict, cancelled, view }, timeoutMs) => {
+    if (cancelled)
+        return { what: 'the run was cancelled before it was confirmed', seen: view };
+    const why = verdict.ok ? '' : verdict.reason;
+    const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s`;
+    return { what: `it did not become healthy after its restart${late}`, why, seen: view };
+};
+/**
+ * Restarts members one at a time between gates, the leader last, and confirms or reverts each. It never takes
+ * down two members, nor one while another is unhealthy.
+ *
+ * Throws RollFailure with the state of every member; a new run continues from there. After a cancel, the
+ * current member is finished or reverted and no other is touched.
+ */
+const rollEngine = defineEngine((work) => rollAll(work));
+/**
+ * Confirms or rolls back the members that an earlier run left unconfirmed, and returns those that were rolled
+ * back. The caller must observe the hosts and plan again afterwards. Throws RollFailure.
+ */
+const finishEarlier = defineEngine(async (work) => {
+    await settleUnconfirmedMembers(work, 'replan');
+    return [...work.revertedLeftovers];
+});
+const rollAll = async (work) => {
+    await settleUnconfirmedMembers(work, 'continue');
+    if (remainingMembers(work).length === 0)
+        return successResult(work);
+    refuseDowntime(work);
+    await oneByOneWithSameData(work, 'before the rolling restart', async (turn) => {
+        if (work.task.minorUpgrade && remainingMembers(work).length === 1)
+            await checkBeforeLastMember(work, turn.sick);
+        await changeMemberWithChecks(work, turn, rollMember);
+    });
+    await verifyAfterRoll(work);
+    return successResult(work);
+};
+/** No member can be rolled back once the last member of a minor upgrade has restarted. */
+const checkBeforeLastMember = async (work, sick) => {
+    const [last] = remainingMembers(work);
+    work.driver.say(`restarting ${last} completes the upgrade and cannot be undone: checking all members again first`);
+    await waitForCluster(work, sick, `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`);
+    if (sick.length === 0)
+        await requireSameData(work, `before the last member`);
+};
+const verifyAfterRoll = async (work) => {
+    await waitForCluster(work, [], 'all members were updated, but the cluster is not healthy', false);
+    await requireSameData(work, 'after the rolling restart');
+};
+
+// EXTERNAL MODULE: ./src/etcd/unit/parse-unit.ts
+var parse_unit = __webpack_require__(75341);
+// EXTERNAL MODULE: ./src/host/as-member.ts
+var as_member = __webpack_require__(2831);
+;// CONCATENATED MODULE: ./src/host/their-pairs.ts
+
+
+
+
+
+/**
+ * Stages new keys and certificates that will replace those of another tool's member, with the same paths,
+ * owners and modes. Call it after `stageNext`. `rights` are those of the member's etcd. Throws Failure if a
+ * file cannot be replaced safely.
+ */
+const stagePairsInPlace = async (site, rights, pairs, roots = roll/* ROOTS */.GH) => {
+    const state = (0,roll/* rollStateDir */.OL)(site.layout, roots);
+    const file = (name, content) => ({
+        path: `${state}/next/${name}`,
+        mode: '600',
+        owner: 'root',
+        group: 'root',
+        content,
+    });
+    await (0,files/* putFiles */.po)(site, [
+        ...pairs.flatMap(({ role, privateKeyPem, certificatePem }) => [
+            file(`${role}.key`, privateKeyPem()),
+            file(`${role}.crt`, certificatePem),
+        ]),
+        file('pairs', pairs.map((pair) => `${pair.role}\t${pair.keyPath}\t${pair.certificatePath}\n`).join('')),
+    ]);
+    await (0,refusal/* runScript */.j3)(site, {
+        label: 'check the paths of its key and certificate',
+        script: scripts.sh['check-pairs'],
+        args: [state, ...(0,as_member/* processArguments */.mh)(rights)],
+        timeoutMs: 90_000,
+        what: 'cannot replace its key and certificate',
+        state: 'the running member is untouched',
+        failures: ({ stderr }) => ({
+            ...(0,roll/* lockFailures */.x2)(state),
+            21: {
+                why: stderr.trim().split('\n')[0] || 'one of them is not a regular file',
+                next: 'correct that, or set layout to own',
+            },
+        }),
+    });
+};
+
+// EXTERNAL MODULE: ./src/plan/adopted/certificates.ts
+var certificates = __webpack_require__(39175);
+;// CONCATENATED MODULE: ./src/apply/adopted-pairs.ts
+
+
+
+
+/** Equal requests get the same pair. */
+const issueAdoptedPairs = ({ desired, observed, materials, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)(desired, (0,state_hosts/* hostOf */.w)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
+    role,
+    keyPath: key.path,
+    certificatePath: certificate.path,
+    ...(await materials.issue(member, request)),
+})));
+/**
+ * Issues the keys and certificates that a renewal gives a member's client port and peer port, in any layout.
+ * A second call returns the same ones. Throws Failure.
+ */
+const newPairsOf = async (context, { member, site }) => {
+    if (site.layout.adopted) {
+        return Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair]));
+    }
+    const pair = await context.materials.certificateFor(member);
+    return { server: pair, peer: pair };
+};
+/**
+ * Issues an adopted member's new keys and certificates, and adds them to the files that are staged on its
+ * host. Throws Failure.
+ */
+const stageAdoptedPairs = async (context, { member, site }) => {
+    const rights = (0,as_member/* toolkitOf */.IR)(site)?.process ?? site.discovery?.process;
+    if (rights === undefined)
+        throw new Error(`the user of ${member.name} is not known`);
+    const pairs = await issueAdoptedPairs(context, member);
+    const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]));
+    await stagePairsInPlace(site, rights, [...distinct.values()]);
+};
+
+// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
+var drop_in_text = __webpack_require__(50163);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/plan/checks/links.ts
+var links = __webpack_require__(19180);
+// EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
+var outdated_list = __webpack_require__(45612);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/recovery/start-elsewhere.ts
+var start_elsewhere = __webpack_require__(84422);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+// EXTERNAL MODULE: ./src/plan/state/moved-members.ts
+var moved_members = __webpack_require__(65644);
+// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
+var risks = __webpack_require__(49689);
+;// CONCATENATED MODULE: ./src/apply/tasks.ts
+/** Turns the stages of a plan into tasks for the engine. */
+
+
+
+
+
+
+
+
+
+
+
+/** Checks whether a member has an unconfirmed change, and its last step toward TLS was that of the peers. */
+const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
+/** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
+const rollTask = ({ desired, observed, plan }) => {
+    const rolling = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
+    const { cluster } = observed;
+    // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
+    const moved = cluster === undefined ? (0,start_elsewhere/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
+    const addressChange = ({ name }) => {
+        const move = moved.find(({ member }) => member.name === name);
+        if (move === undefined || !rolling.includes(name))
+            return {};
+        const to = (0,moved_members/* peerUrlsAfterMove */.yr)(move);
+        return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } };
+    };
+    return {
+        members: desired.members.map((member) => ({
+            ...addressChange(member),
+            name: member.name,
+            votes: isVoter(observed, member),
+            mendsLinks: (0,links/* linksMendedBy */.cQ)(desired, observed, member),
+            version: desired.release.version,
+            quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
+            roll: rolling.includes(member.name),
+            unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
+            ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
+            ...outdatedListField(observed, member.name),
+        })),
+        clusterId: cluster?.clusterId ?? '',
+        full: (0,risks/* fullDatabases */.MA)(observed),
+        minorUpgrade: plan.upgrade?.minor ?? false,
+    };
+};
+/**
+ * Builds the engine's task for confirming or reverting the unconfirmed changes of an earlier run. If the plan
+ * only brings back members that are stopped or whose certificates are rejected, the task gets the act
+ * `renew`: there may be no quorum to read the member list.
+ */
+const leftoversTask = (input) => ({
+    ...rollTask(input),
+    ...((0,plan/* bringsMembersBack */.U1)(input.plan) ? { act: 'renew' } : {}),
+});
+/**
+ * Builds the engine's task for renewing certificates. It requires no version, because a rolling restart may
+ * have upgraded the members since `observed` was read.
+ */
+const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
+    members: members.map((member) => {
+        const { name } = member;
+        const renewal = renewals.find((item) => item.member === name);
+        return {
+            name,
+            votes: isVoter(observed, member),
+            // Any version will do: the process must only stay the same, and a roll may have upgraded it.
+            version: '',
+            roll: renewal !== undefined,
+            cutOff: renewal?.cutOff ?? false,
+            unconfirmed: hasUnconfirmedChangeOn(observed, name),
+            ...outdatedListField(observed, name),
+        };
+    }),
+    act: 'renew',
+    leftOut: (observed.cluster?.members ?? [])
+        .filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
+        .map(({ id }) => id),
+    clusterId: observed.cluster?.clusterId ?? '',
+    full: (0,risks/* fullDatabases */.MA)(observed),
+    minorUpgrade: false,
+});
+/** Builds the engine's task for a defragmentation: all members, with `roll` on those in `items`. */
+const defragmentTask = ({ desired: { members }, observed }, items) => ({
+    members: members.map((member) => ({
+        name: member.name,
+        votes: isVoter(observed, member),
+        version: '',
+        roll: items.some((item) => item.member === member.name),
+        ...outdatedListField(observed, member.name),
+    })),
+    act: 'defragment',
+    clusterId: observed.cluster?.clusterId ?? '',
+    full: (0,risks/* fullDatabases */.MA)(observed),
+    minorUpgrade: false,
+});
+/**
+ * Builds the engine's task for adding or removing members, or moving their data. `moving` are the members
+ * that this is done to, and `staying` are all others.
+ */
+const memberTask = ({ desired, observed }, act, { staying, moving }) => {
+    const { version } = desired.release;
+    // Half-way through a change of release, new members get the oldest, and the others keep what they run.
+    const kept = observed.cluster?.statuses?.some((status) => status.version !== version) ? '' : version;
+    return {
+        members: [
+            ...staying.map((member) => ({
+                name: member.name,
+                votes: isVoter(observed, member),
+                version: kept,
+                roll: false,
+                ...outdatedListField(observed, member.name),
+            })),
+            ...moving.map(({ member, ...how }) => ({
+                name: member.name,
+                ...how,
+                votes: act !== 'join' && isVoter(observed, member),
+                version: act === 'join' ? version : kept,
+                roll: true,
+                // A joining member starts with empty data, so its member list cannot be outdated.
+                ...(act === 'join' ? {} : outdatedListField(observed, member.name)),
+            })),
+        ],
+        act,
+        clusterId: observed.cluster?.clusterId ?? '',
+        full: (0,risks/* fullDatabases */.MA)(observed),
+        minorUpgrade: false,
+    };
+};
+/** A member whose raft uses an outdated member list must not lead. */
+const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
+const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl))?.isLearner !== true;
+const hasUnconfirmedChangeOn = ({ hosts }, name) => hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true);
+
+// EXTERNAL MODULE: ./src/etcd/storage/database.ts
+var database = __webpack_require__(56555);
+// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
+var downgrade = __webpack_require__(59854);
+// EXTERNAL MODULE: ./src/cluster/data/snapshots.ts
+var snapshots = __webpack_require__(25974);
+// EXTERNAL MODULE: ./src/etcd/storage/data.ts
+var storage_data = __webpack_require__(49830);
+// EXTERNAL MODULE: ./src/host/scratch-member.ts
+var scratch_member = __webpack_require__(2311);
+// EXTERNAL MODULE: ./src/host/snapshot.ts
+var host_snapshot = __webpack_require__(1472);
+;// CONCATENATED MODULE: ./src/apply/snapshot.ts
+/*
+ * Snapshots for `backup` and for the stage before a roll. A snapshot counts only once it is verified, and
+ * older ones are deleted last. etcd appends a digest to the file, which is checked separately because
+ * `snapshot status` ignores it (tried with 3.5.16 to 3.6.14).
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * The revision of a member without any write. Its snapshots have revision 0 (server/storage/mvcc/kvstore.go,
+ * NewStore).
+ */
+const UNWRITTEN = 1n;
+/**
+ * Returns `right` if a snapshot's newest revision lies between its member's before and after saving, else why
+ * it is wrong. A lower one is `right` if nothing was written, and `unsure` if the member has compacted that
+ * far: its last change may be a deletion (server/storage/mvcc/index.go, Compact).
+ */
+const judgeSnapshotRevision = async (revision, { before, after, compacted }) => {
+    const [held, minimum] = [BigInt(revision), BigInt(before)];
+    if (held > BigInt(after)) {
+        return {
+            wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
+        };
+    }
+    if (held >= minimum || minimum <= UNWRITTEN)
+        return 'right';
+    if (BigInt(await compacted()) >= minimum)
+        return 'unsure';
+    return {
+        wrong: `the snapshot is too old: it ends at revision ${revision}, but its member was already at ${before}`,
+    };
+};
+class TestRestoreFailure extends src_failure/* Failure */.HR {
+}
+/** The kind of a failure that shows damage in the member's own database. */
+const DAMAGED = 'snapshot-damaged';
+const DAMAGED_NEXT = 'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot';
+/**
+ * Restores a snapshot into a temporary etcd on the same host, and compares the hash of its keys with the real
+ * member's. Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other
+ * data.
+ */
+const requireTestRestoreMatches = async (snapshot) => {
+    const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot;
+    const fail = (why, step, kinds) => new TestRestoreFailure({
+        kinds,
+        what: 'the test restore of the snapshot failed',
+        where: site.member,
+        why,
+        ...step,
+        state: 'no member was touched',
+    });
+    const hashAt = async (at) => (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, at)), access.endpoint);
+    // The member is asked before the restore, because it keeps compacting. It cannot hash the revision that it
+    // has compacted to (observe/data.ts), but it can always hash its newest one.
+    const known = age === 'right' ? await hashAt(revision) : undefined;
+    const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(ask/* NEWEST */.RX);
+    const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision);
+    const [member, at] = isNewest ? [newest, ask/* NEWEST */.RX] : [known, revision];
+    if (!member.ok)
+        throw fail(`its member returned no hash of its keys: ${member.reason}`, src_failure/* RETRY */.p6);
+    const { compactRevision } = member.value;
+    const explain = ({ why, isRejected, step }) => {
+        if (!isRejected) {
+            const otherwise = verify === 'restore' ? { next: 'fix that, or set snapshot-verify to digest' } : (0,src_failure/* retryAfter */.P9)('fix that');
+            return fail(`it could not be tested: ${why}`, step ?? otherwise);
+        }
+        return (0,snapshots/* isDamagedSnapshotError */.M2)(why)
+            ? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_NEXT }, [DAMAGED])
+            : fail(`etcd does not start on it: ${why}`, (0,src_failure/* retryAfter */.P9)('check the disk there (dmesg)'));
+    };
+    const request = { path: saved, pair: await scratchPair(), stepMs, explain };
+    const restored = await (0,scratch_member/* withNewSnapshotRestored */.T0)(site, request, async (etcdctl) => {
+        // A hash covers what the last compaction left. The command fails harmlessly if that was already done.
+        if (BigInt(compactRevision) > 0n)
+            await etcdctl(['compact', compactRevision]);
+        return (0,replies/* toAnswer */.Gl)(await etcdctl(['endpoint', 'hashkv', `--rev=${at}`]), replies/* parseEndpointHashKv */.CM);
+    });
+    const scratch = restored.ok ? restored.value[0] : undefined;
+    if (scratch === undefined) {
+        const why = restored.ok ? 'the temporary etcd returned no hash' : restored.reason;
+        throw explain({ why, isRejected: false, step: undefined });
+    }
+    const differs = restoreDifference(member.value, scratch, at);
+    if (differs !== undefined)
+        throw fail(differs, {
+            next: 'run again, and run health, which compares all members',
+            nextRun: (0,src_failure/* runOf */.ng)('health'),
+        });
+    return at === ask/* NEWEST */.RX ? scratch.revision : revision;
+};
+/**
+ * Returns how the data of a test restore differs from its member's as one clause, or undefined if it is the
+ * same. If `at` is "0", each was hashed at its newest revision.
+ */
+const restoreDifference = (member, scratch, at) => {
+    if (at === ask/* NEWEST */.RX && member.revision !== scratch.revision) {
+        return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`;
+    }
+    if (member.compactRevision !== scratch.compactRevision) {
+        return `its member has compacted to revision ${member.compactRevision}, but the restored data to ${scratch.compactRevision}`;
+    }
+    return member.hash === scratch.hash
+        ? undefined
+        : `the restored keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`;
+};
+/**
+ * Checks that a snapshot holds its member's data: by its revision, and by a test restore if that is requested
+ * or the revision leaves doubt. Returns the revision of the test restore, if any. Throws Failure.
+ */
+const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
+    const { site, access, saved, revision, verify, stepMs } = snapshot;
+    const fail = (what, why, step) => new src_failure/* Failure */.HR({ what, where: site.member, why, state: 'no member was touched', ...step });
+    const valueOrThrow = (answer) => {
+        if (answer.ok)
+            return answer.value;
+        throw fail('cannot check the snapshot against the data of its member', answer.reason, src_failure/* RETRY */.p6);
+    };
+    const compacted = async () => {
+        const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, ask/* NEWEST */.RX));
+        return valueOrThrow((0,replies/* hashKvAnswer */.qj)(result, access.endpoint)).compactRevision;
+    };
+    const age = await judgeSnapshotRevision(revision, {
+        before,
+        after: valueOrThrow(after).revision,
+        compacted,
+    });
+    if (typeof age !== 'object') {
+        return verify === 'restore' || age === 'unsure'
+            ? requireTestRestoreMatches({ ...snapshot, age })
+            : undefined;
+    }
+    throw fail('the snapshot does not match the data of its member', age.wrong, (0,src_failure/* retryAfter */.P9)(`check whether another program writes to ${(0,cluster_places/* folderOf */.yS)((0,cluster_places/* folderOf */.yS)(saved))} or has replaced etcdctl on that host`));
+};
+/** Reads a member's status with etcdctl on a host. Throws only if the session is lost or cancelled. */
+const readStatusOn = async (site, access) => (0,replies/* statusAnswer */.p6)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointStatus */.WR)(access)), access.endpoint);
+/** A disk slower than this many bytes a second counts as stalled. */
+const MIN_SAVE_RATE = 1_000_000;
+const UNTOUCHED = 'no member was touched';
+/**
+ * Throws Failure unless the member serves a linearizable read. The read verifies that the member has applied
+ * all committed writes, so its snapshot will hold them. The alarm NOSPACE is tolerated, because a snapshot is
+ * wanted before anything is deleted.
+ */
+const mustBeHealthy = async (site, access) => {
+    const answer = (0,replies/* healthAnswer */.FY)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHealth */.ck)(access)), access.endpoint);
+    if (answer.ok && (answer.value.healthy || ONLY_NOSPACE.test(answer.value.error)))
+        return;
+    const why = answer.ok ? [answer.value.error, answer.value.cause].filter(Boolean).join(': ') : answer.reason;
+    throw new src_failure/* Failure */.HR({
+        what: 'cannot take a snapshot: its member is not healthy',
+        where: site.member,
+        why,
+        state: UNTOUCHED,
+        ...(0,src_failure/* retryAfter */.P9)('bring that member back'),
+        member: site.member,
+    });
+};
+/** The error of `endpoint health` if NOSPACE is the only alarm (etcdctl/ctlv3/command/ep_command.go). */
+const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/;
+/**
+ * Test-restores a snapshot to find records that etcd cannot read: `snapshot status` decodes them only since
+ * 3.6 (etcdutl/snapshot/v3_snapshot.go, Status). Returns the revision compared with the member, or why the
+ * test failed. The user has not asked for the test, so only damage makes it throw Failure.
+ */
+const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, age: 'right' }).then((proven) => ({ proven }), (error) => {
+    if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED))
+        throw error;
+    return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` };
+});
+/**
+ * Saves a snapshot of a healthy member on its host, checks it there, if needed by a test restore, and keeps
+ * it with a record. Then deletes those in `deletes`. Throws Failure, after removing the partial file.
+ */
+const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, { dir, verify, deletes, compared, record: asked }, now) => {
+    await mustBeHealthy(site, access);
+    const saved = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify));
+    const valueOrThrow = (what, answer) => {
+        if (answer.ok)
+            return answer.value;
+        throw new src_failure/* Failure */.HR({
+            what,
+            where: site.member,
+            why: (0,snapshots/* withoutQuotedRecord */.gy)(answer.reason),
+            state: UNTOUCHED,
+            ...((0,snapshots/* isDamagedSnapshotError */.M2)(answer.reason)
+                ? { next: DAMAGED_NEXT, kinds: [DAMAGED] }
+                : ((0,refusal/* explainStderr */.IV)(answer.reason)?.step ?? (0,src_failure/* retryAfter */.P9)('check the disk and the journal there'))),
+        });
+    };
+    try {
+        const stepMs = (0,cluster_sizes/* timeForBytes */.iR)(status.dbSize, MIN_SAVE_RATE);
+        const slowAccess = { ...access, commandTimeoutMs: stepMs };
+        valueOrThrow('cannot save a snapshot', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* snapshotSave */.ol)(slowAccess, saved)), String));
+        const [checked, later] = await Promise.all([(0,host_snapshot/* checkSnapshot */.Po)(site, saved), readStatusOn(site, access)]);
+        const { revision, hash, totalKeys } = valueOrThrow('the snapshot cannot be read back', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,storage_data/* snapshotStatus */.xL)(status.version, saved)), storage_data/* parseSnapshotStatus */.C7));
+        const { version } = status;
+        const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs };
+        const judged = await requireSnapshotMatchesMember(snapshot, { before: status.revision, after: later });
+        const isCompared = compared.kind === 'same';
+        const isRead = judged !== undefined || isCompared || (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') >= 0;
+        const { proven = judged, unchecked } = isRead ? {} : await searchForDamage(snapshot);
+        const name = (0,storage_data/* snapshotName */.aN)(status.clusterId, now, revision);
+        const record = {
+            ...checked,
+            ...asked,
+            release: version,
+            proven: proven !== undefined,
+            compared: isCompared,
+        };
+        const { path, deleted } = await (0,host_snapshot/* keepSnapshot */.ic)(site, { dir, saved, name, deletes, record });
+        return {
+            member: site.member,
+            path,
+            ...checked,
+            revision,
+            hash,
+            totalKeys,
+            deleted,
+            proven,
+            comparedWith: isCompared ? compared.members.filter((member) => member !== site.member) : [],
+            unchecked: [
+                ...(isCompared ? [] : [`its data was not compared with another member (${compared.reason})`]),
+                ...(unchecked === undefined ? [] : [unchecked]),
+            ],
+        };
+    }
+    catch (error) {
+        const gone = await (0,host_snapshot/* discardSnapshot */.Zy)(cleanupSite, saved);
+        throw gone && error instanceof src_failure/* Failure */.HR ? error.withState('no partial file was left behind') : error;
+    }
+};
+
+// EXTERNAL MODULE: ./src/cluster/status/answers.ts
+var answers = __webpack_require__(51286);
+// EXTERNAL MODULE: ./src/etcd/storage/wal.ts
+var wal = __webpack_require__(47348);
+// EXTERNAL MODULE: ./src/host/raft-members.ts
+var host_raft_members = __webpack_require__(90217);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
+;// CONCATENATED MODULE: ./src/apply/stages/save-snapshots.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/*
+ * Members of etcd 3.6 save raft snapshots when the cluster version goes down
+ * (server/etcdserver/apply/apply.go, ClusterVersionSet). So this file enables a downgrade by one minor
+ * version, and cancels it a moment later. No older etcd is started. In between, the cluster serves but
+ * accepts no new members.
+ */
+/** Time between two observations, in milliseconds. */
+const save_snapshots_POLL_INTERVAL_MS = 250;
+/**
+ * The shortest time limit for a wait. etcd updates the cluster version only every 4 s
+ * (server/etcdserver/server.go, monitorVersionInterval).
+ */
+const MIN_TIMEOUT_MS = 30_000;
+/** Time for cancelling the downgrade after the run was cancelled, out of 6 s in all. */
+const AFTER_CANCEL_MS = 2500;
+/** Returns the minor version before the first member's, as X.Y.0; 3.5.0 if that one is unknown. */
+const minorBefore = (statuses) => {
+    const { major, minor } = (0,cluster_version/* parseVersion */.ot)(statuses[0]?.version ?? '') ?? { major: 3, minor: 6 };
+    return (0,cluster_version/* formatVersion */.qh)({ major, minor: minor - 1, patch: 0 });
+};
+const raftSnapshotFailure = (facts) => new src_failure/* Failure */.HR({ what: 'not every member has saved a raft snapshot', ...facts });
+/**
+ * Runs etcdctl against a member from its own host, or from the other hosts if that etcdctl does not know the
+ * command. An upgrade by hand may have left an older etcdctl.
+ */
+const runEtcdctlAgainstMember = async ({ site, others }, command) => {
+    const ask = async (through) => (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(through, command), () => undefined);
+    let answer = await ask(site);
+    for (const other of others) {
+        if (answer.ok || !answer.reason.includes('unknown command'))
+            break;
+        answer = await ask(other);
+    }
+    return answer;
+};
+const readStatuses = (savers) => Promise.all(savers.map(({ site, access }) => readStatusOn(site, access)));
+const enableBriefly = async (saver, before) => {
+    const answer = await runEtcdctlAgainstMember(saver, (0,api_etcdctl/* downgradeEnable */.Zr)(saver.access, before));
+    if (answer.ok)
+        return;
+    throw raftSnapshotFailure({
+        where: saver.name,
+        why: `the temporary downgrade to ${(0,cluster_version/* minorOf */.Hs)(before)} that triggers them could not be enabled: ${answer.reason}`,
+        ...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RETRY */.p6),
+    });
+};
+/**
+ * Waits until the cluster version on every member matches the running release, with no downgrade enabled. The
+ * test is that etcd would accept a downgrade to `before`. Throws Failure on timeout.
+ */
+const waitForClusterVersion = (context, savers, before) => waitForEachMember(context, savers, {
+    what: 'the cluster version has not risen',
+    doing: 'waiting for the cluster version to be updated on',
+    check: async (saver) => {
+        const answer = await runEtcdctlAgainstMember(saver, (0,api_etcdctl/* downgradeValidate */.S$)(saver.access, before));
+        return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`;
+    },
+});
+/** Returns how long and how often to poll for something that etcd does in its own time. */
+const patienceWithEtcd = ({ desired: { health }, signal }) => ({
+    timeoutMs: Math.max(health.timeoutMs, MIN_TIMEOUT_MS),
+    everyMs: save_snapshots_POLL_INTERVAL_MS,
+    signal,
+});
+/** Polls the members until each passes the check. Throws Failure on timeout, or the reason of a cancel. */
+const waitForEachMember = async (context, savers, { what, doing, check }) => {
+    const { live, signal } = context;
+    const pollOptions = patienceWithEtcd(context);
+    const reasons = new Map();
+    const isDone = async (saver) => {
+        signal.throwIfAborted();
+        return reasons.set(saver, await check(saver)).get(saver) === undefined;
+    };
+    const namesOf = (some) => some.map(({ name }) => name).join(', ');
+    const onWaiting = (waiting) => live.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY);
+    const late = await (0,poll/* pollEach */.j)(savers, isDone, { ...pollOptions, onWaiting });
+    live.clear(PROGRESS_KEY);
+    const why = late[0] && reasons.get(late[0]);
+    if (why === undefined)
+        return;
+    throw raftSnapshotFailure({
+        where: namesOf(late),
+        why: `${why}, after ${(0,format/* formatDuration */.a3)(pollOptions.timeoutMs)}`,
+        ...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the journals of all members')),
+        member: late[0]?.name,
+    }).withFacts(what === undefined ? {} : { what });
+};
+const PROGRESS_KEY = 'raft snapshots';
+/**
+ * Cancels the cluster's downgrade, even after the run was cancelled. Tries one member after another, and
+ * throws Failure unless a majority shows in time that the downgrade is gone.
+ */
+const cancelDowngrade = async ({ desired: { health }, signal }, savers) => {
+    let turn = 0;
+    /** Returns why the downgrade may still be enabled, or undefined once it is not. */
+    const cancel = async () => {
+        const saver = savers[turn++ % savers.length];
+        await runEtcdctlAgainstMember(saver, (0,api_etcdctl/* downgradeCancel */.wI)(saver.access));
+        const answers = await readStatuses(savers);
+        const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
+        const isQuorum = statuses.length > savers.length / 2;
+        if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined))
+            return undefined;
+        return answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled';
+    };
+    const pollOptions = {
+        timeoutMs: (0,abort/* mustHurry */.AA)(signal) ? AFTER_CANCEL_MS : health.timeoutMs,
+        everyMs: save_snapshots_POLL_INTERVAL_MS,
+    };
+    const why = await (0,poll/* pollUntil */.g)(() => cancel().catch(src_failure/* errorClause */.Y7), (reason) => reason === undefined, pollOptions);
+    if (why === undefined)
+        return;
+    throw new src_failure/* Failure */.HR({
+        what: 'a downgrade of the cluster is still enabled',
+        why: `this action enabled it, and could not cancel it: ${why}`,
+        state: 'the cluster keeps serving, but accepts no new members',
+        next: 'run again, which cancels it first, or run etcdctl downgrade cancel on a member',
+        nextRun: {},
+    });
+};
+const NOTES_AFTER_CANCEL_MS = 1200;
+/**
+ * etcd's error if a downgrade is already enabled (api/v3rpc/rpctypes/error.go, ErrGRPCDowngradeInProcess).
+ */
+const ALREADY_ENABLED = /downgrade job in progress/;
+/**
+ * Makes every member save a raft snapshot without a restart, by enabling a downgrade and cancelling it. Waits
+ * until each snapshot is past all entries committed before, and agrees with the member list. Throws Failure.
+ * No downgrade stays enabled, unless the Failure says so.
+ */
+const saveRaftSnapshots = async (items, context) => {
+    const savers = membersToAsk(context, items);
+    const began = performance.now();
+    const statuses = await Promise.all(savers.map(requireStatusBeforeSave));
+    const committed = statuses.map(({ raftIndex }) => BigInt(raftIndex)).reduce((a, b) => (a > b ? a : b), 0n);
+    const before = minorBefore(statuses);
+    // After an upgrade it takes some seconds until the cluster has the new version.
+    await waitForClusterVersion(context, savers, before);
+    let enabling = false;
+    try {
+        await Promise.all(savers.map(({ site }) => (0,files/* writeDowngradeNote */.tV)(site)));
+        enabling = true;
+        await enableBriefly(savers[0], before);
+        await waitForEachMember(context, savers, {
+            doing: 'waiting for the raft snapshot of',
+            check: (saver) => whyNotSaved(saver, committed),
+        });
+    }
+    catch (error) {
+        const enabledByOthers = error instanceof src_failure/* Failure */.HR && ALREADY_ENABLED.test(error.facts.why ?? '');
+        if (enabling && !enabledByOthers)
+            await cancelDowngrade(context, savers);
+        // The marker file stays on a host that cannot be reached, and the next run removes it.
+        await removeDowngradeNotes(context, savers).catch(() => undefined);
+        throw (0,apply_context/* withState */.Q2)(error, 'no member was restarted, and this run left no downgrade enabled');
+    }
+    await cancelDowngrade(context, savers);
+    await removeDowngradeNotes(context, savers);
+    // New members are rejected until then.
+    await waitForClusterVersion(context, savers, before);
+    for (const { host } of (0,apply_context/* itemsWithHosts */._n)(context, items))
+        void context.audit(host, 'raft snapshot saved');
+    context.say(`every member has saved a raft snapshot, in ${(0,format/* formatDuration */.a3)(performance.now() - began)}`);
+};
+/**
+ * Returns what is needed to ask each item's member: its current endpoint, its site, and the other members'
+ * sites. The sessions of these sites keep working after a cancel.
+ */
+const membersToAsk = (context, items) => items.map(({ member: name }) => {
+    const { clientUrl } = hostOfMemberNamed(context, name).currentMember;
+    return {
+        name,
+        site: withDataInUse(context, cleanupSiteOf(context, name)),
+        others: items.flatMap((other) => (other.member === name ? [] : [cleanupSiteOf(context, other.member)])),
+        access: { endpoint: clientUrl },
+    };
+});
+const hostOfMemberNamed = ({ hosts }, name) => hosts.find(({ member }) => member.name === name);
+/** Returns a member's site with the session that keeps working after a cancel of the run. */
+const cleanupSiteOf = (context, name) => context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site;
+/**
+ * Returns the site with the data directory that its member uses now. If a move of data is planned, the site's
+ * own directory is still empty.
+ */
+const withDataInUse = ({ observed }, site) => {
+    const dataDir = site.discovery
+        ? undefined
+        : (0,current_member/* currentMemberOn */.Pv)((0,state_hosts/* hostOf */.w)(observed, { name: site.member }))?.dataDir;
+    return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site;
+};
+/**
+ * Removes from the hosts the files which record that this action has enabled a downgrade. After a cancel it
+ * waits only briefly, so a file may stay until the next run.
+ */
+const removeDowngradeNotes = async ({ signal }, on) => {
+    const done = Promise.all(on.map(({ site }) => (0,files/* removeDowngradeNote */.OO)(site)));
+    await ((0,abort/* mustHurry */.AA)(signal) ? (0,abort/* waitAtMost */._R)(done, NOTES_AFTER_CANCEL_MS) : done);
+};
+const requireStatusBeforeSave = async (saver) => {
+    const answer = await readStatusOn(saver.site, saver.access);
+    if (answer.ok)
+        return answer.value;
+    throw raftSnapshotFailure({
+        where: saver.name,
+        why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
+        ...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? (0,src_failure/* retryAfter */.P9)('bring it back')),
+        member: saver.name,
+    });
+};
+/**
+ * Returns why a member must still save a raft snapshot, or undefined if its newest one is past the entry
+ * `committed` and agrees with the member list.
+ */
+const whyNotSaved = async ({ site }, committed) => {
+    const file = await (0,host_raft_members/* readRaftSnapshot */.qb)(site);
+    const last = (file && (0,wal/* snapshotIndex */.Zz)(file)) ?? 0n;
+    if (last <= committed)
+        return `its newest raft snapshot ends at entry ${last}, but must be newer than entry ${committed}`;
+    const members = (0,wal/* membersInSnapshot */.PA)(file);
+    return members && (0,raft_members/* sameRaftMembers */.XQ)(members.raft, members.listed)
+        ? undefined
+        : 'the members in its newest raft snapshot differ from the member list';
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/downgrade.ts
+/*
+ * The stages around the restarts of a downgrade by one minor version. etcd's answers to `downgrade enable`
+ * and `downgrade cancel` do not confirm the result, so each stage reads the state that it needs to reach.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Enables the downgrade to the requested minor unless it is enabled, and waits until every member reports
+ * that minor as its storage version. Throws Failure, after it has cancelled a downgrade that is not a
+ * person's.
+ */
+const lowerStorageVersion = async (items, context) => {
+    const { desired, observed } = context;
+    const members = membersToAsk(context, items);
+    const minor = (0,cluster_version/* minorOf */.Hs)(desired.release.version);
+    const isByHand = (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) !== undefined && !(0,cluster_observed/* hasDowngradeNote */.a)(observed.hosts);
+    const began = performance.now();
+    const whyNotReady = async (member) => {
+        const status = await readStatusOn(member.site, member.access);
+        if (!status.ok)
+            return `it does not return its status (${status.reason})`;
+        const { downgradeTo, storageVersion } = status.value;
+        if (downgradeTo !== undefined)
+            return (0,cluster_version/* minorOf */.Hs)(storageVersion) === minor ? undefined : `its storage version is still ${storageVersion}`;
+        if (member !== members[0] || isByHand)
+            return 'it has no downgrade enabled';
+        // etcd rejects this for some seconds after an upgrade or a cancel, until the cluster version has risen.
+        const answer = await runEtcdctlAgainstMember(member, (0,api_etcdctl/* downgradeEnable */.Zr)(member.access, `${minor}.0`));
+        return answer.ok ? 'it has no downgrade enabled' : `etcd rejects the downgrade: ${answer.reason}`;
+    };
+    try {
+        if (!isByHand)
+            await Promise.all(members.map(({ site }) => (0,files/* writeDowngradeNote */.tV)(site)));
+        await waitForEachMember(context, members, {
+            what: `not every member has prepared its data for etcd ${minor}`,
+            doing: `waiting for the storage version ${minor} on`,
+            check: whyNotReady,
+        });
+    }
+    catch (error) {
+        if (isByHand)
+            throw (0,apply_context/* withState */.Q2)(error, 'no member was restarted');
+        await cancelDowngrade(context, members);
+        // The marker file stays on a host that cannot be reached, and the next run removes it.
+        await removeDowngradeNotes(context, members).catch(() => undefined);
+        throw (0,apply_context/* withState */.Q2)(error, 'no member was restarted, and this run left no downgrade enabled');
+    }
+    for (const { host } of (0,apply_context/* itemsWithHosts */._n)(context, items))
+        void context.audit(host, `storage version lowered to ${minor}`);
+    const took = (0,format/* formatDuration */.a3)(performance.now() - began);
+    context.say(`every member has its data in the format of etcd ${minor}, in ${took}`);
+};
+/** Adds to the failure of the restarts that a downgrade is left half-way, if one is, and the way out. */
+const withDowngradeState = (error, { plan, observed }) => {
+    const isOurs = (0,cluster_observed/* hasDowngradeNote */.a)(observed.hosts) || (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) === undefined;
+    const isUnderWay = (0,downgrade/* goesBackAMinor */.Mp)(plan.upgrade) && (0,stage/* membersIn */.Jp)(plan.stages, 'end-downgrade').length > 0;
+    if (!(error instanceof src_failure/* Failure */.HR) || !isOurs || !isUnderWay)
+        return error;
+    const left = 'the downgrade is unfinished, and a deploy with the earlier version undoes it';
+    return error.withFacts({ state: [error.facts.state ?? [], left].flat().join('; ') });
+};
+/** Ends the downgrade after the last restart, and removes its marker files from the hosts. Throws Failure. */
+const finishDowngrade = async (items, context) => {
+    const members = membersToAsk(context, items);
+    try {
+        if ((await leaveNoneEnabled(context, members, members.length)) !== 'unknown')
+            context.say('no downgrade is enabled any more');
+    }
+    catch (error) {
+        throw (0,apply_context/* withState */.Q2)(error, `every member runs etcd ${context.desired.release.version}`);
+    }
+};
+/** Cancels a downgrade that an earlier run has left enabled, through the members that are up. */
+const cancelLeftDowngrade = async (_, context) => {
+    const { statuses = [], members: listed = [] } = context.observed.cluster ?? {};
+    const up = statuses.filter((status) => context.hosts.some(({ member }) => member.name === status.member));
+    if ((await leaveNoneEnabled(context, membersToAsk(context, up), listed.length)) === 'cancelled')
+        context.say('the downgrade that an earlier run had left enabled is cancelled');
+};
+/**
+ * Cancels an enabled downgrade or, on 3.5, waits for its end. Then removes the hosts' marker files, unless
+ * members run different minor versions: the marker files show a later run that the downgrade is only half
+ * done. `listed` is the number of all members. Throws Failure.
+ */
+const leaveNoneEnabled = async (context, members, listed) => {
+    const statuses = (await readStatuses(members)).flatMap((answer) => (answer.ok ? [answer.value] : []));
+    const minors = new Set(statuses.map(({ version }) => (0,cluster_version/* minorOf */.Hs)(version)));
+    // While a member is down or runs another minor, the cluster version stays.
+    const isWhole = statuses.length === listed && minors.size === 1;
+    const isEnabled = statuses.some(({ downgradeTo }) => downgradeTo !== undefined);
+    if (isEnabled)
+        await cancelDowngrade(context, members);
+    // New members are rejected until then.
+    if (isEnabled && isWhole)
+        await waitForClusterVersion(context, members, minorBefore(statuses));
+    const isHidden = minors.size === 1 && minors.has('3.5');
+    const isOver = isHidden ? await awaitEndByLeader(context, members, isWhole) : minors.size > 0;
+    if (minors.size === 1 && (isOver || isWhole))
+        await removeDowngradeNotes(context, context.hosts);
+    return isEnabled ? 'cancelled' : isOver ? 'none' : 'unknown';
+};
+/**
+ * Waits until a leader on 3.5 has ended the downgrade, which it considers every 5 s. 3.5 has it neither in
+ * its status nor in its etcdctl, so the databases are read. Returns false if all stay too busy for that, or
+ * if it cannot end because not all members are up (`isWhole`). Throws Failure if it stays enabled otherwise.
+ */
+const awaitEndByLeader = async (context, members, isWhole) => {
+    const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberRows */.eb)(site, 'quick').then(database/* isDowngradeEnabledIn */.er, () => undefined)));
+    const pollOptions = { ...patienceWithEtcd(context), everyMs: 500 };
+    const seen = await (0,poll/* pollUntil */.g)(observe, (all) => all.includes(false) || !isWhole, pollOptions);
+    if (seen.includes(false) || !isWhole)
+        return seen.includes(false);
+    if (!seen.includes(true)) {
+        context.warn("could not check that etcd has ended the downgrade: no member's database could be read");
+        return false;
+    }
+    throw new src_failure/* Failure */.HR({
+        what: 'a downgrade of the cluster is still enabled',
+        why: `the leader has not ended it within ${(0,format/* formatDuration */.a3)(pollOptions.timeoutMs)}`,
+        state: 'the cluster keeps serving, but accepts no new members',
+        ...(0,src_failure/* retryAfter */.P9)('run downgrade cancel with an etcdctl of 3.6'),
+    });
+};
+
+;// CONCATENATED MODULE: ./src/host/hand-over.ts
+
+
+
+
+/**
+ * Replaces what is staged with the files by which a member's next restart moves it from the service and user
+ * in `from` to our unit and the layout of `site`. Does not touch the running member. Throws Failure.
+ */
+const stageHandOver = async (site, { from, unit, obsolete }, roots = roll/* ROOTS */.GH) => {
+    const to = site.layout;
+    const file = (name, lines) => ({
+        path: `${(0,roll/* rollStateDir */.OL)(to, roots)}/${name}`,
+        mode: '600',
+        owner: 'root',
+        group: 'root',
+        content: `${lines.join('\n')}\n`,
+    });
+    const places = [roots.unitDir, to.dataDir, to.walDir, (0,cluster_places/* tlsFilePaths */.kT)(to).serverKey];
+    await (0,roll/* stageNext */.cT)(site, {}, roots);
+    await (0,files/* putFiles */.po)(site, [
+        file('next/new-unit', [unit.trimEnd()]),
+        file('next/hand-over', [
+            from.serviceName,
+            from.serviceUser,
+            to.serviceName,
+            to.serviceUser,
+            ...places,
+            ...obsolete,
+        ]),
+        ...(from.serviceName === to.serviceName
+            ? []
+            : [file('renamed', [from.serviceName, (0,cluster_places/* unitPath */._c)(to, roots.unitDir)])]),
+    ]);
+};
+/**
+ * Returns the exposure that `systemd-analyze security` gives the member's service, such as "9.6 UNSAFE", or
+ * "unknown". Never throws.
+ */
+const rateSandbox = async (site) => {
+    const command = {
+        label: `rate the sandbox of ${site.layout.serviceName}`,
+        script: scripts.sh.exposure,
+        args: [site.layout.serviceName],
+        timeoutMs: 15_000,
+    };
+    const result = await site.run(command).catch(() => undefined);
+    return /: (\d{1,2}\.\d [A-Z]{2,12})\b/.exec(result?.stdout ?? '')?.[1] ?? 'unknown';
+};
+
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/old-unit.ts
+var old_unit = __webpack_require__(28903);
+;// CONCATENATED MODULE: ./src/apply/stages/new-layout.ts
+
+
+
+
+
+
+
+
+
+
+const new_layout_UNTOUCHED = 'the members run as before';
+/**
+ * Creates the user, directories, release and certificates of a new layout on all hosts at once, beside those
+ * in use. It touches no data. Throws Failure.
+ */
+const prepareNewLayout = async (items, context) => {
+    const hosts = context.hosts.filter(({ member }) => items.some((item) => item.member === member.name));
+    const makeDirectories = async ({ site }) => {
+        await (0,files/* ensureUser */.yw)(site, site.layout.serviceUser);
+        // The data keeps its owner until its member is stopped.
+        await (0,files/* ensureDirectories */.m5)({ ...site, layout: { ...site.layout, dataDir: '', walDir: '' } });
+    };
+    await (0,apply_context/* onAllHosts */.ko)(hosts, new_layout_UNTOUCHED, makeDirectories, context.signal);
+    await prepareHosts(items.filter(({ act }) => act === 'install-release' || act === 'place-certificates'), context);
+};
+/** Stages the restart of a member into a new layout, once etcd has accepted its flags. Throws Failure. */
+const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => {
+    const [{ layout }, { release }] = [site, desired];
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    if (!(0,adopted/* isAdopted */.YP)(host))
+        throw new Error(`${member.name} has no layout to leave`);
+    const flags = ((0,parse_unit/* parseExecStart */.z2)(unit().settled) ?? []).slice(1);
+    await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout), version: release.version, flags });
+    await stageHandOver(site, {
+        from: host.adopted.layout,
+        unit: unit().settled,
+        obsolete: (0,old_unit/* obsoleteFiles */.jR)(host, layout),
+    });
+};
+
+// EXTERNAL MODULE: external "node:fs/promises"
+var external_node_fs_promises_ = __webpack_require__(51455);
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+;// CONCATENATED MODULE: ./src/host/read-ahead.ts
+
+const MAX_SECONDS = 60;
+/**
+ * Reads a member's database into the page cache, if it fits into half of the available memory. Returns
+ * whether that worked within a minute. Never rejects. etcd turns read-ahead off (go.etcd.io/bbolt
+ * bolt_unix.go, MADV_RANDOM), so hashing an uncached database takes a disk read per page, and blocks writes.
+ */
+const preloadDatabase = (site) => site
+    .run({
+    label: 'read the database into memory',
+    script: scripts.sh['read-ahead'],
+    args: [site.layout.dataDir, String(MAX_SECONDS)],
+    timeoutMs: (MAX_SECONDS + 5) * 1000,
+})
+    .then(({ code }) => code === 0, () => false);
+
+;// CONCATENATED MODULE: ./src/observe/snapshot-source.ts
+/*
+ * Compares the member that gives a snapshot with the others, at any size. A member applies nothing while it
+ * hashes (cluster/status/divergence.ts, HASHED_BYTES). So only one hashes at a time, no more are asked than
+ * the answer needs, and the leader is asked last. The others hold the quorum meanwhile.
+ */
+
+
+
+
+
+
+
+
+const STATUS_TIMEOUT_MS = 3000;
+/**
+ * Returns the queries for one member's status and key hash, run on the host of `site`. If that is the
+ * member's own host, a large database is preloaded before the hash.
+ */
+const memberQueriesAt = ({ name, clientUrl }, site) => ({
+    name,
+    status: async () => ask/* STATUS */.XQ.read(await (0,etcdctl/* runEtcdctl */.Rk)(site, ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
+    hash: async (revision, status) => {
+        if (site.member === name && (0,divergence/* hashPaceFor */.FG)([status]) === 'one by one')
+            await preloadDatabase(site);
+        const access = { endpoint: clientUrl, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(status.dbSize) };
+        return (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)(access, revision)), clientUrl);
+    },
+});
+/**
+ * Moves the members that did not answer in the last observation to the end, because each of them costs a
+ * timeout.
+ */
+const answeringFirst = (witnesses, cluster) => {
+    const answered = ({ name }) => cluster?.statuses?.some(({ member }) => member === name) === true;
+    return [...witnesses.filter(answered), ...witnesses.filter((witness) => !answered(witness))];
+};
+const TRIES = 5;
+/** The number of times that hashes must differ. A hash taken during a compaction may differ once. */
+const PROOFS = 2;
+const PAUSE_MS = 500;
+/**
+ * Compares the key hash of `source`, the member that gives a snapshot, with that of another member. If they
+ * differ, further members are asked until more than half of the cluster's `voters` agree, or none is left.
+ * Returns `same`, `differ` or `unknown`, after retries. Changes nothing.
+ */
+const compareSnapshotSource = async (source, others, { voters, pauseMs = PAUSE_MS }) => {
+    if (others.length === 0)
+        return unknownComparison(voters > 1 ? 'no other member can be queried' : 'there is no other member');
+    let differed;
+    for (let tries = 1, proofs = 0;; tries++) {
+        const { compared, mayPass } = await compareOnce(source, others, voters, pauseMs);
+        if (compared.kind === 'same')
+            return compared;
+        if (compared.kind === 'differ')
+            differed = compared;
+        const isSettled = compared.kind === 'differ' ? ++proofs === PROOFS : !mayPass;
+        // A difference that could not be checked again is not dismissed.
+        if (isSettled || tries === TRIES)
+            return differed ?? compared;
+        await (0,promises_.setTimeout)(pauseMs);
+    }
+};
+const unknownComparison = (reason) => ({ kind: 'unknown', reason });
+/** Errors of a member that is behind or ahead for a moment (server/storage/mvcc/kvstore.go, hashByRev). */
+const [BEHIND, COMPACTED] = [/future revision/, /has been compacted/];
+/**
+ * Compares the key hash of `source`, at its newest revision, with those of `others`, one at a time, until the
+ * result is clear. `mayPass` is set if an unknown result may be temporary, as during a compaction.
+ */
+const compareOnce = async (source, others, voters, pauseMs) => {
+    const own = await source.status();
+    if (!own.ok)
+        return { compared: unknownComparison(`${source.name}: ${own.reason}`) };
+    const first = await source.hash(ask/* NEWEST */.RX, own.value);
+    if (!first.ok)
+        return { compared: unknownComparison(`${source.name}: ${first.reason}`) };
+    const { revision, compactRevision, hash } = first.value;
+    const { version } = own.value;
+    // At its compact revision a member returns a hash that it has cached, which hides later damage.
+    const at = revision === compactRevision ? ask/* NEWEST */.RX : revision;
+    const hashes = [{ name: source.name, version, hash, compactRevision }];
+    const reasons = [];
+    let mayPass = false;
+    for await (const { witness, status } of otherVotersLeaderLast(others, own.value, reasons)) {
+        const { name } = witness;
+        let answer = await witness.hash(at, status);
+        for (let tries = 1; !answer.ok && BEHIND.test(answer.reason) && tries < TRIES; tries++) {
+            await (0,promises_.setTimeout)(pauseMs);
+            answer = await witness.hash(at, status);
+        }
+        if (!answer.ok) {
+            reasons.push(`${name}: ${answer.reason}`);
+            mayPass ||= COMPACTED.test(answer.reason);
+            continue;
+        }
+        const theirs = answer.value;
+        if (theirs.compactRevision !== compactRevision || (at === ask/* NEWEST */.RX && theirs.revision !== revision)) {
+            reasons.push(`${name} is at another revision or compaction`);
+            mayPass = true;
+        }
+        else if (status.version !== version && !hashes.some((known) => known.hash === theirs.hash)) {
+            reasons.push(`${name} runs etcd ${status.version}, which may hash differently than ${version}`);
+        }
+        else {
+            hashes.push({ name, version: status.version, hash: theirs.hash, compactRevision });
+            const sides = (0,divergence/* groupMembersByHash */.A0)(hashes, revision);
+            if (sides.length === 1)
+                return { compared: { kind: 'same', members: [source.name, name] } };
+            if (sides.some(({ members }) => 2 * members.length > voters))
+                break;
+        }
+    }
+    if (hashes.length === 1)
+        return { compared: unknownComparison(reasons.join('; ')), mayPass };
+    return {
+        compared: {
+            kind: 'differ',
+            divergence: { shownBy: 'hashes', sides: (0,divergence/* groupMembersByHash */.A0)(hashes, revision) },
+        },
+    };
+};
+/**
+ * Yields the other voters of the source's cluster that answer, each with its status, the leader last. Appends
+ * to `reasons` why each of the rest is left out.
+ */
+async function* otherVotersLeaderLast(others, source, reasons) {
+    const seen = new Set([source.memberId]);
+    const leaders = [];
+    for (const witness of others) {
+        const answer = await witness.status();
+        if (!answer.ok) {
+            reasons.push(`${witness.name}: ${answer.reason}`);
+            continue;
+        }
+        const status = answer.value;
+        if (status.clusterId !== source.clusterId || status.isLearner || seen.has(status.memberId))
+            reasons.push(`${witness.name} is not another voter of this cluster`);
+        else if (status.memberId === source.leader)
+            leaders.push({ witness, status });
+        else
+            yield { witness, status };
+        seen.add(status.memberId);
+    }
+    yield* leaders;
+}
+
+// EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
+var v2_keys = __webpack_require__(29126);
+// EXTERNAL MODULE: ./src/time/live.ts
+var time_live = __webpack_require__(9159);
+;// CONCATENATED MODULE: ./src/apply/stages/snapshot.ts
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Takes and checks a snapshot on the host of each item's member, deletes the older ones that the plan lists,
+ * and copies it to the runner if requested. Throws Failure.
+ */
+const takePlannedSnapshots = async (items, context) => {
+    for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
+        const taken = await takeAndLogSnapshot(context, host, item);
+        context.keep.snapshot(taken);
+        const copy = await downloadSnapshot(context, host, taken);
+        if (copy !== undefined)
+            context.keep.snapshot({ ...taken, copy });
+    }
+};
+/**
+ * Compares the data of the member `name` with the other members' before its snapshot, and returns the result.
+ * Throws Failure if they differ, even if that member is in the majority. A backup has already compared the
+ * data during its observation, and gets that result instead.
+ */
+const requireSameDataAsOthers = async ({ observed, hosts, plan }, name) => {
+    if (observed.source)
+        return observed.source;
+    const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
+    const witnesses = hosts
+        .filter(({ member }) => !joining.includes(member.name))
+        .map(({ currentMember, site }) => memberQueriesAt(currentMember, site));
+    const others = witnesses.filter((witness) => witness.name !== name);
+    const compared = await compareSnapshotSource(witnesses.find((witness) => witness.name === name), answeringFirst(others, observed.cluster), { voters: witnesses.length });
+    if (compared.kind !== 'differ')
+        return compared;
+    throw new src_failure/* Failure */.HR({
+        what: `cannot take a snapshot: ${divergence/* DIVERGED */.TL}`,
+        why: (0,divergence/* describeDivergence */.SB)(compared.divergence),
+        state: 'no member was touched',
+        ...divergence/* DIVERGED_STEP */.oJ,
+        kinds: ['data-diverged'],
+    });
+};
+const takeAndLogSnapshot = async (context, { member, currentMember, site }, { deletes = [], keeps }) => {
+    const { desired, say, live, startedAt } = context;
+    const compared = await requireSameDataAsOthers(context, member.name);
+    const access = { endpoint: currentMember.clientUrl };
+    const answer = await readStatusOn(site, access);
+    if (!answer.ok) {
+        throw new src_failure/* Failure */.HR({
+            what: 'cannot take a snapshot',
+            where: member.name,
+            why: answer.reason,
+            state: 'no member was touched',
+            ...(0,src_failure/* retryAfter */.P9)('check that member'),
+            member: member.name,
+        });
+    }
+    const cleanupSite = context.cleanupSites.find((candidate) => candidate.member === member.name) ?? site;
+    const source = {
+        site,
+        cleanupSite,
+        access,
+        scratchPair: context.materials.scratchPair,
+        status: answer.value,
+    };
+    live.set(`taking a snapshot of ${member.name}, whose database has ${(0,format/* formatByteProgress */.d9)(answer.value.dbSize, undefined)}`, snapshot_PROGRESS_KEY);
+    const { dir, verify, keep: count, isKeepOmitted } = desired.snapshot;
+    const keep = isKeepOmitted ? keeps : { count, time: startedAt.toISOString() };
+    const record = { takenBy: desired.operation, ...(keep && { keep }) };
+    const order = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) };
+    const taken = await takeSnapshot(source, order, startedAt);
+    live.clear(snapshot_PROGRESS_KEY);
+    // The last line of a backup has the path and the revision.
+    if (desired.operation === 'backup')
+        say(`snapshot of ${taken.member}: ${taken.size} bytes`);
+    else
+        context.notice(`snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`);
+    if (taken.comparedWith.length > 0)
+        say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`);
+    // A cluster of one member can never do better, so it is not warned each time. The run's last line says it.
+    const tell = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
+        ? context.warn
+        : context.debug;
+    for (const clause of taken.unchecked)
+        tell(`snapshot of ${taken.member}: ${clause}`);
+    if (taken.proven !== undefined) {
+        say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`);
+    }
+    for (const { path, reason } of deletes)
+        if (taken.deleted.includes(path))
+            say(`${taken.member}: deleted ${path}, because ${reason}`);
+    // The plan has warned of these. After a restore, `observed` is about the cluster that is gone.
+    const lacking = desired.operation === 'restore' ? [] : (0,v2_keys/* v2KeysNotInSnapshot */.x_)(context.observed);
+    return { ...taken, unchecked: [...taken.unchecked, ...lacking] };
+};
+const snapshot_PROGRESS_KEY = 'snapshot';
+/** Returns the path of the copy on the runner, or undefined if no copy is requested. */
+const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live, seal }, { site }, { path, sha256, size }) => {
+    if (policy.download === '')
+        return undefined;
+    await (0,external_node_fs_promises_.mkdir)(policy.download, { recursive: true });
+    const sealed = policy.encryptTo.length > 0;
+    const to = (0,external_node_path_.join)(policy.download, `${(0,external_node_path_.basename)(path)}${sealed ? '.age' : ''}`);
+    const line = (0,time_live/* makeDownloadLogger */.Dk)((0,external_node_path_.basename)(to), say);
+    const onProgress = (bytes) => {
+        live.set(`copying ${(0,external_node_path_.basename)(to)}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, snapshot_PROGRESS_KEY);
+        line(bytes, size);
+    };
+    const copy = await (0,host_snapshot/* fetchFile */.t2)(site, {
+        path,
+        to,
+        sha256,
+        size,
+        onProgress,
+        warn,
+        seal: sealed ? seal : undefined,
+    });
+    live.clear(snapshot_PROGRESS_KEY);
+    say(`copied to ${copy}${sealed ? ', encrypted' : ''}`);
+    return copy;
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/change.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** A path that the peer port serves in 3.4 to 3.7 (etcd server/etcdserver/api/etcdhttp/peer.go). */
+const PATH = '/version';
+/**
+ * Returns a check that throws unless a member serves its new certificate and peer connections work: to
+ * itself, and to and from the others. They are opened anew, because open ones keep the old certificate, and
+ * from the hosts, because etcd looks for a peer's address in its certificate
+ * (client/pkg/transport/listener_tls.go). A peer that is not renewed must only trust the new certificate: its
+ * key stays on its host, and no other may act as a peer (`peer-cert-allowed-cn`). If SSH forbids forwarding,
+ * the check only logs.
+ */
+const newCertificateCheck = (proof) => async (name, { beside, serves }) => {
+    const { sites, pairsOf } = proof;
+    const member = memberNamed(proof, name);
+    const pairs = await pairsOf(name);
+    const site = sites.find((candidate) => candidate.member === name);
+    if (!pairs || !site)
+        throw new Error(`${name} has no new certificate, or no session`);
+    const at = (peer) => ({ address: (0,cluster_addresses/* peerAddressOf */.uN)(peer), port: (0,cluster_member/* portOf */.HM)(peer.peerUrl), path: PATH });
+    // On the way to TLS, a member has its certificate before its peer port serves it.
+    const hasTls = ({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl);
+    try {
+        const ports = [
+            [(0,cluster_addresses/* peerAddressOf */.uN)(member), member.peerUrl, hasTls(member) && pairs.peer],
+            [member.address, member.clientUrl, serves && pairs.server],
+        ];
+        for (const [address, url, pair] of ports) {
+            if (!pair)
+                continue;
+            const port = (0,cluster_member/* portOf */.HM)(url);
+            const wanted = serialOf(pair.certificatePem);
+            const served = await (0,tls/* servedSerial */.C)(site, address, port);
+            if (served !== wanted)
+                throw new Error(`port ${port} serves the certificate with serial ${served}`);
+        }
+        if (!pairs.peer || !hasTls(member))
+            return;
+        const own = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() };
+        await expectHttpOk(site, at(member), { ...own, ca: proof.caOf(name) }, `${name} itself`);
+        for (const other of beside) {
+            const from = sites.find((candidate) => candidate.member === other);
+            const given = (await pairsOf(other))?.peer;
+            if (!from)
+                continue;
+            const ca = proof.caOf(other);
+            if (given) {
+                const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca };
+                await expectHttpOk(from, at(member), theirs, `${other} as its peer`);
+            }
+            else
+                await explainConnectionError((0,tls/* verifyServer */.Vz)(from, at(member), ca), `${other}, which must trust it,`);
+            const peer = memberNamed(proof, other);
+            if (hasTls(peer))
+                await expectHttpOk(site, at(peer), own, `it as a peer of ${other}`);
+        }
+    }
+    catch (error) {
+        if (!(error instanceof port/* OpenFailure */.B) || error.kind !== 'prohibited')
+            throw error;
+        proof.say(`${name}: its SSH server does not allow forwarding, so its new certificate is checked only with etcdctl on its host, not from its peers`);
+    }
+};
+const memberNamed = ({ desired }, name) => {
+    const member = desired.members.find((candidate) => candidate.name === name);
+    if (!member)
+        throw new Error(`there is no member ${name}`);
+    return member;
+};
+/** Returns a certificate's serial number in lower-case hex, without leading zeros. */
+const serialOf = (pem) => new external_node_crypto_.X509Certificate(pem).serialNumber.toLowerCase().replace(/^0+/, '');
+const expectHttpOk = async (from, at, as, who) => {
+    const status = await explainConnectionError((0,tls/* httpsStatus */.Eb)(from, at, as), who);
+    if (status !== 200)
+        throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`);
+};
+const connectionFailure = (who, why, cause) => new src_failure/* Failure */.HR({ what: `a new connection for ${who} failed`, why, cause });
+/**
+ * Turns a failed connection into a Failure that names `who`. Rethrows unchanged if SSH forbids forwarding.
+ */
+const explainConnectionError = (made, who) => made.catch((error) => {
+    throw error instanceof port/* OpenFailure */.B && error.kind === 'prohibited'
+        ? error
+        : connectionFailure(who, (0,src_failure/* errorClause */.Y7)(error), error);
+});
+const renewCertificatesBeforeRoll = (items, context) => renewPairs(items, context, []);
+/** Renews the certificates that had to wait for the rolling restart. Throws Failure. */
+const renewCertificatesAfterRoll = (items, context) => renewPairs(items, context, (0,stage/* membersIn */.Jp)(context.plan.stages, 'roll'));
+/**
+ * Stages new keys and certificates on the items' hosts, then swaps them in one member at a time between
+ * health checks. A temporary etcd first tries each pair, except an adopted member's; if one is rejected, none
+ * is swapped. `rolled` names the members that were already restarted.
+ */
+const renewPairs = async (items, context, rolled) => {
+    const { desired, materials, cleanupSites, say } = context;
+    const caOf = caInForce(context, rolled);
+    const renewing = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    const stageOne = async (host) => {
+        if (host.site.layout.adopted)
+            return (0,roll/* stageNext */.cT)(host.site, {}).then(() => stageAdoptedPairs(context, host));
+        const pair = await materials.certificateFor(host.member);
+        await requireEtcdAcceptsNewPair(context, host, pair, { caPem: caOf(host.member.name) });
+        await (0,roll/* stageNext */.cT)(host.site, { pair });
+    };
+    await (0,apply_context/* awaitAllThenThrowFirst */.DP)(renewing.map((host) => (0,apply_context/* logDuration */.NQ)(context, host, 'new certificate staged', () => stageOne(host))));
+    const prove = newCertificateCheck({
+        desired,
+        sites: cleanupSites,
+        caOf,
+        say,
+        pairsOf: (name) => {
+            const host = renewing.find(({ member }) => member.name === name);
+            return host && newPairsOf(context, host);
+        },
+    });
+    await context.runEngine(renewalTask(context, items), createRenewalEngine(prove), RENEW_RULES);
+};
+/**
+ * Returns a function that gives the CA, as PEM, with which the named member checks its peers. An adopted
+ * member has its own peer CA. Any other has the CA file seen on its host, or the desired CA if it has no such
+ * file or was restarted (`rolled`).
+ */
+const caInForce = ({ desired: { certificates }, observed: { hosts }, }, rolled) => (name) => {
+    const host = hosts.find(({ member }) => member === name);
+    return (host?.adopted?.peerCaPem ||
+        ((rolled.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem));
+};
+/**
+ * Corrects directories, file modes, owners, the start at boot and, where planned, the unit's text, host by
+ * host and without a restart. Throws Failure if a member then stops accepting peer connections.
+ */
+const correctHosts = async (items, context) => {
+    for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
+        const { site, unit } = host;
+        const work = async () => {
+            await (0,files/* ensureDirectories */.m5)(site);
+            if (item.unit === true)
+                await (0,files/* putUnit */.Yj)(site, unit().settled);
+            await (0,files/* correctKeyAndEnableService */.P3)(site);
+        };
+        await (0,apply_context/* logDuration */.NQ)(context, host, 'corrected', () => correctAndCheckServing(host, work));
+        await context.audit(host, `correct host: ${item.reason}`);
+    }
+};
+/** Deletes old releases on all hosts at once. A failure is logged and does not fail the run. */
+const pruneOldReleases = async (items, { cleanupSites, say, signal }) => {
+    if (signal.aborted)
+        return;
+    const outcomes = await Promise.all(cleanupSites.map(async (site) => {
+        const { member } = site;
+        const keep = items.find((item) => item.member === member)?.keep;
+        if (keep === undefined)
+            return undefined;
+        try {
+            const deleted = await (0,host_release/* pruneReleases */.Xb)(site, keep);
+            return deleted.length > 0 ? `${member}: deleted older releases: ${deleted.join(', ')}` : undefined;
+        }
+        catch (error) {
+            return `${member}: ${(0,src_failure/* errorSentence */.O8)(error)}`;
+        }
+    }));
+    for (const line of outcomes)
+        if (line !== undefined)
+            say(line);
+};
+/** Confirms or reverts the unconfirmed changes of an earlier run, with health checks. Throws Failure. */
+const revertLeftovers = async (_, context) => context.keep.putBack(await context.runEngine(leftoversTask(context), finishEarlier));
+/** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
+const rollMembers = async (_, context) => {
+    const result = await context
+        .runEngine(rollTask(context), waitingForDependentUnits(context, rollEngine))
+        .catch((error) => {
+        throw withDowngradeState(error, context);
+    });
+    context.keep.rolled(result);
+    if (result.rolled.length === 0)
+        context.say('no member needed a restart');
+};
+/**
+ * Puts the files that the restarts need on all hosts at once, and waits for every host even if one fails.
+ * Throws Failure.
+ */
+const stageRestarts = async (items, context) => {
+    await (0,apply_context/* awaitAllThenThrowFirst */.DP)((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => (0,apply_context/* logDuration */.NQ)(context, host, 'new files staged', () => stageMember(item, context, host))));
+};
+/**
+ * Stages a member's new layout, or else its release and files, and has the etcd that will run try the flags.
+ * If the layout is ours and stays, etcd also tries a certificate that the change affects. Throws Failure.
+ */
+const stageMember = async ({ parts }, context, host) => {
+    if (parts.includes('layout'))
+        return stageNewLayout(context, host);
+    await (0,files/* ensureDirectories */.m5)(host.site);
+    const release = parts.includes('release') ? await sendRelease(context, host) : undefined;
+    const caChanges = parts.includes('ca');
+    const work = [stageFiles(context, host, parts, release)];
+    // The files need not wait for this verdict: a failure removes everything that was staged.
+    if ((release || caChanges) && !parts.includes('certificate') && !host.site.layout.adopted)
+        work.push(requireEtcdAcceptsKeptPair(context, host, { release, caChanges }));
+    await (0,apply_context/* awaitAllThenThrowFirst */.DP)(work);
+};
+/**
+ * Stages the files that a restart swaps in, once etcd has accepted the flags and any new certificate. An
+ * adopted member's certificates are staged untried.
+ */
+const stageFiles = async (context, host, parts, release) => {
+    const { desired, materials } = context;
+    const { member, site } = host;
+    const { settled: unit, config, flags } = host.unit();
+    await (0,host_release/* tryFlags */.VI)(site, {
+        binary: etcdBinary(site.layout, release),
+        version: desired.release.version,
+        flags: flags?.map(({ name, value }) => `--${name}=${value}`) ?? ((0,parse_unit/* parseExecStart */.z2)(unit) ?? []).slice(1),
+    });
+    const inPlace = parts.includes('certificate') && site.layout.adopted !== undefined;
+    const pair = parts.includes('certificate') && !inPlace ? await materials.certificateFor(member) : undefined;
+    if (pair)
+        await requireEtcdAcceptsNewPair(context, host, pair, { release, caPem: desired.certificates.caPem });
+    const next = {
+        ...(release ? { release } : {}),
+        ...(parts.includes('unit') ? { unit, config } : {}),
+        ...(parts.includes('ca') ? { ca: desired.certificates.caPem } : {}),
+        ...(pair ? { pair } : {}),
+    };
+    await (0,roll/* stageNext */.cT)(site, next);
+    if (inPlace)
+        await stageAdoptedPairs(context, host);
+};
+/** Installs the release to get etcdctl and etcdutl, host by host, without a restart. Throws Failure. */
+const installTools = async (items, context) => {
+    for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
+        await (0,apply_context/* logDuration */.NQ)(context, host, 'release installed', () => installRelease(context, host));
+        await context.audit(host, `install release: ${item.reason}`);
+    }
+};
+
+// EXTERNAL MODULE: ./src/cluster/status/alarms.ts
+var status_alarms = __webpack_require__(1991);
+;// CONCATENATED MODULE: ./src/engine/defragment.ts
+
+
+
+
+
+
+
+
+
+
+/**
+ * Defragments one member that does not lead, between two health checks, and notes that in its journal. etcd
+ * cannot cancel or revert this, so an unknown outcome throws RollFailure only after a wait for the member.
+ */
+const defragmentMember = async (work, { member }, before) => {
+    const { driver } = work;
+    await driver.requireRoomToDefragment(member).catch((cause) => {
+        if (work.signal.aborted)
+            throw cancelledBefore(work, `${member} was touched`);
+        throw rollFailure(work, { what: 'it was not defragmented', ...causeFacts(cause), member, cause });
+    });
+    const view = await checkBeforeOutage(work, member, before);
+    const dbSize = findMember(view, member)?.status?.dbSize ?? 0;
+    enterPhase(work, member, 'defragment');
+    try {
+        await driver.defragment(member, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize), work.signal);
+    }
+    catch (cause) {
+        throw await explainInterruption(work, { member, dbSize, cause, view });
+    }
+    const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(work, member, view);
+    if (!verdict.ok) {
+        const what = cancelled
+            ? 'the run was cancelled before it was seen to be healthy again'
+            : 'it has not been healthy since it was defragmented';
+        throw rollFailure(work, { what, ...refusalFacts(verdict), member, inHand: true, cancelled });
+    }
+    const now = databaseSize(after, member) ?? dbSize;
+    work.rolled.push(member);
+    work.listener.defragmented?.({ member, before: dbSize, after: now });
+    await driver
+        .audit(member, `defragmented, from ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} to ${(0,cluster_sizes/* inMebibytes */.Ko)(now)}`)
+        .catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`));
+};
+/**
+ * Waits until all members but `except` are healthy, and returns that view. Throws RollFailure if they are not
+ * in time, if the member has become the leader again, or if the run is cancelled.
+ */
+const checkBeforeOutage = async (work, member, before, except = []) => {
+    const { driver, policy, task } = work;
+    const rest = judgeAllExcept(work, except);
+    const judge = (view, index) => {
+        const leads = voterNames(task).length > 1 && findLeader(view)?.name === member;
+        return leads
+            ? { ok: false, reason: 'it has become the leader again', member, final: true }
+            : rest(view, index);
+    };
+    const wait = { until: driver.now() + policy.timeoutMs, closely: [member] };
+    const { verdict, view, cancelled } = await waitFor(work, judge, wait);
+    if (cancelled)
+        throw cancelledBefore(work, `${member} was touched`);
+    if (verdict.ok)
+        return view ?? before;
+    throw rollFailure(work, { what: `${member} was not ${wordsForTask(task).done}`, ...refusalFacts(verdict) });
+};
+/**
+ * Waits, up to a time limit, until a defragmented member has stayed healthy for the soak time without a
+ * restart, and returns the verdict. `busyMs` extends the limit for a defragmentation that may still run.
+ */
+const waitUntilHealthyAgain = (work, member, before, busyMs = 0) => {
+    const { driver, policy } = work;
+    const seen = findMember(before, member);
+    const process = seen && { pid: seen.mainPid, restarts: seen.restarts };
+    enterPhase(work, member, 'join');
+    return waitFor(work, steadyMemberCheck(work, { ...memberRequirements(work, member), process }), {
+        until: driver.now() + busyMs + policy.timeoutMs + policy.soakMs,
+        steadyMs: policy.soakMs,
+        closely: [member],
+        onCancel: 'finish',
+        onPass: (at) => enterPhase(work, member, 'soak', at),
+    });
+};
+const explainInterruption = async (work, { member, dbSize, cause, view }) => {
+    const cancelled = work.cancelledAt !== undefined;
+    endPhase(work, false);
+    const waited = await waitUntilHealthyAgain(work, member, view, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize));
+    const now = databaseSize(waited.view, member);
+    const size = now === undefined ? '' : `, and its database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(now)} (${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} before)`;
+    endPhase(work, waited.verdict.ok);
+    return rollFailure(work, {
+        what: cancelled
+            ? 'the run was cancelled while it was being defragmented'
+            : 'its defragmentation may not have finished',
+        ...(cancelled ? {} : { why: (0,src_failure/* errorClause */.Y7)(cause) }),
+        member,
+        cause,
+        cancelled,
+        inHand: true,
+        state: waited.verdict.ok
+            ? `it is healthy${size}`
+            : waited.verdict.condition === 'same process'
+                ? waited.verdict.reason
+                : 'it is not healthy yet: if it is still defragmenting, it will respond again when that is done',
+    });
+};
+/** Returns the size of a member's database in bytes, if it responded. */
+const databaseSize = (view, member) => view && findMember(view, member)?.status?.dbSize;
+/**
+ * Returns the view of the cluster without database sizes and NOSPACE alarms, so that a full database does not
+ * block its own defragmentation. Other alarms are kept.
+ */
+const ignoringFullDatabases = (view) => ({
+    ...view,
+    alarms: view.alarms?.filter(({ alarm }) => alarm !== 'NOSPACE'),
+    members: view.members.map((member) => member.status ? { ...member, status: { ...member.status, dbSize: 0 } } : member),
+});
+/** The rules of a defragmentation: those of a roll, except that any unhealthy member blocks it. */
+const DEFRAGMENT_RULES = {
+    judgeMember: (view, want) => judgeMember(ignoringFullDatabases(view), want),
+    judgeCluster: (view, want) => judgeCluster(ignoringFullDatabases(view), want),
+    nextMember: (view, task, done, sick) => {
+        const next = nextMember(view, task, done, []);
+        return next.kind === 'next' && sick[0] ? { kind: 'blocked', ...sick[0] } : next;
+    },
+};
+/**
+ * Defragments members one at a time between gates, never while they lead, and the leader last. Needs
+ * `DEFRAGMENT_RULES`. Throws RollFailure; a new run continues from there.
+ */
+const defragmentEngine = defineEngine(async (work) => {
+    refuseDowntime(work);
+    await oneByOneWithSameData(work, 'before the first member was defragmented', (turn) => changeMemberWithChecks(work, turn, defragmentMember));
+    await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false);
+    await requireSameData(work, 'after the last member was defragmented');
+    return successResult(work);
+});
+
+// EXTERNAL MODULE: ./src/etcd/settings/quota.ts
+var settings_quota = __webpack_require__(97918);
+// EXTERNAL MODULE: ./src/observe/health/commit-probe.ts
+var commit_probe = __webpack_require__(31613);
+// EXTERNAL MODULE: ./src/plan/state/database.ts
+var state_database = __webpack_require__(20460);
+;// CONCATENATED MODULE: ./src/apply/stages/defrag.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** etcd's error if an earlier run has already compacted (api/v3rpc/rpctypes/error.go, ErrCompacted). */
+const ALREADY_COMPACTED = /required revision has been compacted/;
+/**
+ * Compacts the history up to the newest observed revision, and waits until every member has finished. etcd
+ * answers once the asked member is done, including earlier compactions (server/storage/mvcc/kvstore.go, a
+ * FIFO). So each member is asked in turn, each for the next revision, because no revision can be compacted
+ * twice. Throws Failure.
+ */
+const compactHistory = async (items, context) => {
+    const newest = (0,state_database/* newestReportedRevision */.d)(context.observed);
+    for (const [index, { host }] of (0,apply_context/* itemsWithHosts */._n)(context, items).entries()) {
+        context.signal.throwIfAborted();
+        const revision = newest - BigInt(items.length - 1 - index);
+        if (revision > 0n)
+            await compactThrough(context, host, String(revision));
+    }
+    context.say(`the history before revision ${newest} is gone`);
+};
+/**
+ * Compacts to a revision through one member, and waits until that member is done. A revision that is already
+ * compacted counts as success. Throws Failure.
+ */
+const compactThrough = async (context, host, revision) => {
+    const { member, site } = host;
+    const { observed } = context;
+    const { dbSize = 0 } = observed.cluster?.statuses?.find((status) => status.member === member.name) ?? {};
+    const access = { endpoint: member.clientUrl, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) };
+    const answer = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* compactCommand */.f4)(access, revision)), () => undefined);
+    if (!answer.ok && !ALREADY_COMPACTED.test(answer.reason)) {
+        throw new src_failure/* Failure */.HR({
+            what: 'could not confirm that the history was compacted',
+            where: member.name,
+            why: answer.reason,
+            state: 'no member was defragmented, and the alarm NOSPACE is still raised; if the compaction has begun, etcd finishes it',
+            ...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RESUME */.IY),
+            member: member.name,
+        });
+    }
+    await context.audit(host, `compacted to revision ${revision}`);
+};
+/** Defragments members one at a time, between health checks. Throws Failure. */
+const defragment = async (items, context) => {
+    await context.runEngine(defragmentTask(context, items), defragmentEngine, DEFRAGMENT_RULES);
+};
+/**
+ * Disarms the alarm NOSPACE, then writes a key to verify that the cluster accepts writes. Throws Failure
+ * without disarming if a database is still at its quota, or if another alarm is raised: etcdctl disarms all
+ * alarms at once.
+ */
+const disarmNoSpaceAlarm = async (items, context) => {
+    const { desired, say, signal } = context;
+    const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    const [host] = hosts;
+    if (host === undefined)
+        return;
+    const statuses = await Promise.all(context.hosts.map(requireStatusBeforeDisarm));
+    for (const [index, { dbSize, dbSizeInUse, dbSizeQuota }] of statuses.entries()) {
+        const { name } = context.hosts[index].member;
+        const quota = dbSizeQuota ? (0,settings_quota/* quotaFor */.Sv)(dbSizeQuota) : (0,risks/* quotaOfMember */.i)(context.observed, name);
+        if (dbSize >= quota)
+            throw stillFullFailure(name, { dbSize, dbSizeInUse, quota });
+    }
+    const other = (0,status_alarms/* parseAlarms */.ci)(statuses.flatMap(({ errors }) => errors)).find(({ alarm }) => alarm !== 'NOSPACE');
+    if (other)
+        throw disarmFailure({ why: `the alarm ${other.alarm} has been raised as well`, ...RUN_HEALTH });
+    const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, context.observed.hosts);
+    const access = { endpoint: host.member.clientUrl, commandTimeoutMs: (0,api_etcdctl/* consensusTimeoutMs */.JJ)(requestMs) };
+    const answer = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(host.site, (0,api_etcdctl/* alarmDisarm */.cT)(access)), () => undefined);
+    if (!answer.ok)
+        throw disarmFailure({ where: host.member.name, why: answer.reason, ...src_failure/* RESUME */.IY });
+    await Promise.all(hosts.map((each) => context.audit(each, 'alarm NOSPACE disarmed')));
+    await (0,commit_probe/* measureCommitLatency */.C)({
+        endpoint: host.member.clientUrl,
+        name: host.member.name,
+        count: 1,
+        fallback: { run: (0,etcdctl/* etcdctlOn */.z$)(host.site), access },
+        signal,
+    });
+    say('the alarm NOSPACE is disarmed, and a key was written: the cluster accepts writes again');
+};
+const RUN_HEALTH = {
+    next: 'run operation: health, which explains that alarm',
+    nextRun: (0,src_failure/* runOf */.ng)('health'),
+};
+const disarmFailure = (facts) => new src_failure/* Failure */.HR({
+    what: 'the alarm NOSPACE was not disarmed',
+    state: 'the history is compacted and every member defragmented, but the cluster accepts no writes yet',
+    ...facts,
+});
+const stillFullFailure = (name, { dbSize, dbSizeInUse, quota }) => disarmFailure({
+    where: name,
+    why: `its database still holds ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} of a quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}, of which ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSizeInUse)} are in use`,
+    ...(dbSizeInUse < quota / 2
+        ? src_failure/* RESUME */.IY
+        : {
+            next: 'delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run etcdctl alarm disarm and ' +
+                'deploy with a larger --quota-backend-bytes in etcd-args',
+            nextRun: {},
+        }),
+});
+const requireStatusBeforeDisarm = async ({ member, site }) => {
+    const answer = await readStatusOn(site, { endpoint: member.clientUrl });
+    if (!answer.ok)
+        throw disarmFailure({ where: member.name, why: answer.reason, ...src_failure/* RESUME */.IY });
+    return answer.value;
+};
+
+// EXTERNAL MODULE: ./src/host/destroy.ts
+var destroy = __webpack_require__(87096);
+// EXTERNAL MODULE: ./src/host/history.ts
+var host_history = __webpack_require__(59938);
+;// CONCATENATED MODULE: ./src/observe/past-revision.ts
+
+
+
+/**
+ * Returns a lower bound for the revision that a former member reached: the last compaction in its old data,
+ * or a higher revision that `destroy` or `restore` has recorded; empty if unknown. Needs no etcd binary. A
+ * restore adds a margin (`revisionBump`) that exceeds the later revisions, each of which takes a row in the
+ * database. Throws Failure.
+ */
+const pastRevision = async (session, member) => {
+    const { noted, pages } = await (0,host_history/* readOldRevisionSources */.xx)(session, member);
+    const meta = (0,database/* readDatabase */.SY)(pages)('meta');
+    const compacted = meta?.get('scheduledCompactRev');
+    const inData = meta && String(compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 1n);
+    return (0,restore_record/* highestKnownRevision */.XM)([noted, inData]);
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/destroy.ts
+
+
+
+
+/**
+ * Runs one step of `destroy` on the hosts of all items at once, and writes the clause that `work` returns to
+ * the log and the host's journal. Throws Failure with `state`, or Error if the destroy was not confirmed.
+ */
+const runDestroyStepOnHosts = (items, context, state, work) => {
+    const clusterId = context.desired.destroy?.confirm;
+    if (!clusterId)
+        throw new Error('destroy was not confirmed');
+    const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    const report = async (host) => {
+        const done = await work(items[hosts.indexOf(host)], host, clusterId);
+        context.say(`${host.member.name}: ${done}`);
+        await context.audit(host, `destroy cluster ${clusterId}: ${done}`);
+    };
+    return (0,apply_context/* onAllHosts */.ko)(hosts, `${state}, and the same inputs continue from there`, report, context.signal);
+};
+/**
+ * Stops and disables all members, after each host has recorded its member's directories, cluster ID and
+ * revision for a later restore. Throws Failure.
+ */
+const shutDownMembers = (items, context) => runDestroyStepOnHosts(items, context, 'some members may be stopped, this run has not touched any data', async ({ home }, { site }, id) => {
+    await (0,destroy/* shutDownMember */.bh)(site, home, id, await pastRevision(site, { ...home, clusterId: id }));
+    return `${home.serviceName}.service is stopped and disabled`;
+});
+/**
+ * Sets the data of all members aside, or deletes it, and removes this action's unit and drop-ins. Throws
+ * Failure.
+ */
+const disposeOfAllData = (items, context) => runDestroyStepOnHosts(items, context, 'all members were stopped', async (item, { site }, clusterId) => {
+    const at = context.startedAt;
+    await (0,destroy/* disposeOfData */.d3)(site, { ...item, clusterId, at });
+    return item.act === 'delete'
+        ? 'its data is deleted'
+        : `any data that it had is kept as ${item.home.dataDir}/member.removed-${clusterId}-${(0,format/* fileTimestamp */.NQ)(at)}`;
+});
+
+// EXTERNAL MODULE: ./src/cluster/keys/keys.ts
+var keys_keys = __webpack_require__(56447);
+;// CONCATENATED MODULE: ./src/etcd/api/transactions.ts
+/**
+ * The input and output of `etcdctl txn`. It is the only command that reads keys from stdin, where they may
+ * have any bytes and no other process sees them (etcdctl/ctlv3/command/txn_command.go).
+ */
+
+
+
+/**
+ * Quotes bytes as a string literal of Go, with `\xNN` for quotes, backslashes and all but printable ASCII.
+ */
+const goStringLiteral = (bytes) => `"${bytes.replace(/[^ !#-[\]-~]/g, keys_keys/* escapedByte */.AN)}"`;
+/**
+ * Returns the stdin of `etcdctl txn` that runs `requests` if all `conditions` hold, and otherwise nothing.
+ */
+const transactionInput = (conditions, requests) => [...conditions, '', ...requests, '', '', ''].join('\n');
+/** By default etcd accepts this many operations in a transaction (server/embed/config.go). */
+const MAX_OPERATIONS = 128;
+const rangeRequestLine = ({ from, to, limit, withValues, isByValue, revision, isLocal, }) => {
+    const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isLocal ? 's' : 'l'}`;
+    return `get ${flags}${isByValue ? ' --sort-by=VALUE' : ''} -- ${goStringLiteral(from)} ${goStringLiteral(to)}`;
+};
+/** Returns the stdin of `etcdctl txn` that reads the first `limit` keys of each range. */
+const pageTransaction = (requests) => transactionInput([], requests.map(rangeRequestLine));
+const isTransactionTooLarge = (stderr) => /too many operations|request is too large|larger than max/.test(stderr);
+/**
+ * Returns the stdin of `etcdctl txn` that writes all of these keys if each still has its `ifRevision`, and
+ * otherwise none.
+ */
+const putTransaction = (puts) => transactionInput(puts.map(({ key, ifRevision }) => `mod(${goStringLiteral(key)}) = "${ifRevision}"`), puts.map(({ key, value, lease }) => `put --lease=${lease || '0'} -- ${goStringLiteral(key)} ${goStringLiteral(value)}`));
+/** Returns the stdin of `etcdctl txn` that reads keys, with deletions in the branch that is never taken. */
+const trialTransaction = ({ reads, deletes }) => [
+    '',
+    ...reads.map((key) => `get -- ${goStringLiteral(key)}`),
+    '',
+    ...deletes.map((key) => `del -- ${goStringLiteral(key)}`),
+    '',
+    '',
+].join('\n');
+/** The message never quotes the output, which may hold the values of keys. */
+const unreadableAnswerFailure = () => new src_failure/* Failure */.HR({ what: 'cannot read the answer of etcdctl', why: 'it is not the JSON that was expected' });
+/**
+ * Parses a JSON reply of etcdctl whose only strings are names and base64, with each integer field as decimal
+ * text. Throws Failure if it is not JSON.
+ */
+const parseKeysReply = (stdout) => {
+    try {
+        return (0,replies/* asFields */.qI)(JSON.parse(stdout.replace(/": ?(-?\d{1,20})/g, '":"$1"')));
+    }
+    catch {
+        throw unreadableAnswerFailure();
+    }
+};
+/**
+ * Decodes a JSON value from base64 into a string with one character for each byte. Empty if it is omitted.
+ */
+const asBytes = (value) => Buffer.from((0,replies/* asString */.oJ)(value), 'base64').toString('latin1');
+/** Converts a decimal lease ID in JSON to signed hex. Empty if it is 0 or omitted. */
+const asLease = (value) => (0,replies/* asDecimal */.qQ)(value) === '0' ? '' : BigInt((0,replies/* asDecimal */.qQ)(value)).toString(16);
+const asPage = (answer) => {
+    const response = (0,replies/* asFields */.qI)(answer?.['Response']);
+    const range = (0,replies/* asFields */.qI)(response['ResponseRange'] ?? response['response_range']);
+    if (range['header'] === undefined)
+        throw unreadableAnswerFailure();
+    return {
+        keys: (0,replies/* asObjects */.Nt)(range['kvs']).map((row) => ({
+            key: asBytes(row['key']),
+            value: asBytes(row['value']),
+            createRevision: (0,replies/* asDecimal */.qQ)(row['create_revision']),
+            modRevision: (0,replies/* asDecimal */.qQ)(row['mod_revision']),
+            lease: asLease(row['lease']),
+        })),
+        hasMore: range['more'] === true,
+        total: (0,replies/* asNumber */.i)(range['count']) ?? 0,
+    };
+};
+/**
+ * Parses the answer to a `pageTransaction` into one page of keys for each of its `requests`. Throws Failure
+ * if it is not JSON, or a page is missing.
+ */
+const parsePages = (stdout, requests) => {
+    const answers = (0,replies/* asObjects */.Nt)(parseKeysReply(stdout)['responses']);
+    return Array.from({ length: requests }, (_, index) => asPage(answers[index]));
+};
+/**
+ * Parses the answer to `putTransaction`, and returns whether the keys were written. Throws Failure if it is
+ * not a reply of etcd.
+ */
+const parseWritten = (stdout) => {
+    const reply = parseKeysReply(stdout);
+    if (reply['header'] === undefined)
+        throw unreadableAnswerFailure();
+    return reply['succeeded'] === true;
+};
+/** Parses `lease list`, and returns the IDs in signed hex. Throws Failure if it is not JSON. */
+const parseLeases = (stdout) => (0,replies/* asObjects */.Nt)(parseKeysReply(stdout)['leases']).map((row) => asLease(row['id'] ?? row['ID']));
+
+;// CONCATENATED MODULE: ./src/observe/keys.ts
+/** Reads the keys of a snapshot or of a running cluster. Only one page is in memory. */
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns a `KeyStore` that reaches the newest keys of a running cluster through the etcdctl of one host.
+ * Reads nothing yet.
+ */
+const clusterKeys = (site, access) => {
+    // Without its last two words, the command is only the program and the flags for the connection.
+    const etcdctl = (0,scratch_member/* dataEtcdctl */.oV)(site, (0,as_member/* commandAt */.N1)(site, (0,api_etcdctl/* endpointStatus */.WR)(access).argv.slice(0, -2)));
+    return {
+        name: 'the cluster',
+        where: (0,refusal/* describeHost */.Ys)(site),
+        etcdctl: (words, stdin = '') => etcdctl(words, (0,as_member/* passwordLine */.A6)(site) + stdin),
+        revision: '0',
+        isLocal: false,
+        maxRanges: MAX_OPERATIONS,
+    };
+};
+const outputOf = ({ name, where }, result) => {
+    if (result.code === 0)
+        return result.stdout;
+    const why = (0,src_text/* visibleLine */.P8)((0,replies/* etcdctlError */.W3)(result));
+    throw new src_failure/* Failure */.HR({
+        what: `cannot read the keys of ${name}`,
+        where,
+        why,
+        ...(0,answers/* stepOnAuthenticationError */.e2)(why),
+    });
+};
+const endpointRow = async (store, words, parse) => {
+    const [row] = parse(outputOf(store, await store.etcdctl(['endpoint', ...words])));
+    if (row !== undefined)
+        return row;
+    throw new src_failure/* Failure */.HR({ what: `${store.name} did not return its ${words[0]}`, where: store.where });
+};
+const statusOf = (store) => endpointRow(store, ['status'], replies/* parseEndpointStatus */.Nf);
+const leasesIn = async (store) => new Set(parseLeases(outputOf(store, await store.etcdctl(['lease', 'list']))));
+/**
+ * Reads a page of each range, in as few transactions as etcd accepts. Returns undefined if an answer is too
+ * long. Throws Failure.
+ */
+const readPages = async (store, ranges, how) => {
+    const requests = ranges.map((range) => ({ ...store, ...range, ...how }));
+    const result = await store.etcdctl(['txn'], pageTransaction(requests));
+    const { length: bytes } = result.stdout;
+    if (bytes >= scratch_member/* MAX_ANSWER_BYTES */.gB)
+        return undefined;
+    if (ranges.length === 1 || !isTransactionTooLarge(result.stderr))
+        return { pages: parsePages(outputOf(store, result), ranges.length), bytes };
+    const half = Math.ceil(ranges.length / 2);
+    const first = await readPages(store, ranges.slice(0, half), how);
+    const second = first && (await readPages(store, ranges.slice(half), how));
+    return first && second && { pages: [...first.pages, ...second.pages], bytes: first.bytes + second.bytes };
+};
+const countKeysIn = async (store, ranges) => {
+    const totals = [];
+    for (let at = 0; at < ranges.length; at += store.maxRanges) {
+        const read = await readPages(store, ranges.slice(at, at + store.maxRanges), {
+            limit: 1,
+            withValues: false,
+        });
+        if (read === undefined)
+            throw valueTooLargeFailure(store);
+        totals.push(...read.pages.map(({ total }) => total));
+    }
+    return totals;
+};
+const countKeys = async (store) => (await countKeysIn(store, [keys_keys/* ALL_KEYS */.nX]))[0];
+/** What scratch-member.sh lets a temporary etcd accept in a transaction. */
+const SCRATCH_OPERATIONS = 4096;
+/**
+ * Reads revision, hash, size and other facts of the snapshot that a temporary etcd was started on. Returns
+ * them with a `KeyStore` for its keys. Throws Failure.
+ */
+const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) => {
+    const bucket = (0,database/* readDatabase */.SY)(pages);
+    const compacted = bucket('meta')?.get('scheduledCompactRev');
+    const compactRevision = compacted && compacted.length >= 8 ? compacted.readBigInt64BE(0) : 0n;
+    // The revision comes from the file, because leases expire in the temporary etcd too. A compaction may have
+    // removed the last change, and an empty store is at revision 1 (server/storage/mvcc/kvstore.go, restore).
+    const lastChange = BigInt((0,storage_data/* parseSnapshotStatus */.C7)(status).revision);
+    const revision = String([lastChange, compactRevision, 1n].reduce((a, b) => (a > b ? a : b)));
+    const served = bump === '0' ? revision : String(lastChange + BigInt(bump));
+    const where = (0,refusal/* describeHost */.Ys)(session);
+    const keys = {
+        name: 'the snapshot',
+        where,
+        etcdctl,
+        revision: served,
+        isLocal: true,
+        maxRanges: SCRATCH_OPERATIONS,
+    };
+    const hashAt = (at) => endpointRow(keys, ['hashkv', `--rev=${at}`], replies/* parseEndpointHashKv */.CM);
+    const [leases, { dbSize, dbSizeInUse, errors }] = await Promise.all([leasesIn(keys), statusOf(keys)]);
+    const [{ hash }, total] = await Promise.all([
+        // Older releases refuse to hash at the revision of a compaction, but accept "the newest".
+        hashAt(served).catch(() => hashAt('0').then((row) => (row.revision === served ? row : { hash: '' }))),
+        countKeys(keys),
+    ]);
+    const contents = {
+        revision,
+        compactRevision: String(compactRevision),
+        keys: total,
+        hash,
+        sizeBytes: dbSize,
+        sizeInUseBytes: dbSizeInUse,
+        release: /^\d{1,3}\.\d{1,3}/.exec(bucket('cluster')?.get('clusterVersion')?.toString() ?? '')?.[0] ?? '',
+        alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
+        access: (0,database/* authenticationInDatabase */.hj)(pages) ?? { isOn: false, users: undefined, roles: undefined },
+        leases: leases.size,
+        members: (0,database/* knownMembers */.ZR)(pages, '').rows,
+    };
+    return { contents, keys };
+};
+const PAGE_BYTES = 4 * 1024 * 1024;
+const FIRST_PAGE_KEYS = 64;
+const MAX_PAGE_KEYS = 4096;
+/** Returns as many leading ranges as hold at most `limit` keys together, but at least one range. */
+const fittingRanges = (ranges, limit) => {
+    let sum = 0;
+    const end = ranges.findIndex(({ total }) => (sum += total) > limit);
+    return end < 0 ? ranges : ranges.slice(0, Math.max(end, 1));
+};
+/**
+ * Yields the keys of ranges in order, page by page. Small ranges share a request, because each request starts
+ * etcdctl on a host; ranges of unknown size share a page evenly. etcd limits a page only by its number of
+ * keys, so that number is adapted to the sizes of the values. Throws Failure, also if one value is too large.
+ */
+async function* keysIn(store, reading) {
+    const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = reading;
+    const left = ranges.map((range) => ({ ...range, total: Infinity }));
+    for (let limit = Math.min(FIRST_PAGE_KEYS, maxKeys); left.length > 0;) {
+        const isCounted = left[0].total < Infinity;
+        const next = left.slice(0, store.maxRanges);
+        const asked = isCounted ? fittingRanges(next, limit) : next.slice(0, limit);
+        const share = isCounted ? limit : Math.floor(limit / asked.length);
+        const read = await readPages(store, asked, { limit: share, withValues });
+        if (read === undefined) {
+            if (limit === 1)
+                throw valueTooLargeFailure(store);
+            limit = Math.ceil(limit / 16);
+            continue;
+        }
+        for (const [at, { total }] of read.pages.entries())
+            left[at].total = total;
+        for (const { keys, hasMore, total } of read.pages) {
+            yield* keys;
+            const range = left.shift();
+            const last = keys.at(-1);
+            if (!hasMore || last === undefined)
+                continue;
+            left.unshift({ ...range, from: `${last.key}\0`, total: total - keys.length });
+            break;
+        }
+        const number = read.pages.reduce((sum, { keys }) => sum + keys.length, 0) || 1;
+        limit = Math.min(maxKeys, 8 * limit, Math.ceil((number * PAGE_BYTES) / read.bytes));
+    }
+}
+const valueTooLargeFailure = ({ name, where }) => new src_failure/* Failure */.HR({ what: `cannot read the keys of ${name}`, where, why: 'a value has 12 MiB or more' });
+
+;// CONCATENATED MODULE: ./src/apply/stages/keys.ts
+/**
+ * Writes keys of a snapshot. Each write is conditional, so it is safe to repeat and never hides a newer one.
+ */
+
+
+
+
+
+
+
+
+/** By default etcd accepts 1.5 MiB in a request (server/embed/config.go). */
+const MAX_BYTES = 512 * 1024;
+/** etcdctl sends no more than this, unless it has the flag that raises the limit (client/v3/options.go). */
+const CLIENT_BYTES = 2 * 1024 * 1024;
+/** The key counts twice, because the transaction also compares its revision. */
+const estimatePutBytes = ({ key, value }) => 2 * key.length + value.length + 32;
+async function* readPutBatches(snapshot, surveys) {
+    const writes = new Map(surveys.flatMap((survey) => [...survey.writes]));
+    const ranges = surveys
+        .map((survey) => [...survey.writes.keys()])
+        .map((keys) => ({ from: keys[0], to: `${keys.at(-1)}\0` }));
+    let [batch, bytes] = [[], 0];
+    for await (const saved of keysIn(snapshot, { ranges, withValues: true })) {
+        const ifRevision = writes.get(saved.key);
+        if (ifRevision === undefined)
+            continue;
+        const put = { ...saved, ifRevision };
+        if (batch.length === MAX_OPERATIONS || (batch.length > 0 && bytes + estimatePutBytes(put) > MAX_BYTES)) {
+            yield batch;
+            [batch, bytes] = [[], 0];
+        }
+        batch.push(put);
+        bytes += estimatePutBytes(put);
+    }
+    yield batch;
+}
+/**
+ * Puts keys in one conditional transaction, and returns `written`, or why it wrote nothing: a key has
+ * changed, a lease has expired, or the request is too large. Throws Failure for any other error.
+ */
+const tryPutTransaction = async ({ etcdctl, where }, puts) => {
+    const bytes = puts.reduce((sum, put) => sum + estimatePutBytes(put), 0);
+    const flags = bytes > CLIENT_BYTES ? [`--max-request-bytes=${2 * bytes}`] : [];
+    const result = await etcdctl(['txn', ...flags], putTransaction(puts));
+    if (result.code === 0)
+        return parseWritten(result.stdout) ? 'written' : 'changed';
+    if (result.stderr.includes('requested lease not found'))
+        return 'expired';
+    if (isTransactionTooLarge(result.stderr) || result.stderr.includes('unknown flag'))
+        return 'tooLarge';
+    const why = (0,src_text/* visibleLine */.P8)((0,replies/* etcdctlError */.W3)(result));
+    const step = (0,answers/* stepOnAuthenticationError */.e2)(why) ?? {
+        next: 'check the cluster with operation: health, then run again to write the rest',
+        nextRun: (0,src_failure/* runOf */.ng)('health'),
+    };
+    throw new src_failure/* Failure */.HR({ what: 'cannot write the keys', where, why, ...step });
+};
+/**
+ * Writes a batch of keys, and halves a rejected one until the keys that cause it are isolated. Calls `record`
+ * with the result of each part. Throws Failure.
+ */
+const writeKeyBatch = async (cluster, puts, record) => {
+    const outcome = await tryPutTransaction(cluster, puts);
+    if (outcome === 'written' || puts.length <= 1)
+        return record(outcome, puts);
+    const half = Math.ceil(puts.length / 2);
+    await writeKeyBatch(cluster, puts.slice(0, half), record);
+    await writeKeyBatch(cluster, puts.slice(half), record);
+};
+/**
+ * Writes the planned keys of a snapshot into the cluster, and warns of those that it leaves out because they
+ * have changed or lost their lease since the plan. Throws Failure, also if a key is too large.
+ */
+const writeKeys = async (items, context) => {
+    const { stores, surveys, onWritten } = context;
+    const prefixes = new Set(items.map(({ prefix }) => prefix));
+    const planned = surveys.filter(({ prefix }) => prefixes.has(prefix));
+    const total = planned.reduce((sum, { writes }) => sum + writes.size, 0);
+    const fates = {
+        written: keys_keys/* NO_KEYS */.vu,
+        changed: keys_keys/* NO_KEYS */.vu,
+        expired: keys_keys/* NO_KEYS */.vu,
+        tooLarge: keys_keys/* NO_KEYS */.vu,
+    };
+    const progress = () => `${fates.written.count} of ${(0,src_text/* count */.U9)(total, 'key')} restored`;
+    const record = (outcome, puts) => {
+        for (const { key } of puts)
+            fates[outcome] = (0,keys_keys/* sampleWithKey */.gY)(fates[outcome], key);
+        onWritten(fates.written.count);
+        context.live.set(progress());
+    };
+    try {
+        for await (const batch of readPutBatches(stores.snapshot, planned))
+            await writeKeyBatch(stores.cluster, batch, record);
+    }
+    catch (error) {
+        throw (0,apply_context/* withState */.Q2)(error, `at least ${progress()}`);
+    }
+    context.say(progress());
+    await context.audit((0,apply_context/* hostsOfItems */.hP)(context, items)[0], progress());
+    const { changed, expired, tooLarge } = fates;
+    if (changed.count > 0)
+        context.warn(`keys that were changed during this run are left as they are: ${(0,keys_keys/* listSample */.no)(changed)}`);
+    if (expired.count > 0)
+        context.warn(`keys whose lease ended during this run are not restored: ${(0,keys_keys/* listSample */.no)(expired)}`);
+    if (tooLarge.count === 0)
+        return;
+    throw new src_failure/* Failure */.HR({
+        what: `cannot write ${(0,keys_keys/* listSample */.no)(tooLarge)}`,
+        why: 'the request is larger than etcd or its etcdctl accepts',
+        state: progress(),
+        next: 'raise --max-request-bytes in etcd-args, then run again; above 2 MiB, etcdctl must have that flag too',
+    });
+};
+
+// EXTERNAL MODULE: ./src/observe/raft-members.ts
+var observe_raft_members = __webpack_require__(87503);
+// EXTERNAL MODULE: ./src/host/connections.ts
+var connections = __webpack_require__(29403);
+;// CONCATENATED MODULE: ./src/host/revert.ts
+
+
+
+
+
+const SEE_JOURNAL = 'see the journal of that host (journalctl -t etcd-deploy)';
+/**
+ * Saves the member's current files in `previous/`, readable only by root, and starts the revert timer on its
+ * host. Unless the change is confirmed within `seconds`, the host restores the files and restarts the service
+ * by itself. A reboot also restores them, before etcd starts.
+ *
+ * If an earlier change is still unconfirmed, its saved files are kept and the timer starts again. Returns the
+ * PID of the main process, or 0 if none runs. Throws Failure; the member is then unchanged.
+ */
+const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
+    const { layout } = site;
+    const state = (0,roll/* rollStateDir */.OL)(layout, roots);
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        ...stateFolderCommand('set the rollback timer', scripts.sh['arm-revert'], [
+            state,
+            layout.serviceName,
+            (0,roll/* revertUnit */.vr)(layout.serviceName),
+            String(seconds),
+            layout.binDir,
+            cluster_places/* STORE */.er,
+            roots.unitDir,
+            scripts.sh.revert,
+            ...(0,roll/* rolledFiles */.Wl)(layout, roots).flatMap(({ name, path }) => [name, path]),
+        ]),
+        state: 'the member was not touched',
+        failures: {
+            ...(0,roll/* lockFailures */.x2)(state),
+            21: { why: 'an earlier change is still being rolled back', next: SEE_JOURNAL },
+            23: { why: 'the host has no systemd-run', next: 'install the full systemd package there' },
+        },
+    });
+    return Number(stdout.trim()) || 0;
+};
+/**
+ * Confirms a change: removes the revert timer, the saved files and the staged files. Then writes `line`,
+ * unless it is empty, to the host's journal.
+ *
+ * Returns `reverted` if the host has already reverted the change. Otherwise returns `confirmed`, even if no
+ * timer was set, so the call can be repeated. Throws Failure, also while a revert is in progress.
+ */
+const disarmRevert = async (site, line = '', roots = roll/* ROOTS */.GH) => {
+    const args = [...revertArguments(site.layout, roots), line];
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        ...stateFolderCommand('confirm the change', scripts.sh.disarm, args),
+        failures: {
+            ...(0,roll/* lockFailures */.x2)((0,roll/* rollStateDir */.OL)(site.layout, roots)),
+            21: {
+                why: 'it was not confirmed in time, and the host is already rolling it back',
+                next: SEE_JOURNAL,
+            },
+        },
+    });
+    return stdout.trim() === 'reverted' ? 'reverted' : 'confirmed';
+};
+/**
+ * Reverts a member's unconfirmed change now; also succeeds if the revert timer already has. Waits until
+ * systemd reports on the new process, not until it is ready. A process from before `armRevert` is not
+ * restarted. Returns `none` if there was nothing to revert. Throws Failure, also if the change was confirmed.
+ */
+const revertNow = async (site, roots = roll/* ROOTS */.GH) => {
+    const { layout } = site;
+    const state = (0,roll/* rollStateDir */.OL)(layout, roots);
+    const args = [...revertArguments(layout, roots), layout.serviceName];
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        ...stateFolderCommand('roll back the change', scripts.sh['revert-now'], args),
+        timeoutMs: 180_000,
+        state: `the previous files are kept in ${state}/previous`,
+        failures: ({ stderr }) => ({
+            ...(0,roll/* lockFailures */.x2)(state),
+            21: {
+                why: stderr.trim().split('\n').slice(-3).join(' / ') || 'its script ended with an error',
+                next: `fix that error: the host keeps retrying by itself (systemctl status ${(0,roll/* revertUnit */.vr)(layout.serviceName)}-again)`,
+            },
+        }),
+    });
+    const outcome = stdout.trim();
+    if (outcome === 'confirmed') {
+        throw new src_failure/* Failure */.HR({
+            what: 'cannot roll back the change',
+            where: (0,refusal/* describeHost */.Ys)(site),
+            why: 'it was already confirmed',
+            state: 'the member keeps the change',
+        });
+    }
+    return outcome === 'reverted' ? 'reverted' : 'none';
+};
+const revertArguments = (layout, roots) => [
+    (0,roll/* rollStateDir */.OL)(layout, roots),
+    (0,roll/* revertUnit */.vr)(layout.serviceName),
+    roots.unitDir,
+];
+/** The time limit allows for a slow disk and for waiting for the lock of the member's state directory. */
+const stateFolderCommand = (label, script, args) => ({
+    label,
+    script,
+    args,
+    timeoutMs: 90_000,
+});
+
+// EXTERNAL MODULE: ./src/host/site.ts
+var host_site = __webpack_require__(37451);
+;// CONCATENATED MODULE: ./src/host/sync-database.ts
+
+/**
+ * Syncs the directory of a member's database, so that a defragmentation survives a power failure. Returns why
+ * that failed, or undefined. Throws Failure if the session is lost.
+ */
+const syncDatabase = async (session, dataDir) => {
+    const { code, stderr } = await session.run({
+        label: 'sync the directory of the database',
+        script: scripts.sh['sync-database'],
+        args: [dataDir],
+        timeoutMs: 120_000,
+    });
+    return code === 0 ? undefined : stderr.trim() || `exit status ${code}`;
+};
+
+// EXTERNAL MODULE: ./src/observe/data.ts
+var observe_data = __webpack_require__(61506);
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
+;// CONCATENATED MODULE: ./src/host/health-baseline.ts
+/** The marker file that lets a later run compare a member's health with that before its restart. */
+
+
+
+const baselinePath = ({ layout }) => `${cluster_places/* STATE_DIR */.e$}/${layout.serviceName}/health-before`;
+const runBaselineScript = (site, action, stdin) => (0,refusal/* runScript */.j3)(site, {
+    label: `${action} the health baseline`,
+    script: scripts.sh['health-baseline'],
+    args: [action, baselinePath(site)],
+    ...(stdin !== undefined && { stdin }),
+    timeoutMs: 15_000,
+});
+/** Returns undefined if the host has no marker file. Throws Failure. */
+const loadBaseline = async (site) => {
+    const { stdout } = await runBaselineScript(site, 'read');
+    const rows = stdout.split('\n').map((line) => line.split('\t'));
+    const values = (key) => rows.find(([first]) => first === key)?.slice(1) ?? [];
+    return stdout === '' ? undefined : { excused: values('excused'), openAt: values('open') };
+};
+const saveBaseline = async (site, { excused, openAt }) => {
+    const text = `${['excused', ...excused].join('\t')}\n${['open', ...openAt].join('\t')}\n`;
+    await runBaselineScript(site, 'write', text);
+};
+const deleteBaseline = async (site) => {
+    await runBaselineScript(site, 'delete');
+};
+
+// EXTERNAL MODULE: ./src/observe/health/client-port.ts + 1 modules
+var health_client_port = __webpack_require__(21744);
+// EXTERNAL MODULE: ./src/observe/health/host-signals.ts
+var host_signals = __webpack_require__(90605);
+;// CONCATENATED MODULE: ./src/apply/health-hosts.ts
+
+
+
+
+
+
+
+
+/** Two reads fit into the reserve that the engine keeps before a revert timer fires. */
+const READ_MS = 6000;
+/** Reads only the signals whose rules can report an error for a member that serves. Never rejects. */
+const readHostForGate = async (site) => {
+    try {
+        const host = await (0,abort/* rejectIfLate */.fF)((0,host_signals/* inspectMemberHost */.Z)(site), READ_MS);
+        const settings = host.process && (0,settings_settings/* knownSettings */.Xd)(host, site.discovery?.config);
+        const sockets = settings &&
+            (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').filter(({ address }) => !(0,cluster_addresses/* isLoopbackAddress */.Ow)(address));
+        return {
+            signals: { host: { ok: true, value: host.signals } },
+            listeners: sockets?.map(({ address, port }) => `${address}:${port}`),
+        };
+    }
+    catch (error) {
+        return { signals: { host: { ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) } } };
+    }
+};
+/** Implements the engine's `HealthHosts` over SSH. `memberOf` returns a member at its current address. */
+const sshHealthHosts = (sites, memberOf) => {
+    const siteOf = (name) => sites.find(({ member }) => member === name);
+    const probe = (0,health_client_port/* clientPortProbe */.Z)(sites);
+    /** Members whose port is closed to the other hosts, so that there is nothing to compare. */
+    const closed = new Set();
+    return {
+        load: async () => {
+            const saved = await Promise.all(sites.map(async (site) => {
+                // All ports are tested at once, so that firewalls that drop packets cost one timeout in total.
+                const [baseline, port] = await Promise.all([loadBaseline(site), probe(memberOf(site.member))]);
+                if (!baseline?.openAt.length && port.ok && !port.value.isOpen)
+                    closed.add(site.member);
+                return baseline ? [[site.member, baseline]] : [];
+            }));
+            return new Map(saved.flat());
+        },
+        read: async (name) => {
+            const [host, clientPort] = await Promise.all([
+                readHostForGate(siteOf(name)),
+                sites.length > 1 && !closed.has(name) ? probe(memberOf(name)) : undefined,
+            ]);
+            return { ...host, signals: { ...host.signals, clientPort } };
+        },
+        save: (name, baseline) => saveBaseline(siteOf(name), baseline),
+        delete: (name) => deleteBaseline(siteOf(name)),
+        markerPath: (name) => baselinePath(siteOf(name)),
+    };
+};
+
+// EXTERNAL MODULE: ./src/observe/links.ts
+var observe_links = __webpack_require__(43405);
+;// CONCATENATED MODULE: ./src/apply/observe-members.ts
+
+
+
+
+
+
+/**
+ * Returns the cluster's state within a time limit, asking all members at once. Peers may vouch for an
+ * unreachable member. With `closely`, systemd is asked only about those members and any that do not serve.
+ * Throws Failure if no host answers.
+ */
+const observeOverSsh = async (hosts, closely) => {
+    const { members } = hosts;
+    const asked = members.map((member) => startAsking(hosts, member));
+    const asking = Promise.all(members.map((member, index) => {
+        const close = closely?.includes(member.name) ?? true;
+        return observeMember(hosts, member, asked[index], close);
+    }));
+    const readiness = asked.map(({ ready }) => ready);
+    const [seen, list] = await Promise.all([asking, readMemberList(hosts, readiness)]);
+    if (seen.every(({ view }) => view.activeState === '' && view.status === undefined)) {
+        throw new src_failure/* Failure */.HR({
+            what: 'no host reports the state of its member',
+            ...(0,src_failure/* listOfProblems */.wV)(seen.map(({ view, why }) => ({ where: view.name, what: why }))),
+            ...(0,src_failure/* retryAfter */.P9)('check the network between this machine and the hosts'),
+        });
+    }
+    const clusterVersion = highestVersion(seen.map((each) => each.clusterVersion));
+    const reports = await (0,observe_links/* withOpenStreams */.uR)(seen.map(({ view: { name, status, peers } }) => ({
+        name,
+        memberId: status?.memberId ?? '',
+        peers: status && peers,
+    })), hosts.siteOf);
+    const views = seen.map(({ view }, index) => {
+        const { peers } = reports[index];
+        return { ...view, ...(peers && { peers }) };
+    });
+    const shown = views.map((view) => hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members));
+    return { members: shown, listed: list?.members, alarms: reportedAlarms(shown), clusterVersion };
+};
+/**
+ * Returns the view of an unreachable member, marked as serving if its peers are connected to it. At least one
+ * peer must report its connections, and all that do must name this member.
+ */
+const inferFromPeers = (view, views, listed = []) => {
+    const id = listed.find((row) => [row.name, row.id].includes(view.name))?.id;
+    const reported = views.flatMap(({ status, peers }) => (status && peers ? [peers] : []));
+    return id !== undefined && reported.length > 0 && reported.every((peers) => peers.includes(id))
+        ? { ...view, ...SERVING_STATE, ready: true, vouchedFor: true }
+        : view;
+};
+/**
+ * Returns the cluster's alarms from the statuses of the ready members. Other members may still report a
+ * disarmed alarm, so they count only if no member is ready. Returns undefined (unknown) if no member is ready
+ * and none reports an alarm.
+ */
+const reportedAlarms = (members) => {
+    const reported = members.filter(({ status }) => status !== undefined);
+    const ready = reported.filter((member) => member.ready);
+    const alarms = (0,status_alarms/* parseAlarms */.ci)((ready.length > 0 ? ready : reported).flatMap(({ status }) => status?.errors ?? []));
+    return ready.length === 0 && alarms.length === 0 ? undefined : alarms;
+};
+const highestVersion = (versions) => {
+    const known = versions.map((text) => (0,cluster_version/* parseVersion */.ot)(text ?? '')).filter((version) => version !== undefined);
+    const last = known.sort(cluster_version/* compareVersions */.Zy).at(-1);
+    return last && (0,cluster_version/* formatVersion */.qh)(last);
+};
+const startAsking = (hosts, member) => {
+    const status = readStatus(hosts, member);
+    return { status, ready: checkReady(hosts, member, status) };
+};
+/**
+ * Returns a member's service state, readiness and status. Observes the member a second time if a quick first
+ * observation shows a status although the member is starting or not ready. etcd returns its status only once
+ * it serves, so the other answers may be outdated.
+ */
+const observeMember = async (hosts, member, asked, close) => {
+    const began = performance.now();
+    const seen = await observeMemberOnce(hosts, member, asked, close);
+    const { status, activeState, ready } = seen.view;
+    const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner));
+    return isOutdated && performance.now() - began < ask_member_SLOW_MS
+        ? observeMemberOnce(hosts, member, startAsking(hosts, member), close)
+        : seen;
+};
+/**
+ * The state assumed for a member that serves, which saves every host several processes for each restart. The
+ * service is active, because a stopping member closes its ports first (server/embed/etcd.go, Close). No
+ * change is unconfirmed: those of earlier runs were settled at the start, those of this run are confirmed
+ * before the next member's turn, and the locks keep other runs out.
+ */
+const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0 };
+const SERVING = { ...SERVING_STATE, unconfirmed: false };
+/**
+ * Returns a member's service state. A member that promptly shows that it serves is assumed to be active, with
+ * no unconfirmed change. Otherwise systemd is asked.
+ */
+const assumeOrReadServiceState = async (hosts, member, { ready, status }) => {
+    const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok);
+    const isServing = hosts.siteOf(member.name) ? (0,abort/* undefinedIfLate */.Sq)(serving, QUICK_MS) : serving;
+    return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member);
+};
+/**
+ * Combines a member's service state, readiness, status and metrics. With `close` and a session, systemd is
+ * asked even if the member serves.
+ */
+const observeMemberOnce = async (hosts, member, asked, close) => {
+    const [state, isUp, status, reported] = await Promise.all([
+        // Without a session to the host, an observation can only determine whether the member serves.
+        close && hosts.siteOf(member.name)
+            ? readServiceState(hosts, member)
+            : assumeOrReadServiceState(hosts, member, asked),
+        asked.ready,
+        asked.status,
+        readMetrics(hosts, member),
+    ]);
+    const service = state.ok ? state.value : undefined;
+    const { peers, clusterVersion } = reported ?? {};
+    return {
+        why: state.ok ? '' : state.reason,
+        clusterVersion,
+        view: {
+            name: member.name,
+            activeState: service?.activeState ?? '',
+            subState: service?.subState ?? '',
+            restarts: service?.restarts ?? 0,
+            mainPid: service?.mainPid ?? 0,
+            armed: service?.unconfirmed ?? false,
+            ready: isUp,
+            status: status.ok ? status.value : undefined,
+            reason: status.ok ? '' : status.reason,
+            ...(peers === undefined ? {} : { peers }),
+        },
+    };
+};
+
+;// CONCATENATED MODULE: ./src/apply/ssh-driver.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const defragmentFailure = (name, why, step) => new src_failure/* Failure */.HR({ what: 'cannot defragment it', where: name, why, ...step });
+/** Throws Failure unless a member's new database file would fit, because etcd exits on a full disk. */
+const requireRoomOn = async (site, { name, clientUrl }) => {
+    const status = await readStatusOn(site, { endpoint: clientUrl });
+    if (!status.ok)
+        throw defragmentFailure(name, status.reason);
+    const dataDir = (0,host_site/* dataDirAt */.N)(site);
+    const need = (0,cluster_sizes/* spaceForDefragment */.Zn)(status.value.dbSizeInUse);
+    const free = await (0,host_snapshot/* queryFreeSpace */.BO)(site, dataDir);
+    if (free < need) {
+        throw defragmentFailure(name, `${dataDir} has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(need)} are needed, because etcd writes the new database beside the old one`, { next: 'free some space there' });
+    }
+};
+/**
+ * Defragments a member with etcdctl on its host, and waits until etcd is done or `wake` aborts. Returns a
+ * warning if the new file could not be synced into place. Throws Failure.
+ */
+const defragmentOn = async (site, { name, clientUrl }, { timeoutMs, wake }) => {
+    const command = (0,api_etcdctl/* defrag */.qX)({ endpoint: clientUrl, commandTimeoutMs: timeoutMs });
+    const answer = (0,replies/* toAnswer */.Gl)(await (0,abort/* untilAborted */.Eu)((0,etcdctl/* runEtcdctl */.Rk)(site, command), wake), () => undefined);
+    if (!answer.ok)
+        throw defragmentFailure(name, answer.reason, (0,answers/* stepOnAuthenticationError */.e2)(answer.reason));
+    const unsynced = await syncDatabase(site, (0,host_site/* dataDirAt */.N)(site));
+    return (unsynced &&
+        `${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`);
+};
+/**
+ * Moves the leadership with `etcdctl move-leader` at the leader's endpoint. An error is ignored if the target
+ * leads afterwards. Throws Failure with etcd's reason.
+ */
+const moveLeadership = async (site, from, to, requestMs) => {
+    const access = { endpoint: from.clientUrl, commandTimeoutMs: (0,api_etcdctl/* consensusTimeoutMs */.JJ)(requestMs) };
+    const failure = (why) => new src_failure/* Failure */.HR({
+        what: `cannot transfer leadership to ${to.name}`,
+        where: from.name,
+        why,
+        state: 'no member was restarted for it',
+        ...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of both members')),
+    });
+    const moved = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* moveLeader */.nt)(access, to.id)), () => undefined);
+    if (moved.ok)
+        return;
+    const status = await readStatusOn(site, access);
+    if (!status.ok || status.value.leader !== to.id)
+        throw failure(moved.reason);
+};
+/**
+ * Returns the operations on the member list, which run etcdctl against one serving member. Each checks the
+ * list afterwards, because an answer can be lost, and etcd has several errors for a change that is already
+ * made. All throw Failure with etcd's reason.
+ */
+const memberListEditor = (through) => ({
+    /** Adds a member as a learner, and returns its ID. */
+    add: async ({ name, peerUrl }) => {
+        const row = (rows) => rows.find((listed) => (0,cluster_member/* hasPeerUrl */.Wc)(listed, peerUrl));
+        const rows = await changeMemberList(through, (0,api_etcdctl/* memberAdd */.sy)(accessTo(through), name, peerUrl), (all) => row(all) !== undefined);
+        return row(rows).id;
+    },
+    promote: async (id) => {
+        await changeMemberList(through, (0,api_etcdctl/* memberPromote */.r7)(accessTo(through), id), (rows) => rows.some((row) => row.id === id && !row.isLearner));
+    },
+    readdress: async (id, peerUrls) => {
+        await changeMemberList(through, (0,api_etcdctl/* memberUpdate */.My)(accessTo(through), id, peerUrls), (rows) => rows.some((row) => row.id === id && peerUrls.split(',').every((url) => (0,cluster_member/* hasPeerUrl */.Wc)(row, url))));
+    },
+    /** Makes every member write this member's entry to its database again. Nothing else changes. */
+    rewrite: async ({ id, peerUrls }) => {
+        await changeMemberList(through, (0,api_etcdctl/* memberUpdate */.My)(accessTo(through), id, peerUrls.join(',')), (rows) => rows.some((row) => row.id === id));
+    },
+    remove: async (id) => {
+        await changeMemberList(through, (0,api_etcdctl/* memberRemove */.bc)(accessTo(through), id), (rows) => !rows.some((row) => row.id === id));
+    },
+});
+/** The timeout lets the cluster agree on the change. */
+const accessTo = ({ member, requestMs }) => ({
+    endpoint: member.clientUrl,
+    commandTimeoutMs: (0,api_etcdctl/* consensusTimeoutMs */.JJ)(requestMs),
+});
+/**
+ * Runs a command that changes the member list, and returns the new list. Throws Failure if etcd is not ready
+ * for the change, or the list fails `isDone`. Other errors of the command are ignored.
+ */
+const changeMemberList = async (through, command, isDone) => {
+    const list = async () => {
+        const listed = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(through.site, (0,api_etcdctl/* memberList */.JD)(accessTo(through))), replies/* parseMemberList */.Gv);
+        if (!listed.ok)
+            throw memberListChangeFailure(through, listed.reason);
+        return listed.value.members;
+    };
+    const changed = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(through.site, command), () => undefined);
+    if (!changed.ok && NOT_YET.test(changed.reason))
+        throw memberListChangeFailure(through, changed.reason);
+    // The gateway's list is the member's own. That has the change only if the member has confirmed it.
+    const own = changed.ok ? await through.gateway?.members(GATEWAY_MS) : undefined;
+    if (own?.ok && isDone(own.value.members))
+        return own.value.members;
+    const rows = await list();
+    if (!isDone(rows))
+        throw memberListChangeFailure(through, changed.ok ? 'the member list did not change' : changed.reason);
+    return rows;
+};
+const GATEWAY_MS = 2000;
+/** Temporary rejections by etcd. Nothing has changed after one, so the list need not be read. */
+const NOT_YET = /unhealthy cluster|not enough started members|in sync with leader/;
+const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure */.HR({
+    what: 'cannot change the member list',
+    where: member.name,
+    why,
+    ...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
+});
+/**
+ * Implements the engine's ClusterDriver on real hosts over SSH. Files to swap in must already be staged on
+ * each host. All calls throw Failure.
+ */
+const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, writeGap, lastWords, say, }) => {
+    const byName = new Map(sites.map((site) => [site.member, site]));
+    const siteOf = (name) => {
+        const site = byName.get(name);
+        if (!site)
+            throw new Error(`there is no site for ${name}`);
+        return site;
+    };
+    /** The old addresses of members that have not been restarted yet. */
+    const oldAddresses = new Map(places.map((member) => [member.name, member]));
+    const onRestarted = (name) => {
+        oldAddresses.delete(name);
+        loopbackOf(name)?.renew();
+    };
+    const onReverted = (name) => {
+        const place = places.find((member) => member.name === name);
+        if (place)
+            oldAddresses.set(name, place);
+        loopbackOf(name)?.renew();
+    };
+    const currentMembers = () => members.map((member) => oldAddresses.get(member.name) ?? member);
+    const memberOf = (name) => {
+        const member = [...currentMembers(), ...gone].find((candidate) => candidate.name === name);
+        if (!member)
+            throw new Error(`there is no member ${name}`);
+        return member;
+    };
+    // A member without a session is asked from another host.
+    const through = (name) => memberListEditor({
+        requestMs,
+        site: byName.get(name) ?? sites[0],
+        member: memberOf(name),
+        gateway: targets.gatewayOf?.(name),
+    });
+    const auditEntry = (what) => ({ what, run: run.url, actor: run.actor });
+    const targets = {
+        // Gateways connect to the desired addresses, so they cannot reach a member at its old one.
+        gatewayOf: (name) => (oldAddresses.has(name) ? undefined : gatewayOf(name)),
+        siteOf: (name) => byName.get(name),
+        loopbackOf: (name) => loopbackOf(name)?.ask,
+    };
+    return {
+        now: () => performance.now(),
+        sleep: (ms, wake) => (0,promises_.setTimeout)(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
+        observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
+        hashKv: (revision, pace) => (0,observe_data/* queryKeyHashes */.Y4)(currentMembers().map(({ name, clientUrl }) => ({
+            name,
+            run: (0,etcdctl/* etcdctlOn */.z$)(siteOf(name)),
+            access: { endpoint: clientUrl },
+            preloadDatabase: () => preloadDatabase(siteOf(name)),
+        })), revision, pace),
+        moveLeader: (from, to) => moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
+        arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),
+        swap: (name) => (0,roll/* swapStaged */.Ev)(siteOf(name)),
+        restart: (name) => (0,service/* restartService */.PE)(siteOf(name)).finally(() => onRestarted(name)),
+        noteRestart: onRestarted,
+        disarm: async (name, done) => {
+            const site = siteOf(name);
+            const line = done === undefined ? '' : (0,service/* auditLine */.kk)(site, auditEntry(done));
+            const outcome = await disarmRevert(site, line);
+            if (outcome === 'reverted')
+                onReverted(name);
+            return outcome;
+        },
+        revert: async (name) => {
+            await revertNow(siteOf(name)).finally(() => onReverted(name));
+        },
+        leftChange: (name) => (0,roll/* readUnconfirmedChange */.vW)(siteOf(name)),
+        requireRoomToDefragment: (name) => requireRoomOn(siteOf(name), memberOf(name)),
+        defragment: async (name, timeoutMs, wake) => {
+            const warning = await defragmentOn(siteOf(name), memberOf(name), { timeoutMs, wake });
+            if (warning !== undefined)
+                say(warning);
+        },
+        addLearner: (name, by) => through(by).add(memberOf(name)),
+        found: (name) => (0,service/* enableAndStart */.xq)(siteOf(name)),
+        promote: (_, id, by) => through(by).promote(id),
+        readdress: (id, peerUrl, by) => through(by).readdress(id, peerUrl),
+        connectedPeers: (name) => (0,connections/* countLastingSources */.k)(siteOf(name), (0,cluster_member/* portOf */.HM)(memberOf(name).peerUrl)),
+        remove: (id, by) => through(by).remove(id),
+        oldMembers: async (name, version, listed) => {
+            const seen = await (0,observe_raft_members/* askRaftMembers */.ov)(siteOf(name), version);
+            const found = (0,raft_members/* findRaftMismatch */.bb)(name, seen, listed);
+            return found?.works === 'no' ? found.says : undefined;
+        },
+        health: sshHealthHosts(sites, memberOf),
+        lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(exit_reason/* NO_EXIT_REASON */.yc),
+        hook: (when, name) => hook(when, memberOf(name)),
+        audit: (name, what) => (0,service/* writeAuditEntry */.v3)(siteOf(name), auditEntry(what)),
+        writeGap,
+        say,
+    };
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/member-rows.ts
+
+
+
+
+
+
+
+/** Time limit for an update to reach the database. etcd commits ten times a second, if the disk keeps up. */
+const WRITE_TIMEOUT_MS = 30_000;
+const POLL_MS = 300;
+/**
+ * Completes the member list that etcd 3.5 stores in each database, and waits until the stored lists are
+ * right. It runs `member update` with unchanged URLs, which makes all members store the whole entry (etcd
+ * server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes, since 3.5.20). Throws Failure.
+ */
+const completeStoredMemberLists = async (items, context) => {
+    const { desired, observed, signal, say } = context;
+    const listed = observed.cluster?.members ?? [];
+    const incomplete = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    const [through] = incomplete;
+    if (through === undefined)
+        return;
+    const membership = memberListEditor({
+        requestMs: (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, observed.hosts),
+        ...through,
+    });
+    for (const member of listed)
+        await membership.rewrite(member);
+    const isComplete = async ({ site }) => {
+        const { rows } = await (0,observe_raft_members/* memberRowsOn */.rg)(site);
+        // A database that cannot be read right now has received the same updates as the others.
+        return rows.length === 0 || (0,raft_members/* sameMembers */.Od)(rows, listed);
+    };
+    const pending = await (0,poll/* pollEach */.j)(incomplete, isComplete, {
+        timeoutMs: WRITE_TIMEOUT_MS,
+        everyMs: POLL_MS,
+        signal,
+    });
+    if (pending.length > 0) {
+        throw new src_failure/* Failure */.HR({
+            what: 'the members in its database still differ from the member list',
+            where: (0,apply_context/* namesOfHosts */.Z2)(pending),
+            state: 'no member was restarted',
+            next: 'run operation: restart, then run this again',
+            nextRun: (0,src_failure/* runOf */.ng)('restart'),
+        });
+    }
+    for (const host of incomplete) {
+        say(`${host.member.name}: its database now lists all members correctly`);
+        await context.audit(host, 'members in the database completed, with etcdctl member update');
+    }
+};
+
+// EXTERNAL MODULE: ./src/cluster/facts/paths.ts
+var facts_paths = __webpack_require__(39606);
+// EXTERNAL MODULE: ./src/etcd/storage/commit-mark.ts
+var commit_mark = __webpack_require__(66365);
+// EXTERNAL MODULE: ./src/host/entries.ts
+var entries = __webpack_require__(55158);
+// EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
+var evidence = __webpack_require__(29733);
+// EXTERNAL MODULE: ./src/etcd/unit/rewrite-start.ts
+var rewrite_start = __webpack_require__(67208);
+;// CONCATENATED MODULE: ./src/apply/member-setup.ts
+/** Prepares the host of a joining member in another tool's layout. Each part may run again. */
+
+
+
+
+
+
+
+
+
+/**
+ * Prepares a joining host in another tool's layout: directories and, as `setup` says, users, a disk check, a
+ * copy of a member's installation or a first-start drop-in. Reloads systemd, starts nothing. Throws Failure.
+ */
+const setUpMember = async (context, host, setup) => {
+    const { folders, copy, firstStart } = setup;
+    for (const user of copy?.users ?? [])
+        await (0,files/* ensureUser */.yw)(host.site, user);
+    await (0,entries/* putEntries */.a$)(host.site, folders);
+    await (0,files/* ensureDirectories */.m5)(host.site);
+    if (folders.length > 0)
+        await startDiskCheck(context, host)();
+    if (firstStart)
+        await writeFirstStartFiles(host, setup, firstStart);
+    if (copy)
+        await installLikeModelMember(context, host, setup, copy);
+    await (0,entries/* reloadUnits */.rS)(host.site);
+};
+const installLikeModelMember = async (context, host, setup, copy) => {
+    await installRelease(context, host);
+    const files = [
+        ...copy.caFiles,
+        ...(await issuePairFiles(context, host, copy)),
+        ...(await copyEnvironmentFiles(context, copy)),
+        ...copy.files,
+    ];
+    await (0,entries/* putEntries */.a$)(host.site, [
+        ...programCopyEntries(setup, copy),
+        ...files.map((file) => ({ ...file, kind: 'file' })),
+    ]);
+};
+const writeFirstStartFiles = ({ site }, { layout }, { dropIn, settings }) => {
+    const paths = (0,facts_paths/* firstStartPaths */.R)(layout);
+    return (0,files/* putFiles */.po)(site, [
+        {
+            path: paths.settings,
+            mode: '640',
+            owner: 'root',
+            group: layout.adopted?.serviceGroup ?? '',
+            content: settings,
+        },
+        { path: paths.dropIn, mode: '644', owner: 'root', group: 'root', content: dropIn },
+    ]);
+};
+/**
+ * Copies etcd, etcdctl and etcdutl from this action's release to where another tool has its binaries. Links
+ * would not work: that tool would write through them into the stored release.
+ */
+const programCopyEntries = ({ layout }, { program }) => ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
+    kind: 'program',
+    path: tool === 'etcd' ? program : `${(0,cluster_places/* folderOf */.yS)(program)}/${tool}`,
+    source: `${layout.binDir}/${tool}`,
+    mode: '755',
+    owner: 'root',
+    group: 'root',
+}));
+/**
+ * Issues the keys and certificates of a joining member in another tool's layout, and returns them as files to
+ * write. Each key comes first, so a host that has a certificate has its key.
+ */
+const issuePairFiles = async ({ materials }, { member }, { pairs }) => {
+    const issued = pairs.map(async ({ key, certificate, request }) => {
+        const { privateKeyPem, certificatePem } = await materials.issue(member, request);
+        return [
+            { ...key, content: privateKeyPem() },
+            { ...certificate, content: certificatePem },
+        ];
+    });
+    return (await Promise.all(issued)).flat();
+};
+/**
+ * Reads the model member's environment files, and returns them with the new member's values. Writes nothing.
+ * Throws Failure if one is gone or unsafe.
+ */
+const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, etcdctlPair }) => {
+    const { site } = (0,apply_context/* itemsWithHosts */._n)(context, [{ member: model, reason: '' }])[0].host;
+    const read = await (0,entries/* describePaths */.E9)(site, environmentFiles.map(({ path }) => ({ kind: 'text', path })));
+    return environmentFiles.map((file) => {
+        const found = read.find(({ path, isUnsafe }) => path === file.path && !isUnsafe);
+        if (!found)
+            throw new src_failure/* Failure */.HR({ what: `${file.path} was removed during this run`, where: model, ...src_failure/* RETRY */.p6 });
+        const content = (0,rewrite_start/* replaceFlagValues */.nI)(found.content, flags);
+        return { ...file, content: etcdctlPair ? (0,rewrite_start/* withEtcdctlPair */.aG)(content, etcdctlPair) : content };
+    });
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/members.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Removes members that are down or need repair from the member list, one at a time. Throws Failure. */
+const removeFaultyMembers = async (items, context) => {
+    const staying = membersBeforeJoin(context);
+    const statuses = context.observed.cluster?.statuses ?? [];
+    const answers = ({ name }) => statuses.some(({ member }) => member === name);
+    const leaving = leavingMembers(context, items);
+    await removeFromMemberList(items, context, {
+        staying,
+        bystanders: {
+            asked: [...staying, ...leaving.filter(answers)],
+            gone: leaving.filter((each) => !answers(each)),
+        },
+    });
+};
+/** Removes running members one at a time, after all new ones have joined. Throws Failure. */
+const removeRunningMembers = async (items, context) => {
+    const { members } = context.desired;
+    await removeFromMemberList(items, context, {
+        staying: members,
+        bystanders: { asked: [...members, ...leavingMembers(context, items)] },
+    });
+};
+const removeFromMemberList = async (items, context, { staying, bystanders }) => {
+    const moving = leavingMembers(context, items).map((member, index) => ({ member, leaves: items[index].id }));
+    await context.runEngine(memberTask(context, 'remove', { staying, moving }), removeEngine, MEMBER_RULES, bystanders);
+};
+/**
+ * Adds new members one at a time: each starts as a learner, and is promoted once it has caught up. Also
+ * removes its first-start drop-in or, in our layout, makes its unit require the WAL. Throws Failure.
+ */
+const joinMembers = async (items, context) => {
+    const { runEngine } = context;
+    const joining = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    context.keep.joining(items.map(({ member }) => member));
+    const staying = membersBeforeJoin(context);
+    const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }));
+    const settle = async (name) => {
+        const { site, unit } = joining.find(({ member }) => member.name === name);
+        // From now on the unit does not start the member without its WAL.
+        if (!unit().setup)
+            await (0,files/* putUnit */.Yj)(site, unit().settled);
+    };
+    const beforePromotion = async (name) => {
+        const { site, unit } = joining.find(({ member }) => member.name === name);
+        const { setup } = unit();
+        if (setup?.firstStart)
+            await (0,entries/* removeJoinDropIn */.Dm)(site, (0,facts_paths/* firstStartPaths */.R)(setup.layout));
+    };
+    await runEngine(memberTask(context, 'join', { staying, moving }), createJoinEngine(settle, beforePromotion), MEMBER_RULES, {
+        asked: [...staying, ...joining.map(({ member }) => member)],
+    });
+};
+/** Stops and disables the services of removed members, and sets their data aside. Throws Failure. */
+const retireRemovedMembers = async (items, context) => {
+    const clear = (host) => {
+        const { id } = items.find(({ member }) => member === host.member.name);
+        return (0,apply_context/* logDuration */.NQ)(context, host, 'stopped and disabled', () => retireMemberOnHost(context, host, id));
+    };
+    const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    await (0,apply_context/* onAllHosts */.ko)(hosts, 'the removed members are no longer in the member list', clear, context.signal);
+};
+const retireMemberOnHost = async (context, host, id) => {
+    const { desired, observed, startedAt, say } = context;
+    const seen = (0,state_hosts/* hostOf */.w)(observed, host.member);
+    // A member that leaves is not moved with the others.
+    const layout = !seen.adopted && (0,current_member/* holdsDataOfUnit */.g8)(seen) ? (0,evidence/* layoutInUnit */.CR)(desired, seen) : host.site.layout;
+    const paths = await (0,data/* retireRemovedMember */.aM)({ ...host.site, layout }, { id, at: startedAt });
+    for (const path of paths)
+        say(`${host.member.name}: the data of member ${id} is kept in ${path}`);
+    await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`);
+};
+/** Returns the members before any new one joins: those that stay, and those that are removed afterwards. */
+const membersBeforeJoin = (context) => {
+    const { desired, plan } = context;
+    const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
+    const later = plan.stages.flatMap((stage) => (stage.kind === 'remove' ? stage.items : []));
+    return [...desired.members.filter(({ name }) => !joining.includes(name)), ...leavingMembers(context, later)];
+};
+/**
+ * Returns the members of the input `hosts`, staying or leaving, that are in etcd's member list but not in
+ * `items`.
+ */
+const otherListedMembers = ({ desired, observed: { cluster } }, items) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !items.some(({ member }) => member === name) && cluster !== undefined && (0,member_list/* listedAt */.PL)(cluster, peerUrl));
+/**
+ * Returns the members that these items remove, as `hosts` describes them or else as the member list does.
+ * Throws Error if one is not in the member list.
+ */
+const leavingMembers = ({ desired, observed }, items) => items.map(({ member, id }) => {
+    const row = observed.cluster?.members.find((each) => each.id === id);
+    if (!row)
+        throw new Error(`${member} (${id}) is in no member list`);
+    return ((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).find(({ peerUrl }) => (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)) ?? (0,moved_members/* memberOfRow */.I6)(row));
+});
+/**
+ * Stops and disables the other members of a cluster that is being rebuilt, and sets their data aside, so that
+ * they cannot come back. Throws Failure, and undoes nothing.
+ */
+const disbandOtherMembers = async (items, context) => {
+    const { startedAt, say, signal } = context;
+    const disbanding = (0,apply_context/* itemsWithHosts */._n)(context, items);
+    const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly in a renamed directory';
+    await (0,apply_context/* onAllHosts */.ko)(disbanding.map(({ host }) => host), state, (host) => (0,apply_context/* logDuration */.NQ)(context, host, 'stopped and disabled', async () => {
+        const { id } = disbanding.find((each) => each.host === host).item;
+        const paths = await (0,data/* retireRemovedMember */.aM)(host.site, {
+            id,
+            at: startedAt,
+        });
+        for (const path of paths)
+            say(`${host.member.name}: its data is kept in ${path}`);
+        await context.audit(host, `its cluster lost its quorum: service stopped and disabled, data of member ${id} set aside`);
+    }), signal);
+};
+/**
+ * Copies one member's data, then makes it the only member of its cluster with `--force-new-cluster`. With
+ * etcd 3.6, the member also saves a raft snapshot and is restarted. Throws Failure.
+ */
+const rebuildFromOneMember = async (items, context) => {
+    const { desired, startedAt, say, notice } = context;
+    for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
+        const members = judgeRaftSnapshotMembers(context, item);
+        const mark = await findMissingMark(context, host.site);
+        const kept = await (0,data/* forceNewCluster */.ak)(host.site, {
+            id: item.id,
+            at: startedAt,
+            timeoutMs: desired.health.timeoutMs,
+            members,
+            mark,
+        });
+        if (mark)
+            say(`${host.member.name}: the last log entries that it had applied were marked as committed`);
+        for (const path of kept)
+            say(`${host.member.name}: a copy of its original data is in ${path}`);
+        if (members !== undefined) {
+            // Without a new raft snapshot, the next start would bring back the old members and wait for them.
+            await saveRaftSnapshots([item], context);
+            await (0,service/* restartService */.PE)(host.site);
+            await waitUntilActive({ ...context, hosts: [host] }, () => undefined);
+        }
+        await context.audit(host, `made the only member of its cluster (--force-new-cluster), as member ${item.id}`);
+        notice(`the cluster runs again from ${host.member.name}, with all of its data; adding the other members`);
+    }
+};
+/**
+ * Returns the record that a member's log needs so that `--force-new-cluster` keeps all that it has applied.
+ * If there is one, the member is stopped: only then is it certain where the log ends. Throws Failure.
+ */
+const findMissingMark = async ({ observed }, site) => {
+    const read = async () => {
+        const { end, endOffset, database } = await (0,data/* readDataExcerpts */.XM)(site);
+        const mark = (0,commit_mark/* missingCommitMark */.JF)(end, (0,commit_mark/* appliedIndex */._b)(database));
+        return mark && { ...mark, offset: endOffset + mark.offset };
+    };
+    const { binaries } = observed.hosts.find(({ member }) => member === site.member);
+    if (!(0,commit_mark/* dropsAppliedEntries */.A2)(binaries.etcd?.version ?? '') || (await read()) === undefined)
+        return undefined;
+    await (0,data/* stopSurvivor */.tF)(site);
+    return read();
+};
+/**
+ * Returns `old` if a member's raft snapshot is inconsistent: its raft configuration differs from the member
+ * list stored with it. Otherwise returns `right`. Returns undefined unless the member has etcd 3.6, the only
+ * release that can lose membership changes at a start.
+ */
+const judgeRaftSnapshotMembers = ({ observed }, { member }) => {
+    const { binaries, raftMembers } = observed.hosts.find((host) => host.member === member);
+    if (!(0,raft_members/* canLoseMembers */.Jf)(binaries.etcd?.version ?? ''))
+        return undefined;
+    const { snapshot } = raftMembers ?? {};
+    return snapshot === undefined || (0,raft_members/* sameRaftMembers */.XQ)(snapshot.raft, snapshot.listed) ? 'right' : 'old';
+};
+/**
+ * Prepares the hosts of new members, in our layout or another tool's. First stops and disables any removed
+ * member there, and sets its data aside. Throws Failure.
+ */
+const prepareJoiningHosts = async (items, context) => {
+    await retireRemovedMembers(items.flatMap((item) => (item.act === 'clear' ? [item] : [])), context);
+    const work = (0,apply_context/* itemsWithHosts */._n)(context, items);
+    await prepareHosts(work.flatMap(({ item, host }) => (item.act === 'clear' || host.unit().setup ? [] : [item])), context);
+    const setUp = async (host) => {
+        const { setup } = host.unit();
+        if (setup)
+            await (0,apply_context/* logDuration */.NQ)(context, host, 'prepared in the layout of the others', () => setUpMember(context, host, setup));
+    };
+    const hosts = [...new Set(work.map(({ host }) => host))];
+    await (0,apply_context/* onAllHosts */.ko)(hosts, 'no member was started by this run', setUp, context.signal);
+};
+/** Updates the member list with the peer URLs that these members already serve at. Throws Failure. */
+const updatePeerUrls = async (items, context) => {
+    const { desired, observed, say } = context;
+    const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, observed.hosts);
+    for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
+        const { member, site } = host;
+        const row = observed.cluster.members.find(({ id }) => id === item.id);
+        await memberListEditor({ requestMs, site, member }).readdress(row.id, (0,moved_members/* peerUrlsAfterMove */.yr)({ member, row }));
+        say(`${member.name} is listed at ${member.peerUrl}`);
+        await context.audit(host, `listed at ${member.peerUrl}`);
+    }
+};
+
+;// CONCATENATED MODULE: ./src/host/old-data.ts
+/** Lists and deletes the data that was set aside on a host. */
+
+
+
+
+
+const parseOldFolders = (stdout) => `\n${stdout}`
+    .split('\nfolder\t')
+    .slice(1)
+    .map((part) => {
+    const [first = '', ...lines] = (0,etcdctl/* linesIn */.hl)(part);
+    const [path, kibibytes, mark] = first.split('\t');
+    const rows = (name) => lines.flatMap((line) => (line.startsWith(`${name}\t`) ? line.slice(name.length + 1) : []));
+    return {
+        path: (0,etcdctl/* fromBase64 */.Ey)(path),
+        size: (Number(kibibytes) || 0) * 1024,
+        isShared: mark === 'shared',
+        logHead: Buffer.from(rows('log')[0] ?? '', 'base64'),
+        pages: lines.filter((line) => /^\d/.test(line)),
+        lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
+    };
+});
+/**
+ * Lists the data directories that were set aside next to `folders`, and next to the directories of the
+ * service's earlier data moves. Throws Failure.
+ */
+const listOldFolders = async (session, { serviceName, folders }, stateDir = cluster_places/* STATE_DIR */.e$) => {
+    const label = 'list the old data directories';
+    const { stdout } = await (0,refusal/* runScript */.j3)(session, {
+        label,
+        script: scripts.sh['list-old-data'],
+        args: [`${stateDir}/${serviceName}`, ...folders],
+        timeoutMs: 300_000,
+        mostBytes: 64 * 1024 * 1024,
+    });
+    return parseOldFolders(stdout);
+};
+const removeOldFolder = async (session, { serviceName, path }, stateDir = cluster_places/* STATE_DIR */.e$) => {
+    const command = { script: scripts.sh['remove-old-data'], args: [`${stateDir}/${serviceName}`, path] };
+    await (0,refusal/* runScript */.j3)(session, {
+        label: 'delete old data',
+        ...command,
+        timeoutMs: 600_000,
+        what: `cannot delete ${path}`,
+        failures: {
+            21: { why: 'a restore or a change of its member is unfinished', ...(0,src_failure/* retryAfter */.P9)('finish that') },
+            22: { why: 'it is a link or a mount point', next: 'inspect it, and remove it manually' },
+        },
+    });
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/old-data.ts
+
+
+const removeOldData = (items, context) => {
+    const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    const remove = async (host) => {
+        const { member, serviceName, paths } = items[hosts.indexOf(host)];
+        for (const path of paths) {
+            await removeOldFolder(host.site, { serviceName, path });
+            context.say(`${member}: deleted ${path}`);
+            await context.audit(host, `deleted ${path}, because of remove-old-data`);
+        }
+    };
+    return (0,apply_context/* onAllHosts */.ko)(hosts, 'the snapshot is taken and verified', remove, context.signal);
+};
+
+;// CONCATENATED MODULE: ./src/host/move.ts
+
+
+
+
+
+
+
+/** systemd waits 90 s for a service to stop, and then kills it. */
+const STOP_MS = 100_000;
+/** The timer must not fire while the move runs: systemd would hold the member's start back for the revert. */
+const TIMER_SLACK_MS = 30_000;
+const timeForMove = ({ copyMs, startMs }) => STOP_MS + copyMs + startMs;
+/**
+ * Stops a member, moves its data or WAL, and starts it with the new unit. A directory that goes to another
+ * disk is copied, and the original is renamed. Returns the paths of these originals. Throws Failure. Even
+ * after a failure, the host keeps or rolls back the move by itself; `settleMove` reports which.
+ */
+const moveData = async (site, move, roots = roll/* ROOTS */.GH) => {
+    const { serviceName, serviceUser } = site.layout;
+    const state = (0,roll/* rollStateDir */.OL)(site.layout, roots);
+    const content = `${serviceUser}\n${(0,format/* fileTimestamp */.NQ)(move.at)}\n`;
+    await (0,roll/* stageNext */.cT)(site, { unit: move.unit }, roots);
+    await (0,files/* putFiles */.po)(site, [{ path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content }]);
+    await armRevert(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots);
+    const seconds = String(Math.ceil(move.startMs / 1000));
+    const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix the reported error`;
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        label: 'move the data of the member',
+        script: scripts.sh['move-data'],
+        args: [state, (0,roll/* revertUnit */.vr)(serviceName), roots.unitDir, serviceName, seconds, ...move.moves.flat()],
+        timeoutMs: timeForMove(move),
+        failures: {
+            ...(0,roll/* lockFailures */.x2)(state),
+            21: { why: 'the rollback timer is not running' },
+            23: { why: 'etcd did not start in the new directories', next },
+            24: {
+                why: `etcd did not join the cluster within ${(0,format/* formatDuration */.a3)(move.startMs)} (health-timeout)`,
+                next,
+            },
+        },
+    });
+    return (0,etcdctl/* linesIn */.hl)(stdout);
+};
+/**
+ * Has the host end a move of a member's data now, after any work in progress. The host keeps the move if the
+ * member serves from its new directories. Otherwise it moves the data back and starts the member. Returns
+ * whether the move was kept. Throws Failure.
+ */
+const settleMove = async (site, limits, roots = roll/* ROOTS */.GH) => {
+    const { layout } = site;
+    const state = (0,roll/* rollStateDir */.OL)(layout, roots);
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        label: 'finish or roll back the move of the data',
+        script: scripts.sh['revert-now'],
+        args: [state, (0,roll/* revertUnit */.vr)(layout.serviceName), roots.unitDir, layout.serviceName],
+        timeoutMs: 2 * timeForMove(limits),
+        failures: {
+            ...(0,roll/* lockFailures */.x2)(state),
+            21: {
+                why: 'the data could not be brought back to its old directory',
+                next: 'fix what journalctl -t etcd-deploy reports on that host, such as a disk that is full or not mounted; if ' +
+                    `the disk with the data is permanently lost, delete ${state}/previous/move-* to have the member replaced`,
+            },
+        },
+    });
+    return stdout.trim() === 'confirmed';
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/relocate.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Moves data to other directories, one member at a time. Throws Failure. */
+const relocate = async (items, context) => {
+    const { cleanupSites, runEngine } = context;
+    const relocating = (0,apply_context/* itemsWithHosts */._n)(context, items);
+    const staying = otherListedMembers(context, items);
+    const moving = relocating.map(({ host: { member } }) => ({ member }));
+    const move = (name) => {
+        const { item, host } = relocating.find(({ host }) => host.member.name === name);
+        // A cancelled run still waits for the move that has begun, as long as it can.
+        const site = cleanupSites.find(({ member }) => member === name) ?? host.site;
+        return relocateMemberData(context, { ...host, site }, item.moves);
+    };
+    const engine = waitingForDependentUnits(context, createMoveEngine(move));
+    await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
+        asked: [...staying, ...moving.map(({ member }) => member)],
+    });
+};
+const HOST_GOES_ON = 'its host keeps trying to finish or roll back the move, and the next run waits for that';
+/**
+ * Moves one member's data to other directories and starts it there with its new unit. First checks the disk
+ * if the WAL moves. Throws Failure; the host undoes a move that fails.
+ */
+const relocateMemberData = async (context, host, moves) => {
+    const { startedAt: at, say } = context;
+    const { member, site } = host;
+    await (0,files/* ensureDirectories */.m5)(site);
+    if (moves.some(([, to]) => `${(0,cluster_places/* logDirectory */.GU)(site.layout)}/`.startsWith(`${to}/`))) {
+        await startDiskCheck(context, host)();
+    }
+    let failure = new src_failure/* Failure */.HR({ what: 'etcd exited right after its start in the new directories' });
+    const move = { ...dataMoveTimeLimits(context), moves, at, unit: host.unit().settled };
+    const originals = await moveData(site, move).catch((error) => {
+        failure = error;
+        return undefined;
+    });
+    const isKept = await finishOrUndoDataMove(context, host).catch((error) => {
+        if (originals === undefined)
+            say(`${member.name}: ${(0,src_failure/* errorSentence */.O8)(failure)}`);
+        throw error;
+    });
+    if (!isKept) {
+        const place = moves.length === 0 ? 'its data was not moved' : 'its data is in the old directory';
+        const serves = await waitForMemberAfterUndo(context, host);
+        throw (0,apply_context/* withState */.Q2)(failure, `${place}, ${serves ? 'and it serves from there' : 'but it does not serve'}`);
+    }
+    for (const path of originals ?? [])
+        say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`);
+    const moved = moves.map(([from, to]) => `${from} to ${to}`).join(', ');
+    await context.audit(host, moved === '' ? 'started where its data had been moved' : `data moved: ${moved}`);
+};
+/**
+ * Confirms or reverts the changes that an earlier run has left unconfirmed. If moves of data are among them,
+ * only finishes or undoes the moves: the state of a member is unknown while its data moves. Throws Failure.
+ */
+const settleLeftovers = async (items, context) => {
+    const { observed, say, live } = context;
+    const moving = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w)(observed, host.member).moving);
+    if (moving.length === 0)
+        return revertLeftovers(items, context);
+    for (const { host } of moving) {
+        const { name } = host.member;
+        live.set(`waiting for the host of ${name} to finish or roll back the move of its data`);
+        if (await finishOrUndoDataMove(context, host)) {
+            say(`${name}: the move of an earlier run is finished, and it serves from the new directory`);
+            continue;
+        }
+        context.keep.putBack([name]);
+        const serves = await waitForMemberAfterUndo(context, host);
+        say(`${name}: the move of an earlier run is rolled back, ${serves ? 'and it serves' : 'but it does not serve'}`);
+    }
+    live.clear();
+};
+/**
+ * Returns the time limits of a move of data: for the copy, by the largest database, and for the start,
+ * `health-timeout`.
+ */
+const dataMoveTimeLimits = ({ desired, observed }) => ({
+    copyMs: (0,cluster_sizes/* timeForDatabase */.eH)(Math.max(0, ...(observed.cluster?.statuses ?? []).map(({ dbSize }) => dbSize ?? 0))),
+    startMs: desired.health.timeoutMs,
+});
+/**
+ * Waits until a host has finished or undone the move of its member's data, and returns true if it was
+ * finished. Throws Failure.
+ */
+const finishOrUndoDataMove = (context, { site }) => settleMove(site, dataMoveTimeLimits(context)).catch((error) => {
+    throw (0,apply_context/* withState */.Q2)(error, HOST_GOES_ON);
+});
+/**
+ * Waits for a member whose move of data was undone, even after a cancel. Returns whether its service became
+ * active in time.
+ */
+const waitForMemberAfterUndo = (context, host) => {
+    const waiting = { ...context, hosts: [host], signal: new AbortController().signal };
+    return waitUntilActive(waiting, () => undefined).then(() => true, () => false);
+};
+
+;// CONCATENATED MODULE: ./src/engine/restart.ts
+/** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
+
+
+
+
+
+
+
+
+
+
+/** The rules of a roll, except that a restart repairs nothing: any unhealthy member blocks it. */
+const RESTART_RULES = { ...ROLL_RULES, nextMember: DEFRAGMENT_RULES.nextMember };
+/**
+ * Returns `RESTART_RULES`, except that the members in `frozen` go first while they still do not answer. Any
+ * other unhealthy member blocks that, because a frozen member may still vote.
+ */
+const rulesToRevive = (frozen) => ({
+    ...RESTART_RULES,
+    nextMember: (view, task, done, sick) => {
+        const others = sick.filter(({ member }) => !frozen.includes(member) || done.includes(member) || findMember(view, member)?.status);
+        return sick[0] && others.length === 0
+            ? { kind: 'next', member: sick[0].member }
+            : RESTART_RULES.nextMember(view, task, done, others);
+    },
+});
+const callOrStop = async (work, stop, call) => {
+    work.cachedView = undefined;
+    try {
+        return await call();
+    }
+    catch (cause) {
+        if (work.signal.aborted && !stop.inHand)
+            throw cancelledBefore(work, 'the next member was touched');
+        const kinds = cause instanceof src_failure/* Failure */.HR ? cause.facts.kinds : undefined;
+        const cancelled = work.signal.aborted;
+        throw rollFailure(work, { ...stop, ...causeFacts(cause), ...(kinds && { kinds }), cancelled, cause });
+    }
+};
+const restartAsItIs = (hosts) => async (work, { member, sick }, before) => {
+    const { driver, task, signal } = work;
+    const { done } = wordsForTask(task);
+    await callOrStop(work, { what: `it was not ${done}`, member, shown: true }, () => hosts.openTurn(member));
+    const view = await checkBeforeOutage(work, member, before, sick);
+    const isReboot = task.act === 'reboot';
+    const what = isReboot ? 'the reboot of its host is not complete' : 'it could not be restarted';
+    enterPhase(work, member, isReboot ? 'reboot' : 'restart');
+    await callOrStop(work, { what, member, inHand: true, shown: isReboot }, () => isReboot
+        ? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
+        : sick.includes(member)
+            ? hosts.restartFrozen(member).finally(() => driver.noteRestart(member))
+            : driver.restart(member));
+    // A new boot may give etcd the PID that it had before.
+    await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid);
+    work.rolled.push(member);
+    await driver
+        .audit(member, `${done}, and healthy again`)
+        .catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorClause */.Y7)(error)}`));
+};
+/** Waits until a member has stayed healthy in another process than `notPid`. Otherwise throws RollFailure. */
+const requireHealthyAgain = async (work, member, notPid) => {
+    const { driver, policy, task } = work;
+    const check = steadyMemberCheck(work, { ...memberRequirements(work, member), notPid });
+    const judge = (view, index) => {
+        const verdict = check(view, index);
+        // At a boot, etcd may exit until the host has its address, and systemd then tries again.
+        const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart');
+        return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict;
+    };
+    enterPhase(work, member, 'join');
+    const { verdict, view, cancelled } = await waitFor(work, judge, {
+        until: driver.now() + policy.timeoutMs + policy.soakMs,
+        steadyMs: policy.soakMs,
+        closely: [member],
+        onCancel: 'finish',
+        onPass: (at) => enterPhase(work, member, 'soak', at),
+    });
+    const stop = { member, inHand: true, shown: true, cancelled };
+    if (cancelled)
+        throw rollFailure(work, { ...stop, what: 'the run was cancelled before it was seen to be healthy again' });
+    if (verdict.ok)
+        return;
+    const late = verdict.final ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)}`;
+    throw rollFailure(work, {
+        ...stop,
+        what: `it did not become healthy after its ${wordsForTask(task).act}${late}`,
+        why: await whyUnhealthy(work, member, verdict.reason, view),
+        state: 'this run changed none of its files, so it has nothing to roll back',
+        next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
+        nextRun: {},
+    });
+};
+/**
+ * A unit that ran before and does not run now stops the run, because the same would happen on the next host.
+ */
+const finishAndCloseTurn = async (work, hosts, member) => {
+    await finishTurn(work, member);
+    enterPhase(work, member, 'other services');
+    const stop = { what: 'its progress marker could not be written', member, shown: true };
+    const down = await callOrStop(work, stop, () => hosts.closeTurn(member));
+    if (down === undefined)
+        return;
+    throw rollFailure(work, {
+        ...stop,
+        what: 'services that ran before the reboot are still down',
+        why: down.why,
+        ...thenRunAgain(down),
+        kinds: ['service-down'],
+    });
+};
+/**
+ * Returns the engine that restarts members or, with the act `reboot`, their hosts: one at a time between
+ * gates, never while they lead, and the leader last. Needs `RESTART_RULES`. Its result also has the members
+ * that were not due after their `before-member`. It throws RollFailure.
+ */
+const restartEngine = (hosts) => defineEngine(async (work) => {
+    const { act, done } = wordsForTask(work.task);
+    refuseDowntime(work);
+    await oneByOneWithSameData(work, `before the first ${act}`, async (turn) => {
+        const { member } = turn;
+        await runBeforeHook(work, member);
+        const stop = { what: `it was not ${done} after before-member`, member, shown: true };
+        if (await callOrStop(work, stop, () => hosts.isDue(member)))
+            await actBetweenGates(work, turn, restartAsItIs(hosts));
+        else
+            work.rolled.push(member);
+        await finishAndCloseTurn(work, hosts, member);
+    });
+    await waitForCluster(work, [], 'all members are done, but the cluster is not healthy', false);
+    await requireSameData(work, `after the last ${act}`);
+    return successResult(work);
+});
+/** Returns the engine that ends the turns of `members`, which an earlier run has restarted. */
+const finishTurnsEngine = (hosts, members) => defineEngine(async (work) => {
+    await waitForCluster(work, [], 'the cluster is not healthy, so the work of an earlier run remains unfinished');
+    await requireNoEarlierRegression(work, { unfinished: members });
+    for (const member of members)
+        await finishAndCloseTurn(work, hosts, member);
+});
+
+;// CONCATENATED MODULE: ./src/host/restarts.ts
+
+
+
+
+
+
+
+const bootArguments = ({ layout: { serviceName }, root = '' }, operation) => [
+    `${root}${cluster_places/* STATE_DIR */.e$}/${serviceName}`,
+    serviceName,
+    operation,
+];
+/** Splits a script's output into rows of fields that are fit for messages. */
+const harmlessRows = (stdout) => (0,etcdctl/* linesIn */.hl)(stdout).map((line) => line.split('\t').map((field) => (0,src_text/* visibleLine */.P8)(field)));
+const NEEDS = ['yes', 'no'];
+const STARTS = ['manual', 'transient'];
+const FLEETING = [
+    'memory',
+    'temporary',
+    'unlisted',
+    'noauto',
+    'other-device',
+    'passphrase',
+];
+/** Reads what decides whether a member would come back. It needs `paths` to start. Throws Failure. */
+const readBootFacts = async (site, operation, paths) => {
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        label: `read what a ${operation} needs`,
+        script: scripts.sh['boot-facts'],
+        args: [
+            ...bootArguments(site, operation),
+            site.root ?? '',
+            (0,data/* databasePath */.X6)(site.layout),
+            (0,cluster_places/* logDirectory */.GU)(site.layout),
+            ...paths,
+        ],
+        timeoutMs: 120_000,
+    });
+    const rows = harmlessRows(stdout);
+    const all = (key) => rows.flatMap(([first, ...fields]) => (first === key ? [fields] : []));
+    const [[bootId = '', system] = []] = all('boot');
+    const [[note], [need], [route]] = [all('note'), all('need'), all('route')];
+    return {
+        member: site.member,
+        bootId,
+        isShuttingDown: system === 'stopping',
+        ...(note && {
+            note: { ageMs: Number(note[0]) * 1000, hadEffect: note[1] === 'yes', isOpen: note[2] === 'open' },
+        }),
+        ...(all('down').length > 0 && {
+            stillDown: all('down').map(([unit = '', state = '']) => ({ unit, state })),
+        }),
+        missing: all('missing').map(([path = '']) => path),
+        ...(all('holds').length > 0 && { holdsData: true }),
+        ...(all('writing').length > 0 && { isWritingDatabase: true }),
+        ...(need && {
+            need: { answer: NEEDS.find((one) => one === need[0]) ?? 'unknown', reason: need[1] ?? '' },
+        }),
+        fleeting: all('fleeting').map(([kind, path = '', place = '']) => ({
+            kind: FLEETING.find((one) => one === kind) ?? 'unknown',
+            path,
+            place,
+        })),
+        services: all('service').map(([unit = '', start]) => ({
+            unit,
+            start: STARTS.find((one) => one === start) ?? 'boot',
+        })),
+        ...(route && { route: { from: route[0] ?? '', to: route[1] ?? '' } }),
+    };
+};
+/**
+ * Has systemd read an edited unit, records the start of the member's turn, and returns the boot ID. Throws
+ * Failure.
+ */
+const openTurn = async (site, operation) => {
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        label: `record the ${operation}`,
+        script: scripts.sh['open-turn'],
+        args: bootArguments(site, operation),
+        timeoutMs: 30_000,
+    });
+    return stdout.trim();
+};
+/** The exit code of sh/roll/reboot.sh if no reboot is under way. */
+const NOT_REBOOTING = 24;
+/**
+ * Asks the host to end the boot `bootId`. Throws Failure only if it refuses. The connection may end before
+ * the answer, or fall silent, so only the boot ID can tell the outcome.
+ */
+const requestReboot = async (site, bootId, entry) => {
+    const args = [...bootArguments(site, 'reboot'), bootId, (0,service/* auditLine */.kk)(site, entry)];
+    const result = await site
+        .run({ label: 'reboot the host', script: scripts.sh.reboot, args, timeoutMs: 15_000 })
+        .catch(() => undefined);
+    if (result?.code === NOT_REBOOTING)
+        throw (0,refusal/* commandFailure */._I)(site, 'it refuses to reboot', result);
+};
+/** Throws Failure, also if the host does not answer within five seconds. */
+const readBootState = async (site) => {
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        label: 'read the boot ID',
+        script: scripts.sh['boot-state'],
+        args: bootArguments(site, 'reboot'),
+        timeoutMs: 5000,
+    });
+    const [bootId = '', system = '', service] = stdout.split('\n');
+    return { bootId, isBooting: service !== 'active' && !['running', 'degraded'].includes(system) };
+};
+/**
+ * Waits up to `timeoutMs` for the services that ran before a reboot, and records that the member's turn is
+ * over. Returns the services that do not run; the state `ended` is not an error. Throws Failure.
+ */
+const closeTurn = async (site, operation, timeoutMs) => {
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        label: `record the end of the ${operation}`,
+        script: scripts.sh['close-turn'],
+        args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
+        timeoutMs: timeoutMs + 60_000,
+    });
+    return harmlessRows(stdout).map(([unit = '', state = '']) => ({ unit, state }));
+};
+/** Deletes the marker file of the member's turn, so that the next run starts over. Throws Failure. */
+const forgetTurn = async (site, operation) => {
+    await (0,refusal/* runScript */.j3)(site, {
+        label: `delete the marker file of the ${operation}`,
+        script: scripts.sh['forget-turn'],
+        args: bootArguments(site, operation),
+        timeoutMs: 30_000,
+    });
+};
+const thawService = async (site) => {
+    const { serviceName } = site.layout;
+    await (0,refusal/* runScript */.j3)(site, {
+        label: `resume ${serviceName}`,
+        script: scripts.sh['thaw-service'],
+        args: [serviceName],
+        timeoutMs: 30_000,
+    });
+};
+
+// EXTERNAL MODULE: ./src/plan/checks/edits.ts
+var checks_edits = __webpack_require__(54864);
+// EXTERNAL MODULE: ./src/plan/restart/comeback.ts
+var comeback = __webpack_require__(94740);
+// EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
+var neighbours = __webpack_require__(50295);
+// EXTERNAL MODULE: ./src/plan/stages/restart-turns.ts
+var restart_turns = __webpack_require__(95969);
+// EXTERNAL MODULE: ./src/host/lock.ts
+var lock = __webpack_require__(62703);
+// EXTERNAL MODULE: ./src/ssh/connect-failure.ts
+var connect_failure = __webpack_require__(52335);
+// EXTERNAL MODULE: ./src/ssh/sudo-failure.ts
+var sudo_failure = __webpack_require__(52354);
+;// CONCATENATED MODULE: ./src/apply/reboot.ts
+/** Takes a host through a reboot: from the request until the run has its connection and its locks back. */
+
+
+
+
+
+
+
+
+const reboot_POLL_INTERVAL_MS = 500;
+/** sshd and fail2ban ban an address whose logins fail often, as they do while "System is booting up". */
+const PAUSES_AFTER_REFUSED_LOGIN = 10;
+/** A run that the other hosts refuse holds the lock of this one for a few seconds. */
+const RELOCK_MS = 10_000;
+/**
+ * Reboots a host, and waits until it has another boot ID, is locked again, and has got as far as etcd. The
+ * locks on the other hosts keep other runs out meanwhile. Throws Failure, at once if the run is cancelled,
+ * the host shows another key, or another run has taken it.
+ */
+const rebootAndWait = async (site, reboot) => {
+    const { bootId, entry, locks, timeoutMs, signal, onWaiting, everyMs = reboot_POLL_INTERVAL_MS } = reboot;
+    for (const lock of locks)
+        lock.expectLoss();
+    /** Returns what is still missing, or undefined. */
+    const observe = async () => {
+        // The old connection stays while it answers, because it holds the locks.
+        const state = await readBootState(site).catch(async () => {
+            for (const lock of locks)
+                lock.expectLoss();
+            await site.reconnect?.();
+            return readBootState(site);
+        });
+        if (state.bootId === bootId)
+            return 'it has not rebooted: its boot ID is the same';
+        await lockAgain(locks, signal);
+        return state.isBooting ? 'it is still booting, and etcd does not serve yet' : undefined;
+    };
+    const checkOrExplain = () => observe().catch(async (error) => {
+        if (isBeyondWaiting(error))
+            throw error;
+        if (!(0,connect_failure/* isUnreachable */.R0)(error))
+            await (0,abort/* pause */.v7)(PAUSES_AFTER_REFUSED_LOGIN * everyMs, signal);
+        return (0,src_failure/* errorClause */.Y7)(error);
+    });
+    const wait = async () => {
+        await requestReboot(site, bootId, entry);
+        const pollOptions = { timeoutMs, everyMs, signal, onWaiting: (reason = '') => onWaiting(reason) };
+        return (0,poll/* pollUntil */.g)(checkOrExplain, (reason) => reason === undefined, pollOptions);
+    };
+    const missing = await (0,abort/* untilAborted */.Eu)(wait(), signal).catch((error) => {
+        if (!signal.aborted)
+            throw error;
+        const step = (0,src_failure/* retryAfter */.P9)('wait until it is back');
+        throw new src_failure/* Failure */.HR({ what: 'it is rebooting', why: 'the run has stopped waiting for it', ...step });
+    });
+    if (missing === undefined)
+        return;
+    throw new src_failure/* Failure */.HR({
+        what: 'it is not back',
+        why: `it is not back after ${(0,format/* formatAge */.nV)(timeoutMs)} (${missing})`,
+        ...(0,src_failure/* retryAfter */.P9)('check its console, and raise reboot-timeout if it only needs longer; wait until its member is healthy'),
+        kinds: ['host-not-back'],
+    });
+};
+const isBeyondWaiting = (error) => (0,connect_failure/* showsOtherHostKey */.mD)(error) ||
+    (0,sudo_failure/* isSudoPasswordRejected */.BV)(error) ||
+    (error instanceof src_failure/* Failure */.HR && error.facts.kinds?.includes('lock-taken') === true);
+/** Takes the locks of a host again. Throws Failure, of the kind `lock-taken` if another run has one. */
+const lockAgain = async (locks, signal) => {
+    for (const lock of locks) {
+        const take = () => lock.take().catch((error) => error);
+        const error = await (0,poll/* pollUntil */.g)(take, (result) => !isHeldByOther(result), {
+            timeoutMs: RELOCK_MS,
+            everyMs: reboot_POLL_INTERVAL_MS,
+            signal,
+        });
+        if (error === undefined)
+            continue;
+        if (!isHeldByOther(error))
+            throw error;
+        throw error.withFacts({
+            why: `it is back, but another run has locked it first (${error.facts.why})`,
+            ...(0,src_failure/* retryAfter */.P9)('wait for that run'),
+            kinds: ['lock-taken'],
+        });
+    }
+};
+const isHeldByOther = (error) => error instanceof lock/* LockedByOther */._;
+
+;// CONCATENATED MODULE: ./src/apply/stages/restart.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Enough for a hung leader to try a leadership transfer, which times out after 7 s by default. */
+const HUNG_STOP_SECONDS = 10;
+const restartTask = (context, items) => {
+    const { members, ...task } = defragmentTask(context, items);
+    const place = ({ name }) => items.findIndex(({ member }) => member === name);
+    return { ...task, act: context.operation, members: members.toSorted((a, b) => place(a) - place(b)) };
+};
+/**
+ * Checks whether a member is restarted after its `before-member`. The hook may have patched the host, so
+ * everything that the plan has checked about the host is checked again. Throws Failure if the member would
+ * not come back.
+ */
+const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
+    if (context.desired.roll.beforeMember === '')
+        return true;
+    const { desired, observed } = await context.observeAgain();
+    const facts = (0,restart_turns/* bootFactsOf */.Js)(observed, member);
+    if (ifNeeded && facts.need?.answer === 'unknown')
+        context.warn((0,restart_turns/* unknownNeedWarning */.Xu)(facts));
+    else if (ifNeeded)
+        context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`);
+    if (ifNeeded && facts.need?.answer !== 'yes')
+        return false;
+    const findings = [
+        ...(0,comeback/* comebackFindings */.K)(desired, observed, member, new Date()),
+        ...(0,neighbours/* strandedServiceFindings */.J4)(desired, (0,state_hosts/* hostOf */.w)(observed, { name: member }), facts),
+    ];
+    const further = (0,checks_edits/* pendingEdits */.t)(desired, observed, desired.members.find(({ name }) => name === member))
+        .map(({ shown }) => shown)
+        .filter((shown) => !edits.includes(shown));
+    if (findings.length === 0 && further.length > 0)
+        context.say((0,restart_turns/* describeEdits */.XP)(member, further));
+    if (findings.length === 0)
+        return true;
+    throw new src_failure/* Failure */.HR({
+        what: 'it would not come back',
+        why: findings.map(({ problem }) => problem).join('; '),
+        state: 'it runs as before, and after-member has not run for it',
+        next: findings.map(({ next }) => next).join('; '),
+        kinds: (0,src_failure/* kindsOf */.tG)(findings),
+    });
+};
+/** Returns the engine's access to the hosts. Adds the members that turn out not to be due to `spared`. */
+const restartHosts = (context, items, spared) => {
+    const { operation, desired, cleanupSites, live } = context;
+    const siteOf = (name) => cleanupSites.find(({ member }) => member === name);
+    let bootId = '';
+    return {
+        isDue: async (member) => {
+            const isDue = await isDueAfterHook(context, items.find((item) => item.member === member));
+            if (!isDue)
+                spared.add(member);
+            return isDue;
+        },
+        openTurn: async (member) => void (bootId = await openTurn(siteOf(member), operation)),
+        restartFrozen: (member) => (0,service/* restartService */.PE)(siteOf(member), HUNG_STOP_SECONDS),
+        reboot: (member, signal) => rebootAndWait(siteOf(member), {
+            bootId,
+            entry: { ...context.caller, what: 'rebooting' },
+            locks: [...context.locks].filter(({ target }) => target === siteOf(member).target),
+            timeoutMs: desired.reboot.timeoutMs,
+            signal,
+            onWaiting: (reason) => live.set(`${member}: rebooting its host: ${reason}`),
+        }),
+        closeTurn: async (member) => {
+            // After a cancel there is no time to wait for services, so the next run ends the turn.
+            if (spared.has(member) || context.signal.aborted)
+                return undefined;
+            const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs);
+            const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []));
+            if (ended.length > 0)
+                context.warn(`${member}: no longer running after the reboot: ${(0,dependents/* listUnits */.EN)(ended)}`);
+            const down = units.flatMap(({ unit, state }) => (state === 'ended' ? [] : `${unit} is ${state}`));
+            const next = (0,neighbours/* adviceOnServicesDown */.Ar)(siteOf(member).layout.serviceName);
+            return down.length > 0 ? { why: down.join(', '), next } : undefined;
+        },
+    };
+};
+/** Runs `after-member`, and checks the other units, where an earlier run did not. Throws Failure. */
+const finishEarlierTurns = (items, context) => {
+    const members = items.map(({ member }) => member);
+    const engine = finishTurnsEngine(restartHosts(context, [], new Set()), members);
+    return context.runEngine(restartTask(context, []), waitingForDependentUnits(context, engine), RESTART_RULES);
+};
+/** Restarts members, or reboots their hosts, one at a time between health checks. Throws Failure. */
+const restartInTurn = async (items, context) => {
+    const spared = new Set();
+    const engine = waitingForDependentUnits(context, restartEngine(restartHosts(context, items, spared)));
+    const keep = (result) => context.keep.rolled({ ...result, rolled: result.rolled.filter((member) => !spared.has(member)) });
+    try {
+        keep(await context.runEngine(restartTask(context, items), engine, rulesToRevive((0,restart_turns/* frozenMembersIn */.X3)(items))));
+    }
+    catch (error) {
+        if (error instanceof RollFailure)
+            keep(error.result);
+        throw error;
+    }
+};
+/** Deletes the marker files of the members' turns. Throws Failure. */
+const forgetTurns = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'all members are done, and the cluster is healthy', ({ site }) => forgetTurn(site, context.operation), context.signal);
+const thawMembers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'no member was restarted', async (host) => {
+    await thawService(host.site);
+    await context.audit(host, 'resumed its suspended process');
+}, context.signal);
+
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var releases_release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
+var upgrade_rules = __webpack_require__(77559);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
+var upgrade = __webpack_require__(74593);
+// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
+var found_start = __webpack_require__(59164);
+// EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
+var read_unit = __webpack_require__(39876);
+// EXTERNAL MODULE: ./src/pki/certificate.ts
+var certificate = __webpack_require__(14839);
+// EXTERNAL MODULE: ./src/plan/adopted/remarks.ts
+var remarks = __webpack_require__(58070);
+// EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
+var bootstrap = __webpack_require__(84688);
+// EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
+var checks = __webpack_require__(80575);
+// EXTERNAL MODULE: ./src/plan/checks/environment.ts
+var environment = __webpack_require__(42204);
+// EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
+var old_data_advice = __webpack_require__(14790);
+// EXTERNAL MODULE: ./src/plan/differences/differences.ts
+var differences_differences = __webpack_require__(30612);
+// EXTERNAL MODULE: ./src/plan/differences/unit.ts
+var differences_unit = __webpack_require__(6784);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var plan_findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts + 1 modules
+var other_etcds = __webpack_require__(87380);
+// EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
+var other_services = __webpack_require__(81771);
+// EXTERNAL MODULE: ./src/plan/restore/old-cluster.ts
+var old_cluster = __webpack_require__(22552);
+;// CONCATENATED MODULE: ./src/plan/restore/hosts.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns the release of the restored members: `version`, else that of an interrupted restore, else the
+ * hosts' newest, else the snapshot's if it can raise the revision. The last resort is the best patch of the
+ * snapshot's minor, or the recommended release.
+ */
+const restoreVersion = (situation, snapshot) => {
+    const { desired, observed } = situation;
+    const { release, minor, isOldData } = snapshot;
+    // A destroy removes the unit, but leaves the release on which the old data ran.
+    const hasRun = (version) => isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === minor && (0,upgrade/* canBumpRevision */.qK)(version);
+    const installed = desired.members
+        .map((member) => (0,state_hosts/* hostOf */.w)(observed, member))
+        .flatMap(({ service, binaries }) => {
+        const version = binaries.etcd?.version;
+        return version && (service.unit !== undefined || hasRun(version)) ? version : [];
+    });
+    return (desired.release.version ||
+        (0,old_cluster/* begunRestore */.y0)(situation)?.version ||
+        installed.find((version) => !(0,cluster_version/* isDowngrade */.qk)(installed, version)) ||
+        ((0,upgrade/* canBumpRevision */.qK)(release) && release) ||
+        (upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED */.Q$));
+};
+const nextMinor = (minor) => `3.${Number(minor.split('.')[1]) + 1}`;
+/** Reports a release that must not be started on this snapshot. */
+const releaseFindings = (version, { minor }, isAdopted = false) => {
+    // A restore does not change another tool's release, and a deploy cannot if the cluster is dead.
+    const advice = (release) => isAdopted
+        ? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
+        : `set version to ${release}`;
+    const remedy = (better) => advice(upgrade_rules/* BEST_PATCH */.Gd[better] ?? better) +
+        // This action has no digest of 3.4, but people install another tool's etcd themselves.
+        (isAdopted && better === '3.5' && minor === '3.4'
+            ? `; ${upgrade_rules/* BEST_PATCH */.Gd[minor]} would do too, but 3.4 is at its end of life`
+            : '');
+    const about = (0,plan/* aboutInput */.qj)('version');
+    const ahead = (0,cluster_version/* parseVersion */.ot)(`${minor}.0`) ? (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) : 0;
+    if (ahead < 0) {
+        const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`;
+        return [{ kind: 'snapshot-too-new', about, problem, next: remedy(minor) }];
+    }
+    if (ahead > 1) {
+        const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`;
+        return [{ kind: 'snapshot-too-old', about, problem, next: remedy(nextMinor(minor)) }];
+    }
+    return (0,plan_findings/* when */.z)(!(0,upgrade/* canBumpRevision */.qK)(version), {
+        kind: 'release-cannot-bump',
+        about,
+        problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
+        next: remedy((0,cluster_version/* minorOf */.Hs)(version) === '3.4' && minor === '3.4' ? '3.5' : (0,cluster_version/* minorOf */.Hs)(version)),
+    });
+};
+/** Returns the value that a flag has at a member's next start. */
+const settingOn = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value;
+/**
+ * Checks whether a host's unit is left over from a removed member, and has other data directories than the
+ * inputs. That happens if the other members' data was moved later.
+ */
+const hasOnlyStaleUnit = ({ layout }, host) => (0,evidence/* hasRetiredUnit */.YC)(host) &&
+    (settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== (0,cluster_places/* walFolder */.F9)(layout));
+/**
+ * Returns the unit and quota with which a restored member starts, and what its host lacks. A restore often
+ * has few inputs, so it changes no CA and no file of another tool. Our unit is kept unless it is a removed
+ * member's with other directories, name, address or a port changes, or `etcd-args` is set.
+ */
+const planRestoredHost = ({ desired, observed }, member, now) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    const present = host.service.unit?.text ?? '';
+    const kept = { member, host, unit: present, quota: (0,settings_quota/* quotaFor */.Sv)(settingOn(host, settings_quota/* QUOTA_FLAG */.EM)) };
+    if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
+        return { ...kept, differences: [], hasOtherCa: false };
+    const keepsAddress = settingOn(host, 'advertise-client-urls') === member.clientUrl && (0,read_unit/* hasAddressesOf */.m_)(present, member);
+    const keepsUnit = !hasOnlyStaleUnit(desired, host) &&
+        desired.etcd.args.length === 0 &&
+        settingOn(host, 'name') === member.name &&
+        keepsAddress &&
+        settingOn(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true;
+    const unit = keepsUnit
+        ? present
+        : (0,differences_unit/* unitForExistingMember */.$9)(desired, member, { ...host, hasMemberData: true }, undefined);
+    const all = (0,differences_differences/* differencesOf */.g6)(desired, member, { ...host, process: undefined }, { phase: 'starting', unit, now });
+    const hasOtherCa = present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca');
+    const canRenew = !hasOtherCa && desired.certificates.caPem !== '';
+    const hadAddress = present === '' && (0,read_unit/* hasAddressesOf */.m_)(host.destroyed?.unitText ?? '', member);
+    const keepsPair = !canRenew &&
+        (keepsAddress || hadAddress) &&
+        !hasExpiredCertificate(host, now) &&
+        Object.values(host.files).every((file) => file !== undefined);
+    return {
+        ...kept,
+        ...(!keepsUnit && {
+            unit,
+            quota: (0,read_unit/* settingsIn */.RV)(unit).quota,
+        }),
+        hasOtherCa,
+        differences: all.filter(({ aspect }) => !(keepsPair && TLS_ASPECTS.includes(aspect))),
+    };
+};
+/**
+ * The stage `restore-prove` would not notice an expired server or peer certificate, because it uses other
+ * certificates.
+ */
+const hasExpiredCertificate = ({ files }, now) => [files.serverCertificate, files.peerCertificate].some((file) => ((0,certificate/* readCertificate */.w$)(file?.text ?? '')?.notAfter ?? now) < now);
+const TLS_ASPECTS = ['ca', 'certificate', 'modes'];
+/** Reports hosts that need a certificate which this run cannot issue, or the others would not accept. */
+const certificateFindings = ({ certificates, mode }, hosts) => {
+    const other = hosts.find(({ hasOtherCa }) => hasOtherCa);
+    const canSign = mode === 'plan' ? certificates.caPem !== '' : certificates.issuerPem !== undefined;
+    if (canSign && other === undefined)
+        return [];
+    return hosts.flatMap(({ member, differences }) => {
+        const need = differences.find(({ aspect }) => TLS_ASPECTS.includes(aspect));
+        if (need === undefined)
+            return [];
+        return {
+            kind: 'certificate-needed',
+            about: (0,plan/* aboutMembers */.zp)(member.name),
+            problem: `needs a new certificate: ${need.detail}`,
+            next: other
+                ? `set ca-cert to the CA file of ${other.member.name}: a restore does not change the CA`
+                : 'set ca-cert, and ca-key or ca-sign-command',
+        };
+    });
+};
+/**
+ * Reports members that a restore cannot work on: something else runs them, or the inputs would change another
+ * tool's layout. This check needs only the first observation.
+ */
+const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap((host) => {
+    const { member, runBy, adopted } = host;
+    return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
+        ...(0,remarks/* rootInOpenDataFindings */.Se)(host),
+        ...(0,plan_findings/* when */.z)(runBy !== undefined, {
+            kind: 'not-ours-to-change',
+            problem: `is run by ${runBy}, which this action cannot stop and start`,
+            next: 'restore it with the tool that runs it, restore to other hosts, or use restore-keys',
+        }),
+        ...(0,plan_findings/* when */.z)(adopted && !(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).adopted, {
+            kind: 'restore-keeps-layout',
+            problem: 'has an adopted layout, which a restore does not change',
+            next: 'leave layout out, and deploy with it afterwards',
+            advice: { set: { layout: '' } },
+        }),
+    ]);
+});
+/**
+ * Reports other etcd services whose data or ports a restore would use. Call it before the check of `confirm`,
+ * or the plan would ask to confirm their cluster's ID.
+ */
+const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    // A host that leaves starts nothing, and only its data is set aside.
+    if (!desired.members.includes(member) && !host.hasMemberData)
+        return [];
+    return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), (0,other_services/* otherServiceFindings */.Q)((0,cluster_desired/* desiredFor */.ER)(desired, member), member, host));
+});
+/**
+ * Reports settings with which a restored member must not start, by the same check as a deploy, if it keeps
+ * its present unit.
+ */
+const keptUnitFindings = ({ desired, observed }, { member, host, unit }) => unit === host.service.unit?.text
+    ? environment/* settingsCheck */.O0.find({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, works: new Set(['start']) })
+    : [];
+/** Reports everything on the hosts that would make a restore fail half-way. */
+const restoreHostFindings = (situation, snapshot, now) => {
+    const { desired, observed } = situation;
+    const ofMember = (member) => [
+        ...((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted
+            ? adoptedRestoreFindings(situation, member, now)
+            : ownLayoutRestoreFindings(situation, member, now)),
+        ...(0,checks/* checkHost */.RC)({
+            desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
+            observed,
+            host: (0,state_hosts/* hostOf */.w)(observed, member),
+            works: new Set(['restore']),
+        }),
+        ...restoreSpaceFindings(situation, member, snapshot),
+    ];
+    return [
+        ...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), [
+            ...restoreFolderFindings(situation, member),
+            ...(desired.members.includes(member) ? ofMember(member) : []),
+        ])),
+        ...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, observed),
+    ];
+};
+const restoreFolderFindings = ({ desired, observed, traces }, member) => {
+    const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w)(observed, member)];
+    const { fixed = [], closed = [] } = traces.find((trace) => trace.member === member.name) ?? {};
+    const { serviceUser, adopted } = layout;
+    const settings = adopted ? undefined : (0,settings_settings/* unitSettings */.Ys)(host);
+    const found = settings && {
+        ...(0,found_start/* directoriesIn */.v2)(settings),
+        walDir: settingOn(host, 'wal-dir') ?? '',
+        serviceUser: (0,read_unit/* inputsFromUnit */.Ae)(host.service.unit?.text ?? '').serviceUser,
+    };
+    const wanted = { ...layout, walDir: (0,cluster_places/* walFolder */.F9)(layout) };
+    const inputs = {
+        binDir: 'bin-dir',
+        caDir: 'ca-dir',
+        dataDir: 'data-dir',
+        walDir: 'wal-dir',
+        serviceUser: 'service-user',
+    };
+    const moved = Object.keys(inputs).filter((key) => found && found[key] !== wanted[key] && !hasOnlyStaleUnit(desired, host));
+    return [
+        ...(0,plan_findings/* when */.z)(moved.length > 0, {
+            kind: 'restore-keeps-places',
+            problem: `its unit has another ${moved.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
+            next: haveSameDirectories(observed.hosts)
+                ? 'restore with the values in the unit, and deploy the new ones afterwards'
+                : 'the members have different directories: first deploy with move-data; if the cluster cannot run, stop etcd on this host, leave it out of hosts and list its member in gone-members',
+        }),
+        ...fixed.map((path) => ({
+            kind: 'data-not-renamable',
+            problem: `${path} is a link or a mount point, so it cannot be renamed`,
+            next: `mount or link that disk at ${(0,cluster_places/* folderOf */.yS)(path)} instead, or restore to other hosts`,
+        })),
+        // A restore creates and corrects the directories of our own layout.
+        ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
+            kind: 'not-writable',
+            problem: `the user ${serviceUser} cannot write to ${path}`,
+            next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${path} there`,
+        })),
+    ];
+};
+/** The directories differ between members after an interrupted data move. */
+const haveSameDirectories = (hosts) => {
+    const inUse = hosts.filter((host) => host.service.unit && !(0,evidence/* hasRetiredUnit */.YC)(host));
+    return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2);
+};
+const ownLayoutRestoreFindings = (situation, member, now) => {
+    const { desired, observed } = situation;
+    const { service, hasMemberData } = (0,state_hosts/* hostOf */.w)(observed, member);
+    const begun = service.unit !== undefined || (0,old_cluster/* restoreRecordOn */.xE)(situation, member.name) !== undefined;
+    const ofNew = (0,bootstrap/* newMemberFindings */.vF)(desired, observed, member, { expectsFiles: begun });
+    const ofKept = keptUnitFindings(situation, planRestoredHost(situation, member, now));
+    const findings = [...ofNew, ...ofKept.filter(({ kind }) => !ofNew.some((one) => one.kind === kind))];
+    if (findings.length > 0 || hasMemberData || begun)
+        return findings;
+    const other = (0,evidence/* dormantEvidence */.HI)(desired, observed, member, other_etcds/* othersBeforeBootstrap */.b7) ?? (0,evidence/* evidenceOf */.X1)(desired, observed, member);
+    return (0,plan_findings/* when */.z)(other.kind === 'foreign', {
+        kind: 'other-etcd',
+        problem: other.clause,
+        next: other.next ?? 'choose another host',
+    });
+};
+const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    if (host.adopted === undefined) {
+        return [
+            {
+                kind: 'restore-needs-service',
+                problem: 'has no etcd service, and the other members were set up by another tool',
+                next: 'restore without this host, then add it with deploy',
+            },
+        ];
+    }
+    const [has, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version];
+    return [
+        ...(0,checks/* checkHost */.RC)({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, works: new Set(['start']) }),
+        ...(0,plan_findings/* when */.z)(hasExpiredCertificate(host, now), {
+            kind: 'certificate-expired',
+            problem: 'its certificate has expired, so the restored members could not connect',
+            next: 'renew it first',
+        }),
+        ...(0,plan_findings/* when */.z)(has !== wanted, {
+            kind: 'restore-keeps-release',
+            problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
+            next: 'leave version out and deploy it afterwards, or replace etcd and its tools on that host with that release',
+            advice: { set: { version: '' } },
+        }),
+    ];
+};
+/** The snapshot file that is sent to the host counts too if it is on the same disk as the data. */
+const restoreSpaceFindings = ({ desired, observed, traces }, member, { size }) => {
+    const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w)(observed, member)];
+    const { dataDir, walDir, stateDir } = host;
+    const left = traces.find((trace) => trace.member === member.name)?.leftBytes ?? 0;
+    const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0;
+    // The old member needs space for its own WAL until it stops.
+    const forLogs = 2 * (0,cluster_sizes/* spaceForScratch */.kM)(0);
+    return [
+        { path: layout.dataDir, free: dataDir.availableBytes + left, need: size + copy + forLogs },
+        { path: (0,cluster_places/* walFolder */.F9)(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
+    ].flatMap(({ path, free, need }) => (0,plan_findings/* when */.z)(free < need, {
+        kind: 'no-space',
+        problem: `${path} has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(need)} are needed for the new data beside the old`,
+        next: `free up space there${(0,old_data_advice/* oldDataAdvice */.s)(host, layout, path === layout.dataDir ? dataDir : walDir)}`,
+    }));
+};
+
+// EXTERNAL MODULE: external "node:http2"
+var external_node_http2_ = __webpack_require__(32467);
+// EXTERNAL MODULE: external "node:tls"
+var external_node_tls_ = __webpack_require__(41692);
+;// CONCATENATED MODULE: ./src/host/restore-leases.ts
+/*
+ * Revokes many leases in a closed member over one forwarded connection. etcdctl needs a process for each
+ * lease, which for thousands takes minutes in which no client is served.
+ */
+
+
+
+
+
+const SILENCE_MS = 30_000;
+/** Requests that arrive together share a write to the disk. */
+const PARALLEL_REQUESTS = 128;
+/** Returns a LeaseRevokeRequest (api/etcdserverpb/rpc.proto) in gRPC's frame. `id` is in signed hex. */
+const revokeRequest = (id) => {
+    let rest = BigInt.asUintN(64, id.startsWith('-') ? -BigInt(`0x${id.slice(1)}`) : BigInt(`0x${id}`));
+    // Its only field has the number 1, and is written in groups of seven bits, the lowest first.
+    const message = [0x08];
+    for (; rest > 0x7fn; rest >>= 7n)
+        message.push(Number(rest & 0x7fn) | 0x80);
+    message.push(Number(rest));
+    return Buffer.from([0, 0, 0, 0, message.length, ...message]);
+};
+/** Resolves when the call ends, whatever etcd answered. Rejects if the stream fails. */
+const sendLeaseRevoke = (client, id) => new Promise((resolve, reject) => {
+    const request = client.request({
+        ':method': 'POST',
+        ':path': '/etcdserverpb.Lease/LeaseRevoke',
+        'content-type': 'application/grpc',
+        te: 'trailers',
+    });
+    request.on('error', reject).on('close', resolve).resume().end(revokeRequest(id));
+});
+/**
+ * Revokes leases in a restored member that is still closed to clients (`whileClosed`), over one forwarded
+ * connection with the member's temporary TLS files. Ignores etcd's answers, as a lease may expire meanwhile:
+ * the caller must check which leases remain. Rejects if sshd forbids forwarding, or the connection fails.
+ */
+const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
+    const label = 'read the port of the new member';
+    const args = [`${cluster_places/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`];
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['print-file'], args, timeoutMs: SILENCE_MS });
+    const [host, port] = ['127.0.0.1', Number(stdout)];
+    const socket = await site.openTcp(host, port, SILENCE_MS);
+    const client = (0,external_node_http2_.connect)(`https://${host}:${port}`, {
+        createConnection: () => (0,external_node_tls_.connect)({ socket, host, ca, cert, key, ALPNProtocols: ['h2'] }),
+    });
+    // The requests fail with the error of their connection.
+    client.on('error', () => undefined);
+    client.setTimeout(SILENCE_MS, () => client.destroy(new Error('the member stopped answering')));
+    const left = ids.values();
+    const revokeInTurn = async () => {
+        for (const id of left) {
+            signal.throwIfAborted();
+            await sendLeaseRevoke(client, id);
+        }
+    };
+    try {
+        await Promise.all(Array.from({ length: PARALLEL_REQUESTS }, revokeInTurn));
+    }
+    finally {
+        client.destroy();
+        socket.destroy();
+    }
+};
+
+;// CONCATENATED MODULE: ./src/apply/restore-work.ts
+/**
+ * Calls `scope`, a with-style function that provides a resource, for all items at once, and runs `work` with
+ * all those resources. They are released together, and before the promise settles.
+ */
+const withAllScopes = async (items, scope, work) => {
+    let close = () => { };
+    const closing = new Promise((resolve) => (close = resolve));
+    const scopes = [];
+    const open = (item) => new Promise((resolve, reject) => {
+        const inside = (value) => {
+            resolve(value);
+            return closing;
+        };
+        scopes.push(scope(item, inside).catch(reject));
+    });
+    try {
+        return await work(await Promise.all(items.map(open)));
+    }
+    finally {
+        close();
+        await Promise.all(scopes);
+    }
+};
+
+;// CONCATENATED MODULE: ./src/apply/closed-start.ts
+/*
+ * The first start of restored members. They run outside their units and accept only a certificate of this
+ * run, so no client can read or write data that may still be thrown away.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Starts the restored members so that no client can reach them, checks their member list, data and a write,
+ * and stops them again. Meanwhile it clears the snapshot's alarms and downgrade, and revokes its leases if
+ * that was asked for. Throws Failure.
+ */
+const verifyRestoredMembers = (start) => withAllScopes(start.members, (one, inside) => (0,restore/* whileClosed */.uF)(one.site, trialStartCommand(one, start.record.version), inside), async () => {
+    // No client is served meanwhile, so requests that do not depend on each other are sent together.
+    const serving = start.members.map((one) => waitForRestoredStatus(start, one));
+    const hashing = start.members.map(async (one, index) => {
+        await serving[index];
+        // The keys are hashed before leases can expire.
+        return requireRestoredAnswer(start, one, HASH, readHash);
+    });
+    const [hashes, statuses] = await Promise.all([
+        Promise.all(hashing),
+        Promise.all(serving).then((all) => requireRestoredIdentity(start, all)),
+    ]);
+    await clearDowngradeAndAlarms(start, statuses);
+    await (0,apply_context/* awaitAllThenThrowFirst */.DP)([
+        requireSnapshotData(start, hashes),
+        requireRestoredAnswer(start, start.members[0], ['put', PROBE_KEY, 'written'], () => undefined),
+    ]);
+    if (start.record.revokesLeases)
+        await revokeLeases(start);
+    // Each member answers only once it has applied all that came before.
+    await requireAllRestoredAnswers(start, ['del', PROBE_KEY], String);
+    start.say('the new members have a leader and no alarm, and accept writes');
+});
+const PROBE_KEY = 'etcd-deploy/probe/restore';
+/**
+ * Returns etcd's command line for the first start of a restored member, which no client can reach. It leaves
+ * out the directories and the listener for clients.
+ */
+const trialStartCommand = ({ member, observed, programs }, version) => {
+    const { name, clientUrl } = member;
+    const given = settingOn(observed, 'election-timeout') ?? '';
+    const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000;
+    return [
+        programs.etcd,
+        `--name=${name}`,
+        `--listen-peer-urls=${(observed.adopted && settingOn(observed, 'listen-peer-urls')) || (0,flags/* listenPeerUrls */.ys)(member)}`,
+        `--advertise-client-urls=${clientUrl}`,
+        // A host may reach the others from any of its addresses.
+        `--${(0,cluster_version/* compareMinors */.I2)(version, '3.6.0') < 0 ? 'experimental-' : ''}peer-skip-client-san-verification`,
+        '--enable-grpc-gateway=false',
+        '--quota-backend-bytes=-1',
+        // The timeout must suit the members' network and disks. The first election waits for two heartbeats at
+        // least (server/etcdserver/server.go, adjustTicks), and etcd wants five of them in a timeout.
+        `--election-timeout=${electionMs}`,
+        `--heartbeat-interval=${Math.min(20, Math.floor(electionMs / 5))}`,
+    ];
+};
+const restoreCheckFailure = (why, where, step = (0,src_failure/* retryAfter */.P9)('check the disks of the hosts (dmesg)')) => new src_failure/* Failure */.HR({ what: 'the restored members failed their check', where, why, ...step });
+/**
+ * Runs etcdctl with `words` against one restored member for at most `ms`, and returns the parsed reply or the
+ * reason why there is none. Throws Failure if its etcd has exited.
+ */
+const askRestoredMember = async (one, words, parse, ms) => {
+    const result = await (0,restore/* askClosedMember */.QT)(one.site, [one.programs.etcdctl, ...words], ms);
+    if (result.code !== restore/* CLOSED_EXITED */.rU)
+        return (0,replies/* toAnswer */.Gl)(result, parse);
+    throw restoreCheckFailure(`etcd exited: ${(0,exit_reason/* mainLoggedError */.IT)(result.stderr) || 'it logged no reason'}`, one.member.name, (0,src_failure/* retryAfter */.P9)('fix that'));
+};
+const wholeDatabaseTimeoutMs = ({ contents }) => (0,cluster_sizes/* timeForDatabase */.eH)(contents.sizeBytes);
+const requireRestoredAnswer = async (start, one, words, parse) => {
+    const answer = await askRestoredMember(one, words, parse, wholeDatabaseTimeoutMs(start));
+    if (answer.ok)
+        return answer.value;
+    throw restoreCheckFailure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, src_failure/* RETRY */.p6);
+};
+/** The replies are in the order of the members. */
+const requireAllRestoredAnswers = (start, words, parse) => Promise.all(start.members.map((one) => requireRestoredAnswer(start, one, words, parse)));
+const firstRowParser = (parse) => (stdout) => {
+    const [row] = parse(stdout);
+    if (row === undefined)
+        throw (0,replies/* unreadableReply */.KF)('endpoint', stdout);
+    return row;
+};
+const [STATUS, HASH] = [
+    ['endpoint', 'status'],
+    ['endpoint', 'hashkv'],
+];
+const [closed_start_readStatus, readHash] = [firstRowParser(replies/* parseEndpointStatus */.Nf), firstRowParser(replies/* parseEndpointHashKv */.CM)];
+/**
+ * Waits until a restored member serves, which needs a quorum, and returns its status. Throws Failure if it
+ * exits or does not serve in time.
+ */
+const waitForRestoredStatus = async (start, one) => {
+    const timeoutMs = start.timeoutMs + wholeDatabaseTimeoutMs(start) - (0,cluster_sizes/* timeForDatabase */.eH)(0);
+    const observe = () => askRestoredMember(one, STATUS, closed_start_readStatus, 3000);
+    const status = await (0,poll/* pollUntil */.g)(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal });
+    if (status.ok)
+        return status.value;
+    throw restoreCheckFailure(`it did not join the others: ${status.reason}`, one.member.name, {
+        next: 'check that the peer port is open between the hosts, or raise health-timeout',
+    });
+};
+/**
+ * Throws Failure unless the member list has exactly the restored members, and each has the planned cluster ID
+ * and a revision above the old one. Returns `statuses` unchanged.
+ */
+const requireRestoredIdentity = async (start, statuses) => {
+    const { members, record } = start;
+    const list = await requireRestoredAnswer(start, members[0], ['member', 'list'], replies/* parseMemberList */.Gv);
+    const [listed, found] = [list.members.map(({ id }) => id), statuses.map(({ memberId }) => memberId)].map((ids) => ids.sort().join(', '));
+    if (listed !== found)
+        throw restoreCheckFailure(`the member list has ${listed}, but the hosts run ${found}`);
+    const old = (0,restore_record/* highestKnownRevision */.XM)([record.oldRevision, record.revision]);
+    for (const [index, { clusterId, revision }] of statuses.entries()) {
+        const { name } = members[index].member;
+        if (clusterId !== record.clusterId)
+            throw restoreCheckFailure(`it belongs to cluster ${clusterId} instead of ${record.clusterId}`, name);
+        if (BigInt(revision) <= BigInt(old))
+            throw restoreCheckFailure(`its revision ${revision} is not above the old one, ${old}`, name);
+    }
+    return statuses;
+};
+/**
+ * Cancels a downgrade and disarms the alarms that came with the snapshot, and first defragments a restored
+ * database that is full. Throws Failure if it is still at its quota.
+ */
+const clearDowngradeAndAlarms = async (start, statuses) => {
+    const { members, contents, quota, say } = start;
+    if (statuses.some(({ downgradeTo }) => downgradeTo)) {
+        await requireRestoredAnswer(start, members[0], ['downgrade', 'cancel'], String);
+        say('the downgrade that was enabled in the snapshot is cancelled');
+    }
+    const isFull = contents.alarms.includes('NOSPACE') || (0,cluster_sizes/* isNearQuota */.Bw)(contents.sizeBytes, quota);
+    if (!isFull && statuses.every(({ errors }) => errors.length === 0))
+        return;
+    if (isFull) {
+        // Each member has been compacting since its start. This request fails, but only once that is finished
+        // (server/storage/mvcc/kvstore.go, updateCompactRev).
+        await Promise.all(members.map((one) => askRestoredMember(one, ['compact', '--physical', '1'], String, wholeDatabaseTimeoutMs(start))));
+        await requireAllRestoredAnswers(start, ['defrag'], String);
+    }
+    await requireRestoredAnswer(start, members[0], ['alarm', 'disarm'], String);
+    const size = Math.max(...(await requireAllRestoredAnswers(start, STATUS, closed_start_readStatus)).map(({ dbSize }) => dbSize));
+    if (size >= quota)
+        throw restoreCheckFailure(`without its history the database still holds ${(0,cluster_sizes/* inMebibytes */.Ko)(size)}, and the quota is ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`, undefined, (0,src_failure/* retryWithOtherInputs */.OC)('raise --quota-backend-bytes'));
+    say(`the database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(size)}, and all alarms are disarmed`);
+};
+/** Returns the IDs of the leases that any restored member has. Throws Failure. */
+const listLeases = async (start) => {
+    // A member lists its own leases, so it must first catch up with the others, as it does for this read.
+    await requireAllRestoredAnswers(start, ['get', PROBE_KEY], String);
+    return [...new Set((await requireAllRestoredAnswers(start, ['lease', 'list'], parseLeases)).flat())];
+};
+const LEASES_PER_CALL = 128;
+/**
+ * Tries to revoke leases with etcdctl, shared out among all hosts. Returns the last error line that etcdctl
+ * printed; empty if there was none.
+ */
+const revokeLeasesFromAllHosts = async ({ members }, ids) => {
+    const left = [...ids];
+    const share = Math.min(LEASES_PER_CALL, Math.ceil(ids.length / members.length));
+    let complaint = '';
+    await (0,apply_context/* awaitAllThenThrowFirst */.DP)(members.map(async (one) => {
+        while (left.length > 0) {
+            const said = await (0,restore/* revokeLeasesWithEtcdctl */.tn)(one.site, one.programs.etcdctl, left.splice(0, share));
+            complaint = said.trim().split('\n').at(-1) || complaint;
+        }
+    }));
+    return (0,src_text/* visibleLine */.P8)(complaint);
+};
+/**
+ * Revokes all leases of the restored cluster, and throws Failure if a member has one left. Deleting only
+ * their keys would not do: a client that can still renew its lease believes that it holds its locks.
+ */
+const revokeLeases = async (start) => {
+    const { members, pems, say, signal } = start;
+    const all = await listLeases(start);
+    if (all.length === 0)
+        return say('there is no lease to revoke');
+    await revokeOverConnection(members[0].site, pems(), all, signal).catch((error) => {
+        if (signal.aborted)
+            throw error;
+        say(`leases are revoked with etcdctl, which is slow if there are many: ${(0,src_failure/* errorClause */.Y7)(error)}`);
+    });
+    let left = await listLeases(start);
+    if (left.length > 0) {
+        const complaint = await revokeLeasesFromAllHosts(start, left);
+        left = await listLeases(start);
+        const why = `${left.length} of ${(0,src_text/* count */.U9)(all.length, 'lease')} could not be revoked: ${complaint}`;
+        if (left.length > 0)
+            throw restoreCheckFailure(why, undefined, src_failure/* RETRY */.p6);
+    }
+    say(`revoked ${(0,src_text/* count */.U9)(all.length, 'lease')}, and no member has one left`);
+};
+const parseKeyCount = (stdout) => (0,replies/* asNumber */.i)((0,replies/* asFields */.qI)((0,replies/* parseExactJson */.lQ)(stdout, 'get'))['count']) ?? 0;
+/**
+ * Throws Failure unless all restored members have the snapshot's number of keys and the same hash. If nothing
+ * was written since their start, the hash must also match that of the snapshot in a temporary etcd, if known.
+ * `first` has the hashes from right after the start.
+ */
+const requireSnapshotData = async (start, first) => {
+    const { members, reference, say } = start;
+    const restoredAt = first[0].compactRevision;
+    // This read also waits until each member has caught up with the others.
+    const counts = await requireAllRestoredAnswers(start, ['get', '--from-key', '', '--keys-only', '--limit=1', `--rev=${restoredAt}`], parseKeyCount);
+    // Expired leases may have moved members on, and older releases cannot hash a compacted revision.
+    const at = (0,restore_record/* highestKnownRevision */.XM)(first.map(({ revision }) => revision));
+    const hashes = at === restoredAt ? first : await requireAllRestoredAnswers(start, [...HASH, `--rev=${at}`], readHash);
+    const isComparable = at === restoredAt && reference.hash !== '';
+    const expected = isComparable ? reference.hash : hashes[0].hash;
+    for (const [index, { member }] of members.entries()) {
+        const [keys, { hash }] = [counts[index], hashes[index]];
+        if (hash !== expected)
+            throw restoreCheckFailure(`its keys hash to ${hash} instead of ${expected}`, member.name);
+        if (keys !== start.contents.keys)
+            throw restoreCheckFailure(`it has ${(0,src_text/* count */.U9)(keys, 'key')}, and the snapshot has ${start.contents.keys}`, member.name);
+    }
+    say(`every member has the snapshot's ${(0,src_text/* count */.U9)(start.contents.keys, 'key')}, and HashKV ${expected} at revision ${at}${isComparable ? ', like the test restore' : ''}`);
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/restore.ts
+/*
+ * The stages of a restore. The new data keeps a name of its own until every host has recorded the commit, and
+ * no service can start in between. So clients find the old data or the new, whenever a run dies.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** A run that continues a committed restore has no snapshot, so this function throws Error in such a run. */
+const restoreSourceOf = (context) => {
+    const { source } = context.restore;
+    if (source === undefined)
+        throw new Error('this restore has no snapshot');
+    return source;
+};
+const staysInCluster = ({ desired }, { member }) => desired.members.some(({ name }) => name === member.name);
+const awaitOnEachHost = ({ signal }, hosts, work) => (0,apply_context/* awaitAll */.AV)(hosts.map(async (host, index) => void (await work(host, index))), { signal });
+const restoreRecordFor = (context, name, phase) => {
+    const { record, formerState } = context.restore;
+    return { ...record, ...formerState(name), phase };
+};
+const isPlannedAfterCommit = ({ plan }, { member }, act) => plan.stages.some((stage) => stage.kind === 'restore-install' &&
+    stage.items.some((item) => item.member === member.name && item.act === act));
+/**
+ * Returns the directory with etcd's binaries for a restored member: `bin-dir`, or the unpacked release if
+ * that is activated only after the commit.
+ */
+const restoreBinDirOn = async (context, host) => {
+    const [{ binDir }, { version }] = [host.site.layout, context.desired.release];
+    if (!isPlannedAfterCommit(context, host, 'install-release'))
+        return binDir;
+    const { sha256 } = await context.materials.archiveFor(host.machine, version);
+    return (0,host_release/* releasePath */.bD)({ binDir, version, sha256 });
+};
+/** `tool` is the path of the binary that works on snapshot files. */
+const restoreProgramsOn = async (context, host) => {
+    const toolkit = (0,as_member/* toolkitOf */.IR)(host.site);
+    if (toolkit) {
+        const { etcd, etcdctl, etcdutl } = toolkit.programs;
+        return { etcd, etcdctl, tool: etcdutl || etcdctl };
+    }
+    const folder = await restoreBinDirOn(context, host);
+    return {
+        etcd: `${folder}/etcd`,
+        etcdctl: `${folder}/etcdctl`,
+        tool: `${folder}/${(0,storage_data/* snapshotTool */.xz)(context.desired.release.version)}`,
+    };
+};
+/**
+ * Gives hosts what a restore needs and what does not affect their old members: the user, directories and an
+ * inactive release. Checks the disk if `max-fsync` is set, and has etcd try the flags and any new
+ * certificate. Throws Failure.
+ */
+const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,apply_context/* hostsOfItems */.hP)(context, items), async (host) => {
+    const { desired, materials } = context;
+    const { site, member } = host;
+    const { layout } = site;
+    if (!(0,state_hosts/* hostOf */.w)(context.observed, member).userExists)
+        await (0,files/* ensureUser */.yw)(site, layout.serviceUser);
+    await (0,files/* ensureDirectories */.m5)(site);
+    if (desired.maxFsyncMs !== undefined)
+        await startDiskCheck(context, host)();
+    const release = isPlannedAfterCommit(context, host, 'install-release')
+        ? await sendRelease(context, host)
+        : undefined;
+    const flags = ((0,parse_unit/* parseExecStart */.z2)(host.unit().settled) ?? []).slice(1);
+    await (0,host_release/* tryFlags */.VI)(site, { binary: etcdBinary(layout, release), version: desired.release.version, flags });
+    if (isPlannedAfterCommit(context, host, 'place-certificates'))
+        await requireEtcdAcceptsNewPair(context, host, await materials.certificateFor(member), {
+            release,
+            caPem: desired.certificates.caPem,
+        });
+});
+/**
+ * Sends each host the snapshot and TLS files for the closed start, and builds its new data beside the old.
+ * Hashes the snapshot in a temporary etcd, for the later check. Throws Failure.
+ */
+const buildRestoreData = (items, context) => buildRestoreDataOn(context, (0,apply_context/* hostsOfItems */.hP)(context, items));
+/**
+ * Besides building the new data, this function hashes the snapshot in a temporary etcd, and keeps the result
+ * in `context.restore.reference`.
+ */
+const buildRestoreDataOn = async (context, hosts) => {
+    const [work, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)];
+    const { token, snapshot, members } = work.record;
+    const bump = (0,restore_record/* revisionBump */.wv)(work.record);
+    const files = await deliver();
+    const buildOne = async (host, file) => {
+        const command = [
+            (await restoreProgramsOn(context, host)).tool,
+            `--name=${host.member.name}`,
+            `--initial-advertise-peer-urls=${host.member.peerUrl}`,
+            `--initial-cluster=${Object.entries(members)
+                .map((entry) => entry.join('='))
+                .join(',')}`,
+            `--bump-revision=${bump}`,
+            '--mark-compacted',
+            ...(snapshot.hasHash ? [] : ['--skip-hash-check']),
+        ];
+        await (0,restore/* buildRestoredData */.$p)(host.site, { file, token, command, pems, workMs: (0,cluster_sizes/* timeForDatabase */.eH)(snapshot.size) });
+    };
+    const readReference = async () => {
+        work.reference = await examine(bump, await restoreBinDirOn(context, hosts[0]));
+    };
+    await (0,apply_context/* awaitAllThenThrowFirst */.DP)([
+        awaitOnEachHost(context, hosts, (host, index) => (0,apply_context/* logDuration */.NQ)(context, host, `new data, with the revision raised by ${bump}, built`, () => buildOne(host, files[index]))),
+        readReference(),
+    ]);
+};
+/**
+ * Protects the snapshot from deletion, runs `before-member` for all, and records the restore on each host,
+ * which keeps etcd from starting. Then stops or kills the members, the leader last. Throws Failure.
+ */
+const stopOldMembers = async (items, context) => {
+    const [work, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
+    await restoreSourceOf(context).protect();
+    work.hooked = [];
+    for (const { member } of hosts) {
+        await context.restoreHook('before', member);
+        work.hooked.push(member);
+    }
+    work.hasBegun = true;
+    // This takes a reload of systemd, so it is done on all hosts while the members still serve.
+    await awaitOnEachHost(context, hosts, (host) => (0,restore/* fenceForRestore */.Dv)(host.site, restoreRecordFor(context, host.member.name, 'begun')));
+    const leader = context.observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member;
+    const leads = ({ member }) => member.name === leader;
+    if (leader !== undefined)
+        work.stoppedAt = performance.now();
+    // A stopping leader would wait for a follower that is stopping too (server/etcdserver/server.go, Stop).
+    for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
+        await awaitOnEachHost(context, group, (host) => {
+            // An undo reads only the database. With this setting, that can be seconds behind until etcd has ended.
+            const isBehind = settingOn((0,state_hosts/* hostOf */.w)(context.observed, host.member), 'backend-batch-interval');
+            return (0,restore/* stopForRestore */.Q6)(host.site, isBehind ? 'wait' : 'kill');
+        });
+};
+/** etcd's largest recommended database. The size of a stopped member's is not known. */
+const LARGEST_DATABASE = 8 * 1024 ** 3;
+/**
+ * Renames the old data on all hosts, and keeps its highest revision in `context.restore.record`. Builds the
+ * new data again if it is not far enough above that revision. Throws Failure.
+ */
+const setAllOldDataAside = async (items, context) => {
+    const [work, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
+    const built = (0,restore_record/* revisionBump */.wv)(work.record);
+    await awaitOnEachHost(context, hosts, async (host) => {
+        const { member, site } = host;
+        const record = restoreRecordFor(context, member.name, 'begun');
+        const stdout = await (0,restore/* setOldDataAside */.Qx)(site, record, (await restoreProgramsOn(context, host)).tool, (0,cluster_sizes/* timeForDatabase */.eH)(LARGEST_DATABASE));
+        const status = (0,replies/* toAnswer */.Gl)({ code: 0, stdout, stderr: '' }, storage_data/* parseSnapshotStatus */.C7);
+        const revision = status.ok ? status.value.revision : undefined;
+        work.record = { ...work.record, oldRevision: (0,restore_record/* highestKnownRevision */.XM)([work.record.oldRevision, revision]) };
+        if (status.ok || (0,state_hosts/* hostOf */.w)(context.observed, member).hasMemberData)
+            context.say(`${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`);
+    });
+    if ((0,restore_record/* revisionBump */.wv)(work.record) !== built)
+        await buildRestoreDataOn(context, hosts.filter((host) => staysInCluster(context, host)));
+};
+/**
+ * Runs the restored members closed to clients: checks their data and a write, clears alarms and a downgrade,
+ * and revokes leases if asked to. Throws Failure.
+ */
+const runRestoreTrial = async (items, context) => {
+    const { say, signal, desired, observed } = context;
+    const { record, reference } = context.restore;
+    if (reference === undefined)
+        throw new Error('the new data was not built');
+    const members = await Promise.all((0,apply_context/* hostsOfItems */.hP)(context, items).map(async (host) => ({
+        ...host,
+        observed: (0,state_hosts/* hostOf */.w)(observed, host.member),
+        programs: await restoreProgramsOn(context, host),
+    })));
+    await verifyRestoredMembers({
+        ...restoreSourceOf(context),
+        members,
+        record,
+        reference,
+        say,
+        signal,
+        timeoutMs: desired.health.timeoutMs,
+    });
+};
+/**
+ * Records on all hosts that the restore is committed, after which it can only be finished and not undone.
+ * Throws Failure.
+ */
+const commitRestore = async (items, context) => {
+    const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    // The record names only the hosts that stay. A cancel could miss a commit that only another host has.
+    for (const isStaying of [true, false]) {
+        const group = hosts.filter((host) => staysInCluster(context, host) === isStaying);
+        await awaitOnEachHost(context, group, (host) => (0,restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'committed')));
+    }
+};
+/**
+ * Moves the restored data into place, starts the members, and disables etcd on hosts that leave. If the plan
+ * checks health, waits and reports the downtime. Then runs `after-member` for all. Throws Failure.
+ */
+const startRestoredMembers = async (items, context) => {
+    const [{ record }, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
+    const inTurn = newStartQueue(context);
+    await awaitOnEachHost(context, hosts, async (host) => {
+        const opened = restoreRecordFor(context, host.member.name, 'open');
+        // Another tool's service that was running may be disabled on purpose.
+        const how = !staysInCluster(context, host)
+            ? 'disable'
+            : host.site.layout.adopted && opened.wasRunning
+                ? 'start'
+                : 'enable';
+        await inTurn(host.site, () => (0,restore/* openRestored */.xx)(host.site, opened, how));
+        void context.audit(host, `restored ${record.snapshot.name} as cluster ${record.clusterId}`);
+    });
+    // There is no verdict if members are missing, and the others may then lack a quorum.
+    if ((0,stage/* membersIn */.Jp)(context.plan.stages, 'verify').length > 0)
+        await waitAndReportDowntime(context, hosts.filter((host) => staysInCluster(context, host)));
+    for (const { member } of hosts)
+        await context.restoreHook('after', member);
+};
+/**
+ * Waits until the restored members are active, or throws Failure. If this run stopped a cluster that served,
+ * and sees it serve again, reports the downtime.
+ */
+const waitAndReportDowntime = async (context, hosts) => {
+    const { stoppedAt } = context.restore;
+    let firstActiveAt;
+    await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()));
+    if (stoppedAt === undefined || firstActiveAt === undefined)
+        return;
+    // Another tool's unit may be active before its member serves. If it still does not, the verdict says so.
+    const first = hosts[0];
+    const unit = (0,parse_unit/* parseUnit */.E8)((0,state_hosts/* hostOf */.w)(context.observed, first.member).service.unit?.text ?? '');
+    const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify';
+    if (first.site.layout.adopted && !notifies) {
+        const serves = async () => (await servingHosts(context, [first])).length > 0;
+        const pollOptions = { timeoutMs: context.desired.health.timeoutMs, everyMs: 100, signal: context.signal };
+        if (!(await (0,poll/* pollUntil */.g)(serves, Boolean, pollOptions)))
+            return;
+        firstActiveAt = performance.now();
+    }
+    const ms = Math.ceil(firstActiveAt - stoppedAt);
+    context.say(`no member served for ${(0,format/* formatDuration */.a3)(ms)}`);
+    context.keep.downtime(ms);
+};
+/**
+ * Lets backups delete the restored snapshot again, and records the restore as done on all hosts. Throws
+ * Failure.
+ */
+const finishRestore = async (items, context) => {
+    const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    await awaitOnEachHost(context, hosts, ({ site }) => (0,stored_snapshots/* unprotectSnapshots */.sS)(site, context.desired.snapshot.dir));
+    await awaitOnEachHost(context, hosts, (host) => (0,restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'done')));
+};
+/**
+ * Undoes an uncommitted restore: puts the old data back, starts the members that ran, unprotects the
+ * snapshot, runs `after-member`. Failures only warn. Returns `error` with the hosts' state, to be thrown.
+ */
+const undoRestore = async (context, error) => {
+    const { desired, cleanupSites, warn } = context;
+    const { hasBegun, hooked } = context.restore;
+    const stuck = [];
+    const inTurn = newStartQueue(context);
+    await Promise.all(cleanupSites.map((site) => {
+        const { member: name } = site;
+        const work = () => (0,restore/* putOldDataBack */.ag)(site, restoreRecordFor(context, name, 'begun'));
+        return (hasBegun ? inTurn(site, work) : work()).catch((reason) => {
+            stuck.push(name);
+            warn((0,src_failure/* errorSentence */.O8)(reason));
+        });
+    }));
+    if (stuck.length === 0 && (hasBegun || hooked))
+        await Promise.allSettled(cleanupSites.map((site) => (0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir)));
+    for (const member of hasBegun ? context.hosts.map(({ member }) => member) : (hooked ?? []))
+        await context
+            .restoreHook('after', member)
+            .catch((reason) => warn(`after-member did not complete for ${member.name}: ${(0,src_failure/* errorSentence */.O8)(reason)}`));
+    if (!hasBegun)
+        return (0,apply_context/* withState */.Q2)(error, 'no member was stopped, and no old data was touched');
+    if (stuck.length === 0 || !(error instanceof src_failure/* Failure */.HR))
+        return (0,apply_context/* withState */.Q2)(error, 'the old data is back in place, and the members that ran before were started again');
+    return error
+        .withState(`the old data is back in place except on ${stuck.sort().join(', ')}, where etcd may be unable to start`)
+        .withFacts({
+        next: restore_record/* CANCEL_OR_FINISH_RESTORE */.CK.next,
+        advice: [restore_record/* CANCEL_OR_FINISH_RESTORE */.CK.advice],
+        kinds: [...(error.facts.kinds ?? []), 'restore-unfinished'],
+    });
+};
+
+// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
+var added_tls = __webpack_require__(38451);
+;// CONCATENATED MODULE: ./src/apply/stages/tls-files.ts
+
+
+
+
+
+
+const adoptedFactsOf = ({ observed }, { member }) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    if (!(0,adopted/* isAdopted */.YP)(host))
+        throw new Error(`${member.name} has this action's layout`);
+    return host;
+};
+/** Issues the first key and certificate of a member. A second call returns the same ones. Throws Failure. */
+const firstPairOf = (context, host) => context.materials.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)(context.desired, host.member, adoptedFactsOf(context, host)));
+/** Writes the CA file, key and certificate of members that have none, all at once. Throws Failure. */
+const placeTlsFiles = (items, context) => {
+    const place = async (host) => {
+        const { site } = host;
+        const { serviceName, serviceUser, adopted } = site.layout;
+        const { ca, serverCertificate, serverKey } = (0,added_tls/* addedTlsFiles */.dw)(adoptedFactsOf(context, host));
+        const pair = await firstPairOf(context, host);
+        const caDir = (0,cluster_places/* folderOf */.yS)(ca);
+        const layout = { serviceName, serviceUser, caDir, binDir: (0,cluster_places/* folderOf */.yS)(caDir), dataDir: '', walDir: '' };
+        await (0,files/* ensureDirectories */.m5)({ ...site, layout });
+        const forAll = { mode: '644', owner: 'root', group: 'root' };
+        const forEtcd = { mode: '600', owner: serviceUser, group: adopted?.serviceGroup ?? '' };
+        await (0,files/* putFiles */.po)(site, [
+            { ...forAll, path: ca, content: context.desired.certificates.caPem },
+            { ...forEtcd, path: serverKey, content: pair.privateKeyPem() },
+            { ...forAll, path: serverCertificate, content: pair.certificatePem },
+        ]);
+    };
+    return (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the members run as before', (host) => (0,apply_context/* logDuration */.NQ)(context, host, 'certificates installed', () => place(host)), context.signal);
+};
+
+// EXTERNAL MODULE: ./src/cluster/auth/users.ts
+var users = __webpack_require__(46501);
+// EXTERNAL MODULE: ./src/etcd/api/users.ts
+var api_users = __webpack_require__(70333);
+// EXTERNAL MODULE: ./src/host/users.ts
+var host_users = __webpack_require__(52950);
+// EXTERNAL MODULE: ./src/ssh/forward.ts
+var forward = __webpack_require__(5587);
+// EXTERNAL MODULE: ./src/observe/gateway.ts
+var gateway = __webpack_require__(59594);
+;// CONCATENATED MODULE: ./src/observe/logins.ts
+/**
+ * Tests each user's login and permissions on a member. etcd checks the permissions for both branches of a
+ * transaction before it runs one (server/etcdserver/apply_auth.go, checkTxnAuth). A deletion in the branch
+ * that is never taken therefore verifies the write permission, and changes nothing.
+ */
+
+
+
+
+
+
+
+
+
+
+
+/** The end of the keys that are tried. No client has such a key, so no value of theirs is read. */
+const TRIED = 'etcd-deploy-trial';
+const keyBelow = (prefix) => (0,keys_keys/* prefixRange */.EE)(`${prefix}${TRIED}`).from;
+/**
+ * Returns the requests that test a user's permissions: one that must be allowed, and a read and a write that
+ * must be denied. If possible, the denied requests use the key prefixes of the declared users in `all`.
+ */
+const trialsOf = (user, all) => {
+    if (user.isRoot)
+        return [{ what: 'use the permissions of the role root', isAllowed: true }];
+    const prefixesFor = (right) => user.grants.filter((grant) => (0,users/* includesRight */.Iq)(grant, right)).map(({ prefix }) => prefix);
+    const elsewhere = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~'];
+    const denied = (right) => {
+        const allowed = prefixesFor(right);
+        const prefix = elsewhere.find((one) => !allowed.some((own) => `${one}${TRIED}`.startsWith(own)));
+        if (prefix === undefined)
+            return [];
+        const tried = [keyBelow(prefix)];
+        const keys = right === 'read' ? { reads: tried, deletes: [] } : { reads: [], deletes: tried };
+        return [{ what: `${right} ${(0,keys_keys/* showPrefix */.a0)(`${prefix}${TRIED}`)}`, isAllowed: false, keys }];
+    };
+    const keys = { reads: prefixesFor('read').map(keyBelow), deletes: prefixesFor('write').map(keyBelow) };
+    return [{ what: 'use its keys', isAllowed: true, keys }, ...denied('read'), ...denied('write')];
+};
+/** Returns what is wrong with the answer to a trial, as a clause. `error` is undefined after a success. */
+const faultOfTrial = ({ what, isAllowed }, error) => {
+    if (error === undefined)
+        return isAllowed ? undefined : `can ${what}, which should be denied`;
+    if (isAllowed)
+        return `cannot ${what}: ${error}`;
+    return (0,answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${what}: ${error}`;
+};
+/**
+ * Tries the action's own login on a member, and then each user's over gRPC. Users with a password also try
+ * the JSON gateway, whose certificate must be from a CA in `caPem`. Never rejects.
+ */
+const tryLogins = async (at, credentials, caPem) => {
+    const all = credentials.map(({ user }) => user);
+    const trials = credentials.map((credential) => ({ ...credential, trials: trialsOf(credential.user, all) }));
+    const problems = await tryOverGrpc(at, trials).catch((error) => [(0,src_failure/* errorClause */.Y7)(error)]);
+    return problems.length > 0 ? { problems } : tryOverGateway(at, trials, caPem);
+};
+/** Runs the trials with the host's etcdctl, and returns the first problem of each user. */
+const tryOverGrpc = async ({ member, site }, users) => {
+    const calls = users.flatMap(({ user, password, pair, trials }) => trials.map(({ keys }) => ({
+        words: keys ? ['txn'] : ['user', 'list'],
+        input: keys ? trialTransaction(keys) : '',
+        ...(password ? { login: { user: user.name, password } } : { pair }),
+        harmless: '',
+    })));
+    // These go through raft, so the member has applied the changes before any user tries.
+    const own = [{ words: ['user', 'list'] }, { words: ['auth', 'status'] }];
+    const where = { label: 'test the logins', endpoint: member.clientUrl };
+    const [listed, status, ...rest] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [...own, ...calls]);
+    if (!status)
+        return [`this action cannot log in: ${listed ? (0,replies/* etcdctlError */.W3)(listed) : 'etcdctl did not run'}`];
+    const isOn = (0,replies/* toAnswer */.Gl)(status, api_users/* parseAuthStatus */.Ih);
+    if (!isOn.ok || !isOn.value)
+        return [isOn.ok ? 'authentication is off' : isOn.reason];
+    return users.flatMap(({ user, password, trials }) => {
+        const faults = trials.flatMap((trial) => {
+            const result = rest.shift();
+            const error = result === undefined ? 'etcdctl did not run' : result.code === 0 ? undefined : (0,replies/* etcdctlError */.W3)(result);
+            return faultOfTrial(trial, error) ?? [];
+        });
+        return faults
+            .slice(0, 1)
+            .map((fault) => `${user.name}, with ${password ? 'its password' : 'a certificate'}, ${fault}`);
+    });
+};
+const gatewayRequestOf = ({ keys }) => {
+    if (!keys)
+        return ['/v3/auth/user/list', {}];
+    const range = (key) => ({ key: Buffer.from(key, 'latin1').toString('base64') });
+    const success = keys.reads.map((key) => ({ request_range: range(key) }));
+    return [
+        '/v3/kv/txn',
+        { success, failure: keys.deletes.map((key) => ({ request_delete_range: range(key) })) },
+    ];
+};
+/**
+ * Runs the trials of users with a password through a forwarded connection. An error that does not come from
+ * etcd's authentication only means that the gateway cannot be tried: it is off, or out of reach.
+ */
+const tryOverGateway = async ({ member, site }, users, ca) => {
+    const problems = [];
+    let lendsName = false;
+    for (const { user, password, pair, trials } of users) {
+        if (!password)
+            continue;
+        const tls = { ca, ...(pair && { cert: pair.certificatePem, key: pair.privateKeyPem() }) };
+        const { address, clientUrl } = member;
+        const agent = (0,forward/* forwardedAgent */.cH)(site, address, (0,cluster_member/* portOf */.HM)(clientUrl), clientUrl.startsWith('https:') ? tls : undefined);
+        const post = (0,gateway/* gatewayPost */.pZ)(agent, clientUrl, undefined, { user: user.name, password });
+        try {
+            for (const trial of trials) {
+                const error = await post(...gatewayRequestOf(trial)).then(() => undefined, src_failure/* errorClause */.Y7);
+                if (error !== undefined && !(0,answers/* authenticationRefusal */.dz)(error))
+                    return { problems, gatewayUntried: error };
+                const fault = faultOfTrial(trial, error);
+                if (fault === undefined)
+                    continue;
+                problems.push(`${user.name}, at the JSON gateway, ${fault}`);
+                break;
+            }
+            // This has no token, and no Accept header (plan/users/lent-name.ts).
+            if (!user.isRoot && !lendsName)
+                lendsName = await (0,gateway/* gatewayPost */.pZ)(agent, clientUrl)(...gatewayRequestOf(trials[0])).then(() => true, () => false);
+        }
+        finally {
+            agent.destroy();
+        }
+    }
+    return { problems, ...(lendsName && { lendsName }) };
+};
+
+;// CONCATENATED MODULE: ./src/apply/stages/users.ts
+/** The stages that set up users, enable or disable authentication, and verify the logins. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Returns the calls of etcdctl that change a user. Each may find its work done by a run that has died. */
+const callsOfChange = (change, password) => {
+    const { user, account, addsRole, grants, revokes, gains, loses } = change;
+    const role = (0,users/* roleOfUser */.dV)(user);
+    const typed = (verb) => ({
+        words: ['user', verb, '--interactive=false', '--', user],
+        input: `${password}\n`,
+        harmless: 'already exists',
+    });
+    const ofAccount = {
+        add: [{ words: ['user', 'add', '--no-password', '--', user], harmless: 'already exists' }],
+        'add-with-password': [typed('add')],
+        password: [typed('passwd')],
+        replace: [{ words: ['user', 'delete', '--', user], harmless: 'user name not found' }, typed('add')],
+    };
+    return [
+        ...(addsRole ? [{ words: ['role', 'add', '--', role], harmless: 'already exists' }] : []),
+        ...grants.map((grant) => ({ words: (0,api_users/* grantWords */.AI)(role, grant) })),
+        ...(account ? ofAccount[account] : []),
+        ...gains.map((gained) => ({ words: ['user', 'grant-role', '--', user, gained] })),
+        ...revokes.map((range) => ({ words: (0,api_users/* revokeWords */.i2)(role, range), harmless: 'not granted' })),
+        ...loses.map((lost) => ({ words: ['user', 'revoke-role', '--', user, lost], harmless: 'not granted' })),
+    ];
+};
+const changeThrough = async ({ site, currentMember }, label, calls) => {
+    const results = await (0,host_users/* runEtcdctlCalls */.A8)(site, { label, endpoint: currentMember.clientUrl }, calls);
+    calls.forEach(({ words, harmless }, at) => {
+        const result = results[at];
+        if (result?.code === 0 || (harmless !== undefined && result?.stderr.includes(harmless)))
+            return;
+        const why = `etcdctl ${words.slice(0, 2).join(' ')}: ${result ? (0,replies/* etcdctlError */.W3)(result) : 'it did not run'}`;
+        throw new src_failure/* Failure */.HR({ what: `cannot ${label}`, where: (0,refusal/* describeHost */.Ys)(site), why });
+    });
+};
+/** Returns the host of a member with a session that keeps working after a cancel. */
+const despiteCancel = ({ cleanupSites }, host) => ({
+    ...host,
+    site: cleanupSites.find(({ member }) => member === host.member.name) ?? host.site,
+});
+/**
+ * Adds and changes users. While authentication is enabled, a marker file on the host ensures that the logins
+ * are verified afterwards.
+ */
+const changeUsers = async (items, context) => {
+    const [host] = (0,apply_context/* hostsOfItems */.hP)(context, items);
+    const passwordOf = ({ user: name, account = 'add' }) => {
+        const declared = context.credentials.find(({ user }) => user.name === name);
+        const password = (declared ?? host.site.login)?.password?.();
+        if (account !== 'add' && !password)
+            throw new Error(`there is no password for ${name}`);
+        return password ?? '';
+    };
+    try {
+        if (context.observed.users?.isOn && (0,stage/* membersIn */.Jp)(context.plan.stages, 'logins').length > 0)
+            await (0,files/* writeUsersNote */.UR)(host.site);
+        await changeThrough(host, 'change the users', items.flatMap((item) => callsOfChange(item, passwordOf(item))));
+    }
+    catch (error) {
+        throw (0,apply_context/* withState */.Q2)(error, 'some users may be changed already, and the next run continues from there');
+    }
+    const names = items.map(({ user }) => user).join(', ');
+    context.say(`${(0,src_text/* count */.U9)(items.length, 'user')} set up: ${names}`);
+    await context.audit(host, `set up users of etcd: ${names}`);
+};
+const DISABLE = { words: ['auth', 'disable'] };
+/** The time that the verification of the logins gets for each user, in addition to `health-timeout`. */
+const SECONDS_FOR_USER = 5;
+const timerSeconds = ({ desired, credentials }) => Math.ceil(desired.health.timeoutMs / 1000) + SECONDS_FOR_USER * credentials.length;
+/** Disables authentication, or enables it under a timer, which `verifyLogins` ends. */
+const switchAuthentication = async (items, context) => {
+    const [{ item, host }] = (0,apply_context/* itemsWithHosts */._n)(context, items);
+    if (!item.isOn) {
+        await changeThrough(host, 'disable authentication', [DISABLE]);
+        context.say('authentication is off');
+        return context.audit(host, 'switched authentication off');
+    }
+    const [endpoint, seconds] = [host.currentMember.clientUrl, timerSeconds(context)];
+    const clusterId = context.observed.cluster?.clusterId ?? (await newClusterId(host));
+    try {
+        await (0,host_users/* switchOnWithTimer */.LF)(host.site, { endpoint, clusterId, seconds });
+    }
+    catch (error) {
+        throw (0,apply_context/* withState */.Q2)(error, await undoAndDescribe(context, host));
+    }
+    const time = (0,format/* formatDuration */.a3)(seconds * 1000);
+    context.say(`authentication is on; ${item.member} disables it in ${time} unless all logins work`);
+};
+const newClusterId = async ({ site, currentMember }) => {
+    const where = { label: 'read the ID of the cluster', endpoint: currentMember.clientUrl };
+    const [result] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [{ words: ['member', 'list'] }]);
+    const answer = result && (0,replies/* toAnswer */.Gl)(result, replies/* parseMemberList */.Gv);
+    if (answer?.ok)
+        return answer.value.clusterId;
+    const state = 'authentication is still off';
+    throw new src_failure/* Failure */.HR({ what: `cannot ${where.label}`, where: (0,refusal/* describeHost */.Ys)(site), why: answer?.reason, state });
+};
+/**
+ * Disables authentication again after it was enabled under a timer on `host`. The timer is asked first: it
+ * has a login that this run may lack. If the timer is gone, or its member is down, any member will do. Throws
+ * Failure.
+ */
+const undoSwitch = async (context, host) => {
+    const { site } = despiteCancel(context, host);
+    if (await (0,host_users/* endSwitch */.Kt)(site, 'undo'))
+        return;
+    await Promise.any(context.hosts.map((any) => changeThrough(despiteCancel(context, any), 'disable authentication', [DISABLE]))).catch(({ errors }) => {
+        const next = 'bring the members back if they are down, and set etcd-user and etcd-password as the earlier run did';
+        throw errors[0] instanceof src_failure/* Failure */.HR ? errors[0].withFacts({ next }) : errors[0];
+    });
+    await (0,host_users/* endSwitch */.Kt)(site, 'forget');
+};
+/**
+ * Tries to disable the authentication that this run has enabled, and returns the state for the run's failure.
+ */
+const undoAndDescribe = (context, host) => undoSwitch(context, host).then(() => 'authentication is off again, and the users stay', (error) => `authentication may still be on (${(0,src_failure/* errorClause */.Y7)(error)}), until the timer on ${host.member.name} or the next deploy disables it`);
+/** Disables authentication again where earlier runs enabled it without verifying the logins. */
+const revertUnprovenSwitches = async (items, context) => {
+    for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
+        await (item.isOutdated ? (0,host_users/* endSwitch */.Kt)(host.site, 'forget') : undoSwitch(context, host));
+        if (!item.isOutdated)
+            context.notice('authentication is off again: an earlier run did not verify the logins');
+    }
+};
+const SERVES_WITHOUT_LOGIN = "its JSON gateway serves a client that has not logged in, because the name (CN) in the member's certificate is a user (docs/authentication.md)";
+/** Tries all logins on these members. Throws Failure if one does not work as declared. */
+const requireLogins = async (hosts, context) => {
+    const { credentials, desired, observed, signal } = context;
+    const caPem = [desired.certificates.caPem, ...observed.hosts.map(({ files }) => files.ca?.text ?? '')].join('\n');
+    const tried = await Promise.all(hosts.map(async ({ currentMember: member, site }) => {
+        let tries = 0;
+        // A second try gets over an election.
+        const result = await (0,poll/* pollUntil */.g)(() => tryLogins({ member, site }, credentials, caPem), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
+        return { name: member.name, ...result };
+    }));
+    signal.throwIfAborted();
+    const lending = tried.flatMap(({ name, lendsName }) => lendsName ? `${name}: ${SERVES_WITHOUT_LOGIN}` : []);
+    const each = [
+        ...tried.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`)),
+        // A cluster that was open in this way before must still be able to change its passwords.
+        ...((0,stage/* membersIn */.Jp)(context.plan.stages, 'authentication').length > 0 ? lending : []),
+    ];
+    if (each.length > 0) {
+        const step = (0,src_failure/* retryAfter */.P9)("look for the cause in these members' settings and journals");
+        throw new src_failure/* Failure */.HR({ what: 'not every login works as declared', ...step, each, kinds: ['login-failed'] });
+    }
+    const untried = tried.filter(({ gatewayUntried }) => gatewayUntried !== undefined);
+    if (untried.length > 0) {
+        const names = untried.map(({ name }) => name).join(', ');
+        context.warn(`passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0].gatewayUntried}`);
+    }
+    const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ');
+    for (const warning of lending)
+        context.warn(warning);
+    const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : '';
+    context.say(`logins and permissions are as declared on ${(0,src_text/* count */.U9)(hosts.length, 'member')}: ${who}${but}`);
+};
+/**
+ * Verifies the logins and then, if this step has enabled authentication, confirms that change. A failure
+ * undoes the change. Authentication that was enabled before stays enabled: disabling it would open the
+ * cluster to everybody.
+ */
+const verifyLogins = async (items, context) => {
+    const { plan, observed, hosts } = context;
+    const hostsIn = (names) => hosts.filter(({ member }) => names.includes(member.name));
+    const [timer] = hostsIn((0,stage/* membersIn */.Jp)(plan.stages, 'authentication'));
+    try {
+        await requireLogins((0,apply_context/* hostsOfItems */.hP)(context, items), context);
+    }
+    catch (error) {
+        const stays = 'the users are changed, authentication stays on, and the next deploy tests the logins again';
+        throw (0,apply_context/* withState */.Q2)(error, timer ? await undoAndDescribe(context, timer) : stays);
+    }
+    if (timer)
+        await confirmSwitch(context, timer);
+    const noted = [
+        ...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
+        ...(timer ? [] : (0,stage/* membersIn */.Jp)(plan.stages, 'users')),
+    ];
+    await Promise.all(hostsIn(noted).map(({ site }) => (0,files/* removeUsersNote */.Br)(site)));
+};
+/**
+ * Ends the timer that would disable authentication, once the logins are verified. Throws Failure if the timer
+ * has fired, or cannot be reached.
+ */
+const confirmSwitch = async (context, host) => {
+    const isInTime = await (0,host_users/* endSwitch */.Kt)(despiteCancel(context, host).site, 'confirm').catch((error) => {
+        throw (0,apply_context/* withState */.Q2)(error, 'all logins work, but the timer may still disable authentication');
+    });
+    if (isInTime)
+        return context.audit(host, 'switched authentication on');
+    throw new src_failure/* Failure */.HR({
+        what: `the logins were not verified within ${(0,format/* formatDuration */.a3)(timerSeconds(context) * 1000)}`,
+        where: (0,refusal/* describeHost */.Ys)(host.site),
+        state: await undoAndDescribe(context, host),
+        ...(0,src_failure/* retryWithOtherInputs */.OC)('raise health-timeout'),
+    });
+};
+
+;// CONCATENATED MODULE: ./src/apply/carry-out.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Time limit for cleaning up after a cancel. A silent host must not use up the time for the report. */
+const CLEANUP_AFTER_CANCEL_MS = 1200;
+/**
+ * Runs work that stages files on hosts. If the work fails or is cancelled, removes the staged files, which
+ * may include a new key, and rethrows the error.
+ */
+const clearStagedOnFailure = async ({ cleanupSites, signal }, work) => {
+    try {
+        return await work();
+    }
+    catch (error) {
+        const clearing = Promise.allSettled(cleanupSites.map((site) => (0,roll/* clearStaged */.Qf)(site)));
+        await ((0,abort/* mustHurry */.AA)(signal) ? (0,abort/* waitAtMost */._R)(clearing, CLEANUP_AFTER_CANCEL_MS) : clearing);
+        throw error;
+    }
+};
+const verify = (_, context) => context.verify();
+const AROUND_TURNS = {
+    'cancel-downgrade': cancelLeftDowngrade,
+    'finish-turns': finishEarlierTurns,
+    'save-snapshots': saveRaftSnapshots,
+    verify,
+    'forget-turns': forgetTurns,
+};
+/** The executor of each stage of each operation. All throw a Failure that names the state of the hosts. */
+const EXECUTORS = {
+    deploy: {
+        'restore-cancel': cancelRestore,
+        'revert-leftovers': settleLeftovers,
+        // `carryOut` does this work after any stage that starts a member.
+        resume: () => Promise.resolve(),
+        'revert-authentication': revertUnprovenSwitches,
+        disband: disbandOtherMembers,
+        force: rebuildFromOneMember,
+        fetch: fetchReleases,
+        prepare: prepareHosts,
+        bootstrap: startNewCluster,
+        guard: requireWalOnceActive,
+        'new-places': prepareNewLayout,
+        'tls-files': placeTlsFiles,
+        correct: correctHosts,
+        tools: installTools,
+        certificates: renewCertificatesBeforeRoll,
+        start: startStoppedMembers,
+        'cancel-downgrade': cancelLeftDowngrade,
+        'save-snapshots': saveRaftSnapshots,
+        'member-rows': completeStoredMemberLists,
+        snapshot: takePlannedSnapshots,
+        staging: stageRestarts,
+        'take-out': removeFaultyMembers,
+        'make-ready': prepareJoiningHosts,
+        join: joinMembers,
+        remove: removeRunningMembers,
+        retire: retireRemovedMembers,
+        readdress: updatePeerUrls,
+        relocate: relocate,
+        'enable-downgrade': lowerStorageVersion,
+        roll: rollMembers,
+        prune: pruneOldReleases,
+        'end-downgrade': finishDowngrade,
+        'late-save-snapshots': saveRaftSnapshots,
+        'late-certificates': renewCertificatesAfterRoll,
+        verify,
+        confirm: removeBootstrapMarkers,
+        users: changeUsers,
+        authentication: switchAuthentication,
+        logins: verifyLogins,
+    },
+    backup: { snapshot: takePlannedSnapshots, 'remove-old-data': removeOldData },
+    defrag: {
+        compact: compactHistory,
+        defragment: defragment,
+        disarm: disarmNoSpaceAlarm,
+        verify,
+    },
+    restart: { ...AROUND_TURNS, thaw: thawMembers, restart: restartInTurn },
+    reboot: { ...AROUND_TURNS, reboot: restartInTurn },
+    restore: {
+        fetch: fetchReleases,
+        'restore-prepare': prepareRestoreHosts,
+        'restore-build': buildRestoreData,
+        'restore-stop': stopOldMembers,
+        'restore-set-aside': setAllOldDataAside,
+        'restore-prove': runRestoreTrial,
+        'restore-commit': commitRestore,
+        'restore-install': prepareHosts,
+        'restore-open': startRestoredMembers,
+        verify,
+        snapshot: takePlannedSnapshots,
+        'restore-finish': finishRestore,
+    },
+    'restore-keys': { 'write-keys': writeKeys, verify },
+    destroy: { 'shut-down': shutDownMembers, dispose: disposeOfAllData },
+};
+/**
+ * Removes what a dead run has left on the hosts: staged and temporary files, and new data for a restore that
+ * never began. These may hold a key or a snapshot. No member uses them, so the removal does not count as a
+ * change. Errors are ignored: the next run tries again.
+ */
+const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
+    const isRestoring = observed.hosts.some(({ restoring }) => restoring);
+    await Promise.allSettled(cleanupSites.flatMap((site) => {
+        const { abandoned, hasNewData } = observed.hosts.find(({ member }) => member === site.member) ?? {};
+        return [
+            ...(abandoned ? [(0,roll/* clearStaged */.Qf)(site), removeTemporary(site, desired.snapshot.dir)] : []),
+            ...(hasNewData && !isRestoring ? [(0,restore/* discardUnrecordedData */.MO)(site)] : []),
+        ];
+    }));
+};
+/**
+ * Carries out the stages in their operation's order, then starts the units that were stopped with etcd. Marks
+ * the run as changed before a stage that touches a member. Throws Failure if a stage fails.
+ */
+const carryOut = async (operation, stages, context) => {
+    // The chapters below let only the stages of this operation through.
+    const executors = EXECUTORS[operation];
+    const call = ({ kind, items }) => executors[kind](items, context);
+    const execute = (stage) => {
+        if ((0,planners/* touchedBy */.Oq)(stage).length > 0)
+            context.markChanged();
+        return call(stage);
+    };
+    for (const chapter of (0,planners/* chaptersOf */.cy)(operation)) {
+        const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind));
+        if (planned.length > 0)
+            await carryOutChapter(chapter, planned, context, execute);
+    }
+    await resumeDependentsAfterStages(stages, context);
+};
+/**
+ * Carries out the planned stages of one chapter (stages that share a log group), in parallel if the chapter
+ * says so. If they stage files on the hosts and fail, those files are removed.
+ */
+const carryOutChapter = ({ title, parallel }, stages, context, execute) => {
+    const work = async () => {
+        if (parallel)
+            await (0,apply_context/* awaitAllThenThrowFirst */.DP)(stages.map(execute));
+        else
+            for (const stage of stages)
+                await execute(stage);
+    };
+    const changesHosts = stages.some((stage) => (0,planners/* touchedBy */.Oq)(stage).length > 0);
+    const part = () => title ? context.part(title(stages[0]?.items.length ?? 0), work, changesHosts) : work();
+    // The cleanup wraps the whole part, because a cancelled run fails before the part's work begins.
+    return stages.some(({ kind }) => planners/* STAGES */.an[kind].stagesFiles) ? clearStagedOnFailure(context, part) : part();
+};
+
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/data/backup.ts
+var backup = __webpack_require__(87924);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
+var make_plan = __webpack_require__(6728);
+;// CONCATENATED MODULE: ./src/report/turn.ts
+
+
+/**
+ * Returns the line for a turn, such as "etcd-2: stopped at 02:18:31 UTC, healthy again at 02:18:33 UTC (after
+ * 1.8 s); longest write gap 321 ms". Returns undefined if the turn ended before the member was touched.
+ */
+const turnLine = (turn) => {
+    const timeline = {
+        span: (phase) => turn.spans.find((span) => span.phase === phase),
+        at: (ms) => `at ${(0,format/* formatTimeOfDay */.qY)(new Date(turn.clockZero + ms))}`,
+    };
+    const events = [...changeClauses(turn, timeline), ...revertClauses(timeline)];
+    if (events.length === 0)
+        return undefined;
+    const gap = turn.gapMs === undefined ? '' : `; longest write gap ${(0,format/* formatDuration */.a3)(turn.gapMs)}`;
+    return `${turn.member}: ${events.join(', ')}${gap}`;
+};
+/** Returns what was done to the member. A step counts as done only if the phase after it was reached. */
+const changeClauses = (turn, timeline) => {
+    const { span, at } = timeline;
+    const [restart, defragment, remove, move] = ['restart', 'defragment', 'remove', 'move'].map(span);
+    if (turn.isRenewal)
+        return renewalClauses(timeline);
+    if (restart) {
+        const what = !span('join') ? 'asked to restart' : turn.wasDown ? 'was down, restarted' : 'stopped';
+        const unconfirmed = span('confirm')?.ok === false ? ['not confirmed'] : [];
+        return [`${what} ${at(restart.from)}`, ...recoveryClauses(timeline, restart), ...unconfirmed];
+    }
+    const reboot = span('reboot');
+    if (reboot) {
+        const asked = `its host was asked to reboot ${at(reboot.from)}`;
+        if (!reboot.ok)
+            return [asked, 'not seen back'];
+        return [asked, `back ${at(reboot.to)} with a new boot ID`, ...recoveryClauses(timeline, reboot)];
+    }
+    if (defragment) {
+        const { sizes } = turn;
+        return [
+            `began to defragment ${at(defragment.from)}`,
+            ...recoveryClauses(timeline, defragment),
+            ...(sizes
+                ? [`its database went from ${(0,cluster_sizes/* inMebibytes */.Ko)(sizes.before)} to ${(0,cluster_sizes/* inMebibytes */.Ko)(sizes.after)}`]
+                : []),
+        ];
+    }
+    if (remove && span('gate after'))
+        return [`removed from the member list ${at(remove.to)} (ID ${turn.leaves})`];
+    if (move && span('gate after'))
+        return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${since(move, move.to)}`];
+    return joinClauses(timeline);
+};
+const since = ({ from }, ms) => `(after ${(0,format/* formatDuration */.a3)(ms - from)})`;
+/** Says when a member that `outage` took out of service was first seen healthy, and if that did not last. */
+const recoveryClauses = ({ span, at }, outage) => {
+    const soak = span('soak');
+    if (soak === undefined)
+        return ['not seen healthy'];
+    const healthy = `healthy again ${at(soak.from)} ${since(outage, soak.from)}`;
+    return soak.verdict?.ok === false ? [healthy, 'but not for long'] : [healthy];
+};
+const renewalClauses = ({ span, at }) => {
+    const [swap, confirm] = [span('swap'), span('confirm')];
+    if (swap === undefined || span('prove') === undefined)
+        return [];
+    return [
+        `new certificate in place ${at(swap.to)}`,
+        ...(confirm?.ok ? [`accepted and confirmed ${at(confirm.to)}`] : []),
+    ];
+};
+const joinClauses = ({ span, at }) => {
+    const [add, voting] = [span('add'), span('join')];
+    if (!add?.ok)
+        return [];
+    const vote = voting ? `became a voter ${at(voting.from)} ${since(add, voting.from)}` : 'no vote yet';
+    return [`joined as a learner ${at(add.to)}`, vote];
+};
+const revertClauses = ({ span, at }) => {
+    const revert = span('revert');
+    if (revert === undefined)
+        return [];
+    // Only a revert that has worked is followed by a health check.
+    if (revert.verdict === undefined)
+        return [`rollback attempted ${at(revert.from)}`];
+    return [
+        `rolled back ${at(revert.from)}`,
+        revert.ok ? `seen healthy ${at(revert.to)}` : 'not healthy after that',
+    ];
+};
+
+// EXTERNAL MODULE: ./src/runner/files.ts
+var runner_files = __webpack_require__(40869);
+// EXTERNAL MODULE: ./src/runner/shell.ts
+var shell = __webpack_require__(40924);
+// EXTERNAL MODULE: ./src/run/certificates/client-tls.ts
+var client_tls = __webpack_require__(51055);
+// EXTERNAL MODULE: ./src/run/ending/why-it-failed.ts
+var why_it_failed = __webpack_require__(67443);
+// EXTERNAL MODULE: ./src/run/run.ts
+var run_run = __webpack_require__(19240);
+;// CONCATENATED MODULE: ./src/apply/canary.ts
+
+
+
+
+
+/** The canary's key, which expires with its lease. Writes use one endpoint until it fails, then the next. */
+class LeasedKey {
+    #options;
+    #key = `etcd-deploy/canary/${(0,external_node_crypto_.randomBytes)(8).toString('hex')}`;
+    #leases = [];
+    #failovers = 0;
+    #writes = 0;
+    #renewedAt = 0;
+    #renewing;
+    constructor(options) {
+        this.#options = options;
+    }
+    /** Gets the first lease and makes the first write. Returns each endpoint's error if all of them fail. */
+    async begin() {
+        const { endpoints, tryMs } = this.#options;
+        const reasons = [];
+        for (const { member } of endpoints) {
+            try {
+                await (0,abort/* rejectIfLate */.fF)(this.#renew(), tryMs);
+                await (0,abort/* rejectIfLate */.fF)(this.#put(), tryMs);
+                return undefined;
+            }
+            catch (error) {
+                reasons.push(`${member}: ${(0,src_failure/* withoutStop */.f6)((0,src_failure/* errorSentence */.O8)(error))}`);
+                this.#failOver();
+            }
+        }
+        return reasons;
+    }
+    /** Requests a new lease in the background once a third of the current one has passed. Never fails. */
+    renewWhenDue() {
+        const dueMs = (this.#options.leaseSeconds * 1000) / 3;
+        if (performance.now() - this.#renewedAt > dueMs)
+            this.#renew().catch(() => { });
+    }
+    /** Writes the key, and returns whether any endpoint acknowledged the write. */
+    async write() {
+        const { endpoints, tryMs, isOver } = this.#options;
+        for (let tried = 0; tried < endpoints.length && !isOver(); tried++) {
+            try {
+                await this.#put().catch(async (error) => {
+                    if (!(0,gateway/* isLeaseGone */.AI)(error))
+                        throw error;
+                    await (0,abort/* rejectIfLate */.fF)(this.#renew(), tryMs);
+                    await this.#put();
+                });
+                return true;
+            }
+            catch {
+                if (isOver())
+                    return false;
+                this.#failOver();
+            }
+        }
+        return false;
+    }
+    /** Waits for a lease that is being granted, so that `remove` can revoke it. */
+    settled() {
+        return Promise.allSettled([this.#renewing]);
+    }
+    /** Removes the key and closes all connections. Never rejects, and takes a few seconds at most. */
+    async remove() {
+        const { endpoints, tryMs } = this.#options;
+        await (0,abort/* waitAtMost */._R)(this.#revokeLeases(), endpoints.length * tryMs);
+        for (const endpoint of endpoints)
+            endpoint.close();
+    }
+    #writer() {
+        const { endpoints } = this.#options;
+        return endpoints[this.#failovers % endpoints.length].writer;
+    }
+    #failOver() {
+        this.#failovers++;
+        this.#renewing = undefined;
+    }
+    /** Gets a new lease for the next write, unless one is already being granted. */
+    #renew() {
+        if (this.#renewing)
+            return this.#renewing;
+        const granting = this.#writer()
+            .grant(this.#options.leaseSeconds)
+            .then((lease) => {
+            this.#leases.push(lease);
+            this.#renewedAt = performance.now();
+        })
+            .finally(() => {
+            if (this.#renewing === granting)
+                this.#renewing = undefined;
+        });
+        this.#renewing = granting;
+        return granting;
+    }
+    /** Writes the key with the newest lease, then revokes the older leases, which no longer hold it. */
+    async #put() {
+        const lease = this.#leases.at(-1) ?? '';
+        await (0,abort/* rejectIfLate */.fF)(this.#writer().put(this.#key, String(++this.#writes), lease), this.#options.tryMs);
+        for (const old of this.#leases.splice(0, this.#leases.indexOf(lease))) {
+            this.#writer()
+                .revoke(old)
+                .catch(() => { });
+        }
+    }
+    /** Revokes every lease through any endpoint that works, which deletes the key. */
+    async #revokeLeases() {
+        const { endpoints, tryMs } = this.#options;
+        for (const lease of this.#leases.splice(0)) {
+            for (let tried = 0; tried < endpoints.length; tried++) {
+                if (await (0,abort/* rejectIfLate */.fF)(this.#writer().revoke(lease), tryMs).then(() => true, gateway/* isLeaseGone */.AI))
+                    break;
+                this.#failOver();
+            }
+        }
+    }
+}
+const newWriteGaps = (now) => ({
+    lastAt: now,
+    longestMs: 0,
+    turnMs: 0,
+    failed: 0,
+});
+const withAcknowledgedWrite = (gaps, now) => ({
+    ...gaps,
+    lastAt: Math.max(gaps.lastAt, now),
+    longestMs: Math.max(gaps.longestMs, now - gaps.lastAt),
+    turnMs: Math.max(gaps.turnMs, now - gaps.lastAt),
+});
+const withFailedWrite = (gaps) => ({ ...gaps, failed: gaps.failed + 1 });
+/**
+ * Resets the longest write gap that is counted per member, when the work moves on to the next member. A gap
+ * that is still open counts for both members.
+ */
+const withTurnGapReset = (gaps) => ({ ...gaps, turnMs: 0 });
+/**
+ * Returns the longest pause between the canary's writes since the work on the current member began, in
+ * milliseconds. It includes the pause that is still open.
+ */
+const longestGapInTurn = ({ lastAt, turnMs }, now) => Math.max(turnMs, now - lastAt);
+const writeGapSoFar = ({ lastAt, longestMs, failed }, now) => ({
+    longestMs: Math.max(longestMs, now - lastAt),
+    failed,
+});
+const EVERY_MS = 25;
+/**
+ * Returns the milliseconds between two writes of the canary. With more than three members the interval grows,
+ * to keep the load the same: every member stores each write. It does not grow if the inputs limit the pause
+ * between writes.
+ */
+const canaryInterval = ({ members, roll }) => roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS;
+/**
+ * Starts the canary, which writes one leased key in a loop to measure the pauses that a client sees, or
+ * returns why it cannot start. It changes the endpoint as soon as a write fails or is slow. Its timer does
+ * not keep the process alive. If the process dies, the key expires with its lease.
+ */
+const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseSeconds = 60, }) => {
+    let stoppedAt;
+    const key = new LeasedKey({ endpoints, tryMs, leaseSeconds, isOver: () => stoppedAt !== undefined });
+    const reasons = await key.begin();
+    if (reasons) {
+        await key.remove();
+        const denied = reasons.find((reason) => (0,answers/* authenticationRefusal */.dz)(reason) !== undefined);
+        return denied ? { kind: 'denied', reason: denied } : { kind: 'unusable', reason: reasons.join('; ') };
+    }
+    let gaps = newWriteGaps(performance.now());
+    let wake = () => { };
+    const clock = () => stoppedAt ?? performance.now();
+    const loop = async () => {
+        while (stoppedAt === undefined) {
+            const began = performance.now();
+            key.renewWhenDue();
+            const acknowledged = await key.write();
+            if (stoppedAt !== undefined)
+                return;
+            gaps = acknowledged ? withAcknowledgedWrite(gaps, performance.now()) : withFailedWrite(gaps);
+            const restMs = Math.max(0, began + everyMs - performance.now());
+            await new Promise((resolve) => {
+                wake = resolve;
+                setTimeout(resolve, restMs).unref();
+            });
+        }
+    };
+    const looping = loop();
+    return {
+        kind: 'running',
+        canary: {
+            gap: () => writeGapSoFar(gaps, clock()),
+            turn: () => {
+                const ms = longestGapInTurn(gaps, clock());
+                gaps = withTurnGapReset(gaps);
+                return ms;
+            },
+            stop: async () => {
+                if (stoppedAt !== undefined)
+                    return;
+                stoppedAt = performance.now();
+                wake();
+                await (0,abort/* waitAtMost */._R)(Promise.allSettled([looping, key.settled()]), tryMs);
+                await key.remove();
+            },
+        },
+    };
+};
+
+;// CONCATENATED MODULE: ./src/run/context/canary.ts
+/** Starts the canary of a run, in the best way that its cluster allows. */
+
+
+
+
+
+/** etcdctl starts a process on a host for each write, so it writes less often and gets more time. */
+const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 };
+const ETCDCTL_TIMEOUT_MS = 2000;
+/**
+ * Starts the canary, which keeps writing a key through every member to measure pauses in writes. `places`
+ * adds the old addresses of members that will move. The sessions must survive a cancel, so that the key can
+ * be removed. If the canary cannot write, logs why and returns undefined; the run goes on.
+ */
+const beginCanary = async (run, sites, tls, places = []) => {
+    const members = [...(0,gateway/* memberSites */.$f)({ members: places }, sites), ...(0,gateway/* memberSites */.$f)(run.inputs.desired, sites)];
+    if (members.length === 0)
+        return undefined;
+    const first = (0,flags/* gatewayIsOff */.Im)(run.inputs.desired)
+        ? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
+        : await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired));
+    if (first.kind !== 'unusable')
+        return canaryOrLogReason(run, first);
+    run.ci.info(`The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`);
+    return canaryOrLogReason(run, await startEtcdctlCanary(members));
+};
+const startGatewayCanary = async (members, tls, everyMs) => {
+    if (!tls)
+        return {
+            kind: 'unusable',
+            reason: 'this machine has no client certificate that every member accepts',
+        };
+    const endpoints = members.map(({ member, site }) => {
+        const agent = (0,gateway/* memberAgent */.wF)(site, member, tls);
+        return {
+            member: member.name,
+            writer: (0,gateway/* gatewayWriter */.K1)(agent, member.clientUrl, undefined, site.login),
+            close: () => agent.destroy(),
+        };
+    });
+    return startCanary({ endpoints, everyMs });
+};
+const startEtcdctlCanary = (members) => {
+    const endpoints = members.map(({ member, site }) => {
+        const access = { endpoint: member.clientUrl, commandTimeoutMs: ETCDCTL_TIMEOUT_MS };
+        return {
+            member: member.name,
+            writer: (0,commit_probe/* etcdctlWriter */.r)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access }),
+            close: () => { },
+        };
+    });
+    return startCanary({ endpoints, ...BY_ETCDCTL });
+};
+const canaryOrLogReason = (run, start) => {
+    if (start.kind === 'running')
+        return start.canary;
+    run.ci.info(start.kind === 'denied'
+        ? `No write probe: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
+        : `No write probe, so the write gap is not measured: ${start.reason}`);
+    return undefined;
+};
+
+// EXTERNAL MODULE: ./src/pki/issue.ts
+var issue = __webpack_require__(79863);
+// EXTERNAL MODULE: ./src/pki/new-ca.ts
+var new_ca = __webpack_require__(9731);
+// EXTERNAL MODULE: ./src/runner/archive.ts + 1 modules
+var archive = __webpack_require__(56286);
+// EXTERNAL MODULE: ./src/run/certificates/issue.ts
+var certificates_issue = __webpack_require__(89201);
+;// CONCATENATED MODULE: ./src/run/context/materials.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Has `ca-sign-command` sign all certificates for these stages before they run, because the command can fail
+ * unpredictably. Does nothing with `ca-key`, which signs each certificate when it is needed. Throws Failure.
+ */
+const signAhead = async (run, stages, context) => {
+    const members = (0,planners/* certifiedIn */.p8)(stages);
+    if (!run.inputs.issuer || members.length === 0)
+        return;
+    await run.part(`Have the certificates of ${(0,src_text/* count */.U9)(members.length, 'member')} signed`, async () => {
+        const waiting = context.hosts.filter(({ member }) => members.includes(member.name));
+        const outcomes = await Promise.allSettled(waiting.map((host) => {
+            if ((0,stage/* membersIn */.Jp)(stages, 'tls-files').includes(host.member.name))
+                return firstPairOf(context, host);
+            const copy = (0,stage/* membersIn */.Jp)(stages, 'join').includes(host.member.name) && host.unit().setup?.copy;
+            return copy ? issuePairFiles(context, host, copy) : newPairsOf(context, host);
+        }));
+        const failed = outcomes.find((outcome) => outcome.status === 'rejected');
+        if (!failed)
+            return run.ci.info(`signed for ${members.join(', ')}`);
+        const reason = failed.reason;
+        const state = run.progress.changed ? 'no certificate was sent' : 'nothing was changed on any host';
+        throw reason instanceof src_failure/* Failure */.HR ? reason.withState(state) : reason;
+    });
+};
+/**
+ * Returns the source of certificates and archives for the hosts. Each is made once, on first use, except the
+ * certificate of a temporary etcd, which is new each time.
+ */
+const makeMaterials = (run) => {
+    const { desired } = run.inputs;
+    return {
+        // In shared mode every member asks for the same certificate.
+        certificateFor: memoize((member) => (desired.certificates.mode === 'shared' ? '' : member.name), (member) => certificateFor(run, member)),
+        issue: memoize((member, request) => JSON.stringify([member.name, request]), (member, request) => (0,certificates_issue/* issuePair */.w)(run, { holder: { member: member.name }, request })),
+        archiveFor: memoize((machine, version) => `${machine} ${version}`, (machine, version) => archiveFor(run, machine, version)),
+        scratchPair: async () => {
+            // etcd takes the user from a client's certificate. If authentication is on, the user root exists and
+            // may read everything (server/auth/store.go, AuthEnable). Only the temporary etcd trusts this one.
+            const { certificatePem, privateKeyPem } = await (0,new_ca/* createCa */.x)(new Date(), 'root', 'ecdsa-p256');
+            return () => certificatePem + privateKeyPem();
+        },
+    };
+};
+const memoize = (nameOf, make) => {
+    const made = new Map();
+    return (...key) => {
+        const name = nameOf(...key);
+        const value = made.get(name) ?? make(...key);
+        made.set(name, value);
+        return value;
+    };
+};
+const certificateFor = (run, member) => {
+    const { members, certificates } = run.inputs.desired;
+    const request = (0,issue/* memberCertificateRequest */.vK)({ member, members, certificates });
+    return (0,certificates_issue/* issuePair */.w)(run, { holder: { member: member.name }, request });
+};
+/** Returns the verified release archive for a `uname -m` architecture, fetching it if needed. */
+const archiveFor = async (run, machine, version) => {
+    const arch = (0,releases_release/* archOfMachine */.J4)(machine);
+    const { path, sha256 } = await (0,archive/* obtainArchive */.CT)({
+        release: { ...run.inputs.desired.release, version },
+        arch,
+        cacheDir: run.place.cacheDir,
+        onProgress: (line) => run.ci.info(line),
+        warn: (message) => run.ci.warning(message),
+        signal: run.signal,
+    });
+    return { path, sha256, arch, size: (await (0,external_node_fs_promises_.stat)(path)).size };
+};
+
+;// CONCATENATED MODULE: ./src/run/context/context.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** The progress text of each phase, shown after the member's name. */
+const PHASE_DESCRIPTIONS = {
+    'earlier run': 'confirming or rolling back the change of an earlier run',
+    gate: 'checking that all others are healthy before it is stopped',
+    'before-member': 'running before-member',
+    'hand over': 'transferring leadership',
+    arm: 'starting the rollback timer',
+    swap: 'replacing its files',
+    restart: 'restarting',
+    reboot: 'rebooting its host',
+    defragment: 'defragmenting its database',
+    add: 'being added as a learner',
+    start: 'being started for the first time',
+    'catch up': 'catching up with the leader',
+    promote: 'being promoted to a voter',
+    remove: 'being removed from the member list',
+    move: 'being moved',
+    prove: 'checking with new connections that its new certificate is accepted',
+    join: 'waiting for it to become healthy',
+    soak: 'checking that it stays healthy',
+    'compare health': 'checking that its restart caused no new problem',
+    confirm: 'confirming',
+    'gate after': 'checking that all are healthy',
+    'after-member': 'running after-member',
+    'other services': 'waiting for the services that stopped with it',
+    revert: 'being rolled back',
+    look: 'checking all members',
+    choose: 'waiting until it is safe to continue with the next member',
+    'compare data': "comparing the members' data",
+    'whole cluster': 'waiting until the whole cluster is healthy',
+};
+/**
+ * Returns a listener that shows the engine's progress in the log and records it for the report. It logs one
+ * line when a member's turn is over. `turns` ends the last turn, and returns the longest pause in writes
+ * during the work on each member.
+ */
+const rollListener = (run, canary, task) => {
+    let doing = '';
+    let turn = '';
+    let spans = [];
+    let wasDown = false;
+    const turns = [];
+    const endTurn = (member, gapMs) => {
+        if (gapMs !== undefined)
+            turns.push({ name: member, ms: gapMs });
+        const line = turnLine({
+            member,
+            spans,
+            clockZero: Date.now() - performance.now(),
+            isRenewal: task.act === 'renew',
+            wasDown,
+            leaves: task.members.find(({ name }) => name === member)?.leaves,
+            sizes: run.progress.defragmented?.find((sizes) => sizes.member === member),
+            gapMs,
+        });
+        if (line !== undefined)
+            run.ci.info(line);
+    };
+    const switchTurn = (member) => {
+        if (member === turn)
+            return;
+        const gapMs = canary?.turn();
+        if (turn !== '')
+            endTurn(turn, gapMs);
+        turn = member;
+        spans = [];
+    };
+    const listener = {
+        began: (member, phase) => {
+            switchTurn(member);
+            if (phase === 'restart')
+                wasDown = run.progress.lastSeen?.find((seen) => seen.member === member)?.version === '';
+            doing = `${member === '' ? '' : `${member}: `}${PHASE_DESCRIPTIONS[phase]}`;
+            run.live.clear();
+            run.live.set(doing);
+        },
+        waiting: (reason) => run.live.set(reason === '' ? doing : `${doing}: ${reason}`),
+        ended: (span) => {
+            run.live.clear();
+            spans.push(span);
+            const rounded = { ...span, from: Math.round(span.from), to: Math.round(span.to) };
+            run.progress.phases = [...(run.progress.phases ?? []), rounded];
+        },
+        looked: ({ members }) => {
+            run.progress.lastSeen = members.map(({ name, status, ready, activeState, subState }) => ({
+                member: name,
+                version: status?.version ?? '',
+                isLeader: status !== undefined && status.leader === status.memberId,
+                ready,
+                state: activeState === '' ? '' : `${activeState}/${subState}`,
+            }));
+        },
+        defragmented: (sizes) => {
+            run.progress.defragmented = [...(run.progress.defragmented ?? []), sizes];
+        },
+        leftOut: (text) => {
+            run.ci.warning(text);
+            run.progress.leftOut = [...(run.progress.leftOut ?? []), text];
+        },
+        decided: (what) => run.ci.notice(`${what} at ${(0,format/* formatTimeOfDay */.qY)(new Date())}`),
+    };
+    return {
+        listener,
+        turns: () => {
+            switchTurn('');
+            return turns;
+        },
+    };
+};
+/** Time between two observations of the cluster, in milliseconds. */
+const context_POLL_MS = 100;
+/** The part of the 6 s after a cancel that the current member gets before it is reverted. */
+const CANCEL_GRACE_MS = 3000;
+/**
+ * The limit for stopping the canary after a cancel. An unresponsive host must not use up the time for
+ * reporting.
+ */
+const CANARY_STOP_MS = 1200;
+const HOOK_MS = 600_000;
+const STEPS = {
+    roll: 'roll',
+    renew: 'roll',
+    restart: 'roll',
+    reboot: 'reboot',
+    defragment: 'defrag',
+    join: 'join',
+    remove: 'remove',
+    move: 'move',
+};
+/**
+ * Runs an engine on the real hosts, with the user's member hooks, and records its progress. The canary
+ * measures writes unless it is off, there is no quorum, or a database is nearly full. Throws RollFailure.
+ */
+const runEngine = async (run, { cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [] }, task, engine, rules = ROLL_RULES) => {
+    const { desired } = run.inputs;
+    const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member));
+    const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, all);
+    const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
+    const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,loopback/* keptLoopback */.cv)(site)]));
+    // Without a quorum no member accepts writes.
+    const writes = desired.roll.canary && task.clusterId !== '';
+    const { full = [] } = task;
+    if (writes && full.length > 0) {
+        run.ci.info(`No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`);
+    }
+    const canary = writes && full.length === 0 ? await beginCanary(run, cleanupSites, tls, places) : undefined;
+    const recorder = rollListener(run, canary, task);
+    // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
+    // which connects for each call.
+    let renewedMember = '';
+    try {
+        const driver = sshDriver({
+            members: desired.members,
+            gone,
+            places,
+            requestMs,
+            sites: cleanupSites,
+            gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
+            loopbackOf: (name) => loopbacks.get(name),
+            run: { url: run.place.runUrl, actor: run.place.actor },
+            hook: (when, member) => runMemberHook(run, when, member, STEPS[task.act ?? 'roll']),
+            writeGap: () => canary?.gap(),
+            lastWords: (site) => (0,why_it_failed/* showLastStart */._6)(run, site),
+            say: (line) => run.ci.info(line),
+        });
+        const swap = (member) => {
+            renewedMember = task.act === 'renew' ? member : '';
+            return driver.swap(member);
+        };
+        return await engine({ ...task, undone }, rollPolicy(run), { ...driver, swap }, run.signal, rules, recorder.listener);
+    }
+    catch (error) {
+        if (error instanceof RollFailure && STEPS[task.act ?? 'roll'] === 'roll')
+            run.progress.roll = error.result;
+        throw error;
+    }
+    finally {
+        gateways.close();
+        for (const loopback of loopbacks.values())
+            loopback.close();
+        await stopCanary(run, canary, recorder);
+    }
+};
+/**
+ * Stops the canary, the client that keeps writing during a change. Ends the last member's turn. Logs the
+ * longest gap between writes and the failed writes, and adds both to the run's report.
+ */
+const stopCanary = async (run, canary, { turns }) => {
+    if (!canary)
+        return void turns();
+    const stopping = canary.stop();
+    await ((0,abort/* mustHurry */.AA)(run.signal) ? (0,abort/* waitAtMost */._R)(stopping, CANARY_STOP_MS) : stopping);
+    const { longestMs, failed } = canary.gap();
+    const limitMs = run.inputs.desired.roll.maxWriteGapMs;
+    const before = run.progress.writeGap;
+    run.progress.writeGap = {
+        longestMs: Math.max(longestMs, before?.longestMs ?? 0),
+        failed: failed + (before?.failed ?? 0),
+        limitMs,
+        turns: [...(before?.turns ?? []), ...turns()],
+    };
+    run.ci.info(`total: longest write gap ${(0,format/* formatDuration */.a3)(Math.ceil(longestMs))}, ${(0,src_text/* count */.U9)(failed, 'failed write')}`);
+};
+const rollPolicy = ({ inputs: { desired }, signal }) => ({
+    timeoutMs: desired.health.timeoutMs,
+    soakMs: desired.roll.soakMs,
+    maxWriteGapMs: desired.roll.maxWriteGapMs,
+    pollMs: context_POLL_MS,
+    // The kind of cancel is known only once it arrives.
+    get cancelGraceMs() {
+        return (0,abort/* mustHurry */.AA)(signal) ? CANCEL_GRACE_MS : Math.max(CANCEL_GRACE_MS, desired.health.timeoutMs);
+    },
+    allowDowntime: desired.roll.allowDowntime,
+    hasAfterHook: desired.roll.afterMember !== '',
+});
+/**
+ * Runs the user's command `before-member` or `after-member` on the runner, and returns whether that input is
+ * set. Throws Failure if the command fails or runs for more than ten minutes.
+ */
+const runMemberHook = async (run, when, member, step) => {
+    const { beforeMember, afterMember } = run.inputs.desired.roll;
+    const command = when === 'before' ? beforeMember : afterMember;
+    if (command === '')
+        return false;
+    await (0,shell/* runHook */.DB)(command, {
+        name: `${when}-member`,
+        member: member.name,
+        endpoint: member.clientUrl,
+        step,
+        timeoutMs: HOOK_MS,
+        log: (line) => run.ci.info(line),
+        signal: run.signal,
+    });
+    return true;
+};
+/** Throws Error for a plan that writes no units. */
+const plannedUnit = ({ units }, { name }) => {
+    const unit = units.find(({ member }) => member === name);
+    if (unit === undefined)
+        throw new Error(`no unit was planned for ${name}`);
+    return unit;
+};
+const createStageContext = ({ ci, progress, place, inputs, live, signal, startedAt, part }, hosts) => ({
+    ...hosts,
+    desired: inputs.desired,
+    live,
+    signal,
+    startedAt,
+    part,
+    say: (line) => ci.info(line),
+    debug: (line) => ci.debug(line),
+    notice: (text) => ci.notice(text),
+    warn: (text) => ci.warning(text),
+    audit: ({ member, site }, what) => (0,service/* writeAuditEntry */.v3)(site, { what, run: place.runUrl, actor: place.actor }).catch((error) => ci.info(`${member.name}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`)),
+    markChanged: () => {
+        progress.changed = true;
+    },
+});
+/** Builds the context for the stages of a plan that was made from an observation of the hosts. */
+const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, untouched: unchangedState }) => {
+    const { progress, inputs } = run;
+    // The observed process says nothing about a member that this step has restarted or set up again.
+    const restarted = new Set();
+    const placeOf = (member) => {
+        const host = observed.hosts.find((candidate) => candidate.member === member.name);
+        return host && !restarted.has(member.name) ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member;
+    };
+    const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '');
+    const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(inputs.desired, observed.hosts);
+    const hosts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs.desired).flatMap((member) => {
+        const site = sites.find((candidate) => candidate.member === member.name);
+        const host = observed.hosts.find((candidate) => candidate.member === member.name);
+        const unit = () => plannedUnit(plan, member);
+        if (!site || !host)
+            return [];
+        const known = { member, site, machine: host.machine, unit };
+        return {
+            ...known,
+            get currentMember() {
+                return placeOf(member);
+            },
+        };
+    });
+    return {
+        ...createStageContext(run, { observed, hosts, cleanupSites }),
+        hosts,
+        plan,
+        unchangedState,
+        materials: makeMaterials(run),
+        restoreHook: (when, member) => runMemberHook(run, when, member, 'restore'),
+        seal: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
+        runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
+            const narrowed = (0,run_run/* runFor */.PJ)(run, { ...inputs.desired, members });
+            const places = members.filter((member) => placeOf(member) !== member).map(placeOf);
+            return runEngine(narrowed, { cleanupSites, undone, memberCas, requestMs, places, gone }, task, engine, rules);
+        },
+        keep: {
+            snapshot: (taken) => {
+                progress.snapshot = taken;
+            },
+            rolled: (result) => {
+                progress.roll = result;
+                for (const name of result.rolled)
+                    restarted.add(name);
+            },
+            joining: (members) => members.forEach((name) => restarted.add(name)),
+            downtime: (ms) => void (progress.downtimeMs = ms),
+            putBack: (members) => void undone.push(...members),
+        },
+    };
+};
+
+// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 1 modules
+var decide = __webpack_require__(32384);
+// EXTERNAL MODULE: ./src/cluster/data/old-data.ts
+var old_data = __webpack_require__(23703);
+;// CONCATENATED MODULE: ./src/observe/old-data.ts
+
+
+
+
+/**
+ * Lists the data directories that a service has set aside on one host, each with its time, size, cluster ID
+ * and revision. Needs no etcd binary. Throws Failure.
+ */
+const oldDataOn = async (session, ...where) => {
+    const folders = (await listOldFolders(session, ...where)).filter(({ path }) => (0,old_data/* timeSetAside */.ei)(path) !== '');
+    const endingOf = ({ path }) => path.slice((0,old_data/* formerPath */.n2)(path).length);
+    return folders.map((folder) => {
+        const { path, size, isShared } = folder;
+        // With wal-dir, the cluster ID is in another directory that has the same suffix.
+        const logs = [folder, ...folders.filter((other) => endingOf(other) === endingOf(folder))];
+        return {
+            member: session.member,
+            name: path.slice(path.lastIndexOf('/') + 1),
+            path,
+            time: (0,old_data/* timeSetAside */.ei)(path),
+            size,
+            clusterId: logs.flatMap(({ logHead }) => (0,wal/* walIdentity */.h8)(logHead)?.clusterId ?? [])[0] ?? '',
+            ...revisionAndIndexOf(folder),
+            ...(isShared && { isShared }),
+        };
+    });
+};
+/**
+ * Decodes the revision from a key in etcd's database file: eight bytes, then `_` (etcd
+ * server/storage/mvcc/revision.go). Returns 1, the revision of an empty store, for any other key.
+ */
+const revisionOfDatabaseKey = (key) => key?.[0] === 0 && key.toString('latin1', 8, 9) === '_' ? key.readBigUInt64BE(0) : 1n;
+/**
+ * Returns the last revision and the applied raft index of a database that was set aside; both are empty if it
+ * is unreadable. The revision of its last compaction counts too, because that may have removed the rows of
+ * the last revisions.
+ */
+const revisionAndIndexOf = ({ pages, lastKeys }) => {
+    const bucket = (0,database/* readDatabase */.SY)(pages);
+    const meta = bucket('meta');
+    if (meta === undefined)
+        return { revision: '', index: '' };
+    const inline = [...(bucket('key')?.keys() ?? [])].map((key) => Buffer.from(key, 'latin1'));
+    const revisions = [...lastKeys, ...inline, meta.get('scheduledCompactRev')].map(revisionOfDatabaseKey);
+    const index = meta.get('consistent_index');
+    return {
+        revision: String(revisions.reduce((highest, one) => (one > highest ? one : highest))),
+        index: String(index?.length === 8 ? index.readBigUInt64BE(0) : 0n),
+    };
+};
+
+// EXTERNAL MODULE: ./src/plan/guards/guards.ts + 1 modules
+var guards = __webpack_require__(38491);
+// EXTERNAL MODULE: ./src/plan/guards/identity.ts
+var identity = __webpack_require__(46754);
+// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
+var planned_work = __webpack_require__(32459);
+;// CONCATENATED MODULE: ./src/plan/data/destroy.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+const CANNOT_DESTROY = 'the cluster cannot be destroyed';
+/** `destroy` queries no etcd, and makes its own observation of the hosts. */
+const NOTHING_OBSERVED = { hosts: [], links: [], cluster: undefined };
+/**
+ * Returns a host's `present` etcds plus those that an earlier `destroy` removed. A destroyed etcd is left out
+ * if a present one has its service name, which may now run a new cluster.
+ */
+const withDestroyed = (present, destroyed) => [
+    ...present,
+    ...destroyed.filter(({ serviceName }) => !present.some((etcd) => etcd.serviceName === serviceName)),
+];
+/**
+ * Checks for an absolute path other than `/`, without `..`, control characters, or a `$` or `%` that was not
+ * expanded.
+ */
+const isPlainPath = (path) => /^\/./.test(path) && !/[$%\p{Cc}]|\/\.\.(?:\/|$)/u.test(path);
+/**
+ * Returns the service name, directories and advertised URLs of an etcd. Returns a finding if it is not a
+ * systemd service, or if its settings do not show which directories hold only its data.
+ */
+const serviceAndDirectoriesOf = (member, etcd) => {
+    const { serviceName, running, owner } = etcd;
+    const settings = (0,found_start/* startSettings */.Y_)(etcd);
+    const refusal = { about: (0,plan/* aboutMembers */.zp)(member), next: 'remove it with the tool that set it up' };
+    if (!serviceName || settings === undefined)
+        return {
+            ...refusal,
+            kind: 'destroy-container',
+            problem: `is run by ${owner}, which this action never changes`,
+        };
+    const { path, value } = settings;
+    const dataDir = running?.dataDir ?? settings.dataDir;
+    const logDir = (0,cluster_places/* isWithin */.UO)(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir');
+    if (!isPlainPath(dataDir) || (logDir !== '' && (!isPlainPath(logDir) || (0,cluster_places/* isWithin */.UO)(dataDir, logDir))))
+        return {
+            ...refusal,
+            kind: 'destroy-unknown-data',
+            problem: `the settings of ${owner} do not show which directories hold only its data`,
+        };
+    const [peerUrls, clientUrls] = [value('initial-advertise-peer-urls'), value('advertise-client-urls')];
+    return { serviceName, dataDir, logDir, peerUrls, clientUrls };
+};
+/**
+ * Returns the other etcds of a host that have a member's data directory, each with whether it runs or is
+ * enabled. Destroyed ones, and those that run in containers, do not count.
+ */
+const etcdsSharingDataDir = (home, etcds) => etcds
+    .filter(({ serviceName, running, enabled }) => serviceName !== home.serviceName && (running ?? enabled) !== undefined)
+    // A path inside a container is not that of the host.
+    .filter(({ running }) => !running?.process.container)
+    .filter((etcd) => (etcd.running?.dataDir ?? (0,found_start/* startSettings */.Y_)(etcd)?.dataDir) === home.dataDir)
+    .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }));
+/**
+ * Plans `destroy` for the members that were found on the hosts, or refuses it. Members with nothing left to
+ * stop or remove are skipped.
+ */
+const planDestroy = (desired, found) => {
+    const { confirm = '', removeData = false } = desired.destroy ?? {};
+    const clusterId = clusterIdToDestroy(found, confirm);
+    const refusal = (0,guards/* refusalByGuards */._)(desired, {
+        cluster: clusterId === '' ? undefined : { clusterId },
+        hosts: found.map(({ member, isMoving }) => ({ member, ...(isMoving && { moving: true }) })),
+    });
+    if (refusal)
+        return refusal;
+    const findings = [
+        ...(clusterId === '' ? [] : (0,identity/* confirmFindings */.N0)(confirm, clusterId)),
+        ...found.flatMap((one) => destroyFindings(one, clusterId)),
+        ...unlistedMemberFindings(desired, found),
+    ];
+    if (findings.length > 0)
+        return (0,blocked/* blocked */.Z5)(CANNOT_DESTROY, { findings });
+    const isDeleted = (path) => removeData && path.includes(`.removed-${clusterId || confirm}-`);
+    const act = removeData ? 'delete' : 'set-aside';
+    const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
+        const paths = [...state.data, ...state.setAside.filter(isDeleted)];
+        // Earlier releases only disabled the unit of another tool.
+        const canStart = state.unit !== '' && state.notedClusterId !== '' && !state.isFenced;
+        const isLeft = paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles;
+        return isLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : [];
+    });
+    const fate = removeData ? 'delete the data permanently' : 'rename and keep the data';
+    const stages = (0,planners/* stagesFor */.vP)({
+        ...planned_work/* NO_WORK */.I,
+        desired,
+        observed: NOTHING_OBSERVED,
+        destructions,
+        skipsVerdict: true,
+    });
+    const clientEffects = (0,dependents/* dependentEffects */._9)(stages, found.map((one) => ({ member: one.member, service: one })));
+    return {
+        kind: 'ready',
+        stages,
+        ...(clientEffects.length > 0 && { clientEffects }),
+        summary: destructions.length === 0
+            ? 'there is nothing to destroy'
+            : `destroy ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}: stop ${(0,src_text/* count */.U9)(destructions.length, 'member')}, and ${fate}`,
+        units: [],
+        ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+        warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
+        notes: [
+            ...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
+            ...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), isDeleted).map((note) => `${name}: ${note}`)),
+        ],
+    };
+};
+/** Joins paths with commas into one line that is safe to print, cut off at about 1000 characters. */
+const listPaths = (paths) => (0,src_text/* visibleLine */.P8)(paths.join(', '), 1000);
+/**
+ * Returns the cluster ID in the members' WALs or, once those are set aside, in the marker files of earlier
+ * runs; empty if there is none. If there are several IDs, `confirm` is preferred.
+ */
+const clusterIdToDestroy = (found, confirm) => {
+    const inLogs = found.flatMap(({ clusterId }) => clusterId || []);
+    const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ notedClusterId }) => notedClusterId || []);
+    return ids.includes(confirm) ? confirm : (ids[0] ?? '');
+};
+const destroyFindings = (one, clusterId) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member), [
+    ...one.fixed.map((path) => ({
+        kind: 'destroy-fixed-data',
+        problem: `${(0,src_text/* visibleLine */.P8)(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
+        next: 'correct that, or stop the member and remove its data manually',
+    })),
+    ...sharedDataFindings(one),
+    ...(0,plan_findings/* when */.z)(one.clusterId !== '' && one.clusterId !== clusterId, {
+        kind: 'destroy-mixed',
+        problem: `has data of cluster ${one.clusterId}, not of cluster ${clusterId}`,
+        next: 'destroy each cluster in a run of its own',
+    }),
+    ...(0,plan_findings/* when */.z)(clusterId === '' && (one.isActive || one.data.length > 0), {
+        kind: 'destroy-unknown-id',
+        problem: "runs or has data, but no member has a readable log with the cluster's ID",
+        next: 'stop the member and remove its data manually',
+    }),
+]);
+const sharedDataFindings = (one) => {
+    // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
+    const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '');
+    if (sharer === undefined)
+        return [];
+    return (0,plan_findings/* when */.z)(one.data.length > 0, {
+        kind: 'destroy-shared-data',
+        problem: `${(0,src_text/* visibleLine */.P8)(one.home.dataDir)} is the data directory of ${(0,src_text/* visibleLine */.P8)(sharer.owner)} too`,
+        next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
+    });
+};
+/**
+ * Reports members of the cluster that are neither in `hosts` nor in `gone-members`. Destroying only the
+ * others could cost them their quorum.
+ */
+const unlistedMemberFindings = ({ members, destroy }, found) => {
+    const urls = [
+        ...members.map(({ peerUrl }) => peerUrl),
+        ...found.flatMap(({ home }) => home.peerUrls.split(',')),
+    ];
+    const hostnames = urls.map(cluster_member/* urlHostname */.ry);
+    // The list of a stopped member may be out of date.
+    const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0);
+    const rows = (running.length > 0 ? running : found).flatMap((one) => one.members);
+    return [...new Map(rows.map((row) => [row.id, row])).values()]
+        .filter(({ id }) => !found.some(({ memberId }) => memberId === id))
+        .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes((0,cluster_member/* urlHostname */.ry)(url))))
+        .filter(({ id, name }) => !destroy?.gone.some((gone) => gone === name || gone === id))
+        .map((row) => ({
+        kind: 'destroy-unlisted',
+        about: { kind: 'listed', row },
+        problem: 'is a member, but is not in hosts',
+        next: `add it to hosts or, if its host is permanently lost, add ${row.name || row.id} to gone-members`,
+    }));
+};
+const dependentWarnings = ({ member, home, wantedBy }) => wantedBy.map((unit) => `${member}: ${(0,src_text/* visibleLine */.P8)(unit)} wants ${home.serviceName}.service, and will not be able to start it`);
+const generalDestroyNotes = (clusterId, confirm) => [
+    'snapshots, certificates, releases and the service user stay on the hosts',
+    ...(0,plan_findings/* when */.z)(confirm === '', clusterId === '' ? 'no host has data, so confirm accepts any ID' : `destroy needs confirm: ${clusterId}`),
+];
+/** `one` is undefined if the host has no service of the cluster. */
+const destroyNotesForHost = (one, isDeleted) => {
+    if (one === undefined)
+        return ['no service of this cluster was found, so nothing is changed there'];
+    const kept = one.setAside.filter((path) => !isDeleted(path));
+    return [
+        ...(0,plan_findings/* when */.z)(kept.length > 0, `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`),
+        ...(one.unit !== '' && !one.isOurUnit
+            ? [
+                `${one.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
+                `the drop-in etcd-deploy-destroyed.conf keeps ${one.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
+            ]
+            : []),
+        ...(0,plan_findings/* when */.z)(one.keepsDropIn, 'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release and the TLS settings that this action gave it; remove it before a new cluster is set up there'),
+    ];
+};
+
+;// CONCATENATED MODULE: ./src/plan/data/old-data-places.ts
+
+
+
+
+/**
+ * Returns the directories of a member next to which data may have been set aside. `member/wal` is always
+ * included, because a WAL that moves to another disk leaves its original there.
+ */
+const foldersWithOldDataBeside = ({ dataDir, logDir, }) => [
+    `${dataDir}/member`,
+    `${dataDir}/member/wal`,
+    ...(0,plan_findings/* when */.z)(logDir !== '', logDir),
+];
+/**
+ * Returns the directories of an etcd next to which data may have been set aside; none if its directories are
+ * not known for sure.
+ */
+const foldersOfEtcd = (etcd) => {
+    // The directories of a container count too, as they often have the same paths on its host.
+    const home = serviceAndDirectoriesOf('', { ...etcd, serviceName: etcd.serviceName ?? etcd.owner });
+    return 'problem' in home ? [] : foldersWithOldDataBeside(home);
+};
+/**
+ * Returns the directories next to which data of the member `own` (undefined if there is none) may have been
+ * set aside. `foreign` lists those of the host's other `etcds`, including destroyed ones. On a host without
+ * another etcd, the directories from the inputs count too, because older releases of this action did not
+ * record where data came from.
+ */
+const oldDataPlaces = (layout, own, etcds) => {
+    const serviceName = own?.serviceName ?? layout.serviceName;
+    const isOwn = (etcd) => own !== undefined && etcd.serviceName === serviceName;
+    const folders = etcds.filter(isOwn).flatMap(foldersOfEtcd);
+    // A new layout leaves the member's former unit disabled.
+    const isFormerUnit = (etcd) => etcd.enabled === false && !etcd.running && folders.includes(foldersOfEtcd(etcd)[0] ?? '');
+    const others = etcds.filter((etcd) => !isOwn(etcd) && (0,found_start/* startSettings */.Y_)(etcd) && !isFormerUnit(etcd));
+    const inInputs = others.length > 0 ? [] : foldersWithOldDataBeside({ ...layout, logDir: (0,cluster_places/* walFolder */.F9)(layout) });
+    return { serviceName, folders: [...folders, ...inInputs], foreign: others.flatMap(foldersOfEtcd) };
+};
+
+// EXTERNAL MODULE: ./src/plan/locate/places.ts
+var places = __webpack_require__(75480);
+// EXTERNAL MODULE: ./src/run/locate/search.ts
+var search = __webpack_require__(47434);
+;// CONCATENATED MODULE: ./src/run/locate/old-data.ts
+/** Finds the data that this action has set aside. It needs only hosts and a login, and no running etcd. */
+
+
+
+
+
+
+
+
+/**
+ * Lists the data that this action has set aside for the cluster that the inputs mean, the newest first.
+ * `folders` are further data directories to search next to. Warns of hosts that cannot be read.
+ */
+const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, startedAt }, sessions, folders = []) => {
+    const warn = (error) => {
+        signal.throwIfAborted();
+        ci.warning((0,src_failure/* errorSentence */.O8)(error));
+        return [];
+    };
+    const searches = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(async (member) => {
+        const session = sessions.find((one) => one.member === member.name);
+        if (session === undefined)
+            return [];
+        const { etcds: present, destroyed } = await (0,search/* searchHost */.r0)(session, member, { withDestroyed: true });
+        return { member, session, etcds: withDestroyed(present, destroyed), all: [...present, ...destroyed] };
+    });
+    const hosts = (await Promise.all(searches.map((search) => search.catch(warn)))).flat();
+    const choice = (0,places/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
+    if (choice.kind === 'several')
+        ci.warning(`no old data is listed: ${choice.facts.what}; ${choice.facts.next}`);
+    const listings = hosts.map(async ({ session, etcds, all }, index) => {
+        // A host may have got another address since its member was set up.
+        const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined;
+        const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName);
+        const own = choice.kind === 'found' ? choice.etcds[index] : named;
+        const { serviceName, foreign, ...places } = oldDataPlaces(desired.layout, own, all);
+        const listed = await oldDataOn(session, { serviceName, folders: [...places.folders, ...folders] });
+        const found = listed.map((one) => foreign.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
+        // Only the service whose lock a run holds may lose data.
+        const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName);
+        return { member: session.member, serviceName, isLocked, found };
+    });
+    const read = (await Promise.all(listings.map((listing) => listing.catch(warn)))).flat();
+    return {
+        found: read.flatMap(({ found }) => found).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)),
+        services: Object.fromEntries(read.filter((one) => one.isLocked).map((one) => [one.member, one.serviceName])),
+        unread: desired.members.flatMap(({ name }) => (read.some(({ member }) => member === name) ? [] : name)),
+        now: startedAt.toISOString(),
+    };
+};
+/**
+ * Returns `found` with the layout of `asked`, except for the service name. Old data may lie next to the
+ * directories in `asked`, even if the cluster has moved away from them.
+ */
+const withGivenDirectories = (found, asked) => ({
+    ...found,
+    layout: { ...asked.layout, serviceName: found.layout.serviceName },
+});
+
+// EXTERNAL MODULE: ./src/run/observation.ts
+var observation = __webpack_require__(14975);
+// EXTERNAL MODULE: ./src/run/sessions.ts + 2 modules
+var run_sessions = __webpack_require__(15648);
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __webpack_require__(73024);
+// EXTERNAL MODULE: external "node:os"
+var external_node_os_ = __webpack_require__(48161);
+// EXTERNAL MODULE: external "node:stream/promises"
+var external_node_stream_promises_ = __webpack_require__(46466);
+// EXTERNAL MODULE: ./src/etcd/storage/byte-order.ts
+var byte_order = __webpack_require__(42801);
+// EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
+var snapshot_file = __webpack_require__(38177);
+// EXTERNAL MODULE: ./src/observe/health/probe.ts
+var health_probe = __webpack_require__(34737);
+// EXTERNAL MODULE: ./src/health/advice.ts
+var health_advice = __webpack_require__(16888);
+// EXTERNAL MODULE: ./src/health/verdict.ts
+var health_verdict = __webpack_require__(10415);
+// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
+var alarms = __webpack_require__(86439);
+// EXTERNAL MODULE: ./src/plan/stages/change.ts
+var change = __webpack_require__(58699);
+;// CONCATENATED MODULE: ./src/plan/data/backup-endpoints.ts
+/** Plans a backup from `endpoints`, which knows the members only by their answers and has no host. */
+
+
+
+
+
+
+
+
+
+
+
+/** Sums up the answers of the endpoints. `clusterId` is the expected one, or empty. */
+const seenAtEndpoints = (answers, clusterId) => {
+    const judged = (0,evaluate/* judgeClusterHealth */.or)(answers, { members: undefined, maxLatencyMs: undefined, clusterId });
+    const endpoints = judged.endpoints.map((one) => ({ ...one, name: one.name || one.endpoint }));
+    const statuses = answers.endpoints.flatMap(({ status }, index) => {
+        if (!status.ok)
+            return [];
+        const { version, storageVersion, dbSize, revision } = status.value;
+        const { name, isLeader } = endpoints[index];
+        return { member: name, version, storageVersion, isLeader, dbSize, revision };
+    });
+    const { members, alarms } = judged;
+    return {
+        verdict: { ...judged, endpoints },
+        cluster: { clusterId: judged.clusterId, members, statuses, ...(alarms && { alarms }) },
+    };
+};
+/**
+ * Returns the endpoints that can give a snapshot: voters that have just served a linearizable read, and so
+ * hold every committed write. If the members' data differs, only those of the majority.
+ */
+const endpointsWithData = ({ verdict, cluster }) => {
+    const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
+    return verdict.endpoints.filter(({ name, down, version, isLearner }) => !down && version !== '' && !isLearner && (agreeing?.includes(name) ?? true));
+};
+/** Picks the endpoint that gives the snapshot: a follower, else the leader. Undefined if none can. */
+const sourceEndpoint = (seen) => (0,change/* followerFirst */.dj)(endpointsWithData(seen).map((one) => ({ ...one, leads: one.isLeader })));
+/**
+ * Plans a snapshot that goes straight to `folder` on the runner. Neither an endpoint that is down nor NOSPACE
+ * blocks it. Several clusters do, as do CORRUPT, a missing role, and different data without a majority.
+ */
+const planBackupFromEndpoints = (seen, folder) => {
+    const { verdict, cluster, source: compared } = seen;
+    const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
+    const diverged = agreeing ? undefined : (0,blocked/* refusalOfDivergence */.SM)({ hosts: [], links: [], cluster });
+    if (diverged !== undefined)
+        return diverged;
+    const source = sourceEndpoint(seen);
+    const findings = endpointFindings(seen, source !== undefined);
+    if (source === undefined || findings.length > 0)
+        return (0,blocked/* blocked */.Z5)('no snapshot can be taken', { findings });
+    const reason = source.isLeader ? 'no other endpoint is healthy' : 'it is a follower';
+    const warnings = [
+        ...verdict.endpoints.flatMap(({ endpoint, down, error }) => down ? `${endpoint} does not answer: ${error}` : []),
+        ...(cluster.alarms ?? []).map((alarm) => `the cluster has raised ${(0,status_alarms/* describeAlarm */.Dd)(alarm)}`),
+        ...(0,backup/* divergenceWarnings */.I)(cluster, agreeing ?? []),
+        ...(0,backup/* restoreReleaseWarnings */.pb)(source.version),
+    ];
+    return {
+        kind: 'ready',
+        stages: [{ kind: 'snapshot', items: [{ member: source.name, reason }] }],
+        summary: `stream a snapshot of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} from ${(0,health_verdict/* describeEndpoint */.N2)(source)} to ${folder} on this machine`,
+        units: [],
+        clusterId: cluster.clusterId,
+        notes: [
+            ...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
+            ...(compared?.kind === 'unknown'
+                ? [`the data of ${source.name} cannot be compared: ${compared.reason}`]
+                : []),
+            'no copy stays on a host, and no older snapshot is deleted',
+        ],
+        ...(warnings.length > 0 && { warnings }),
+    };
+};
+/** Reports what keeps these endpoints from giving a snapshot. Without a source, that is every problem. */
+const endpointFindings = ({ verdict, cluster, denial }, hasSource) => {
+    const finding = (kind, problem, next = '') => ({
+        kind,
+        about: plan/* ABOUT_CLUSTER */.Dw,
+        problem,
+        next,
+    });
+    const advice = (0,health_advice/* healthAdvice */.z8)(verdict, { askedFrom: 'runner' });
+    return [
+        ...verdict.problems.flatMap(({ kind, text }) => {
+            if (kind === 'cluster')
+                return finding(kind, text, 'list the endpoints of one cluster, and check expect-cluster-id');
+            return hasSource || kind === 'alarm' ? [] : finding(kind, text, advice);
+        }),
+        ...(0,alarms/* alarmFindings */.u)({
+            ...cluster,
+            alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [],
+        }),
+        ...(denial === undefined
+            ? []
+            : [
+                finding('authentication', `gives a snapshot only to a user with the role root (${denial})`, (0,answers/* adviceOnAuthenticationError */.Y4)(denial)),
+            ]),
+    ];
+};
+
+;// CONCATENATED MODULE: ./src/runner/unpack-errors.ts
+/**
+ * Explains why a snapshot could not be decrypted or unpacked. Only errors that are known to mean damage are
+ * reported as damage: a false report could make someone discard their only backup.
+ */
+
+
+const ZLIB_DAMAGE = ['Z_DATA_ERROR', 'Z_BUF_ERROR'];
+/** These libraries have no error types, so their messages are matched. */
+const DAMAGE = {
+    age: /^(?:invalid (?:tag|header|stanza|non-ASCII|ciphertext)|final chunk is empty|stream ended)/,
+    tar: /^(?:Unexpected end of data|Invalid tar header\. Maybe)/,
+    zip: /signature|^(?:not enough|too many) bytes|^unexpected EOF/,
+    // XZ_DATA_ERROR and XZ_BUF_ERROR in `enum xz_ret` (XZ Embedded, xz.h).
+    xz: /error code [78]$/,
+    zstd: /^(?:invalid (?:zstd data|block type)|FSE accuracy|match distance|unexpected EOF)/,
+};
+/** XZ_MEMLIMIT_ERROR and XZ_OPTIONS_ERROR. */
+const XZ_LIMITS = new Map([
+    ['get_next_output failed with error code 4', 'its dictionary is larger than 64 MiB'],
+    ['get_next_output failed with error code 6', 'its filter or integrity check is not supported'],
+]);
+/** Returns the reason and the advice for an error that was thrown while one layer of a file was read. */
+const explainUnpackError = (packing, error) => {
+    const failed = `it cannot be ${packing === 'age' ? 'decrypted' : `unpacked as ${packing}`}`;
+    const byHand = packing === 'age' ? 'decrypt it first with age --decrypt' : snapshot_file/* UNPACK */.P4;
+    const next = `the file may be intact, so ${byHand}`;
+    const reason = (0,src_failure/* errorClause */.Y7)(error);
+    if (error instanceof TypeError || error instanceof ReferenceError)
+        return { why: `${failed} because of a bug in etcd-deploy (${error.name}: ${reason})`, next };
+    const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+    return ZLIB_DAMAGE.includes(code) || DAMAGE[packing]?.test(reason)
+        ? { why: `${failed}, because it is cut off or altered`, next: snapshot_file/* ANOTHER_COPY */.YP }
+        : { why: `${failed} (${XZ_LIMITS.get(reason) ?? reason})`, next };
+};
+
+// EXTERNAL MODULE: external "node:stream"
+var external_node_stream_ = __webpack_require__(57075);
+// EXTERNAL MODULE: external "node:stream/web"
+var web_ = __webpack_require__(37830);
+// EXTERNAL MODULE: external "node:zlib"
+var external_node_zlib_ = __webpack_require__(38522);
+;// CONCATENATED MODULE: ./src/runner/zstd-frames.ts
+/** Finds the frame headers in a zstd stream without decompressing it (RFC 8878, section 3.1). */
+const MAGIC = 0xfd2fb528;
+const SKIPPABLE_MAGIC = 0x184d2a50;
+const [SINGLE_SEGMENT, HAS_CHECKSUM] = [0x20, 0x04];
+const RLE_BLOCK = 1;
+function* readNumber(size) {
+    return (yield { read: size }).reduceRight((sum, byte) => sum * 256 + byte, 0);
+}
+function* readFrameHeader(flags) {
+    const isSingleSegment = (flags & SINGLE_SEGMENT) !== 0;
+    const window = yield* readNumber(isSingleSegment ? 0 : 1);
+    const dictionary = yield* readNumber([0, 1, 2, 4][flags & 3]);
+    const sizeBytes = [isSingleSegment ? 1 : 0, 2, 4, 8][flags >> 6];
+    const contentSize = (yield* readNumber(sizeBytes)) + (sizeBytes === 2 ? 256 : 0);
+    const [exponent, mantissa] = [window >> 3, window & 7];
+    return {
+        windowBytes: isSingleSegment ? contentSize : 2 ** (10 + exponent) * (1 + mantissa / 8),
+        needsDictionary: dictionary !== 0,
+    };
+}
+function* skipBlocks() {
+    for (let isLast = false; !isLast;) {
+        const header = yield* readNumber(3);
+        isLast = (header & 1) !== 0;
+        yield { skip: ((header >> 1) & 3) === RLE_BLOCK ? 1 : header >> 3, read: 0 };
+    }
+}
+function* readFrames(onFrame) {
+    for (;;) {
+        const magic = yield* readNumber(4);
+        if (magic === MAGIC) {
+            const flags = yield* readNumber(1);
+            onFrame(yield* readFrameHeader(flags));
+            yield* skipBlocks();
+            if (flags & HAS_CHECKSUM)
+                yield { read: 4 };
+        }
+        else if ((magic & ~0xf) === SKIPPABLE_MAGIC)
+            yield { skip: yield* readNumber(4), read: 0 };
+        else
+            return;
+    }
+}
+/**
+ * Returns a function that takes the chunks of a stream in order, and calls `onFrame` as soon as a header is
+ * complete. It stops at data that is not a frame, which the decoder reports.
+ */
+const zstdFrameScanner = (onFrame) => {
+    const parser = readFrames(onFrame);
+    let request = parser.next();
+    let pending = Buffer.alloc(0);
+    let offset = 0;
+    return (chunk) => {
+        if (request.done)
+            return;
+        const bytes = Buffer.concat([pending, chunk]);
+        while (!request.done && offset + request.value.read <= bytes.length) {
+            const end = offset + request.value.read;
+            request = parser.next(bytes.subarray(offset, end));
+            offset = end + (request.value?.skip ?? 0);
+        }
+        pending = bytes.subarray(offset);
+        offset = Math.max(0, offset - bytes.length);
+    };
+};
+
+;// CONCATENATED MODULE: ./src/runner/unpack.ts
+/**
+ * The formats in which people keep snapshots: compression and archives. All are read as streams, so nothing
+ * is written to the runner's disk, and memory does not grow with the file. Libraries load at their first use.
+ */
+
+
+
+
+
+
+
+/** The error for content that is whole, but not supported. */
+class Unsupported extends Error {
+    problem;
+    constructor(problem) {
+        super(problem.why);
+        this.problem = problem;
+    }
+}
+const CHUNK_BYTES = 256 * 1024;
+const MIB = 1024 * 1024;
+/**
+ * Returns content that passes the bytes of `outer` through `decode` each time it is read. The stream of
+ * `outer` is closed however the reading ends.
+ */
+const decodedContent = (outer, decode, name = outer.name) => ({
+    name,
+    async *read() {
+        const source = outer.read();
+        try {
+            yield* decode(source);
+        }
+        finally {
+            await source.return(undefined);
+        }
+    },
+});
+const asWebStream = (source) => new web_.ReadableStream({
+    pull: async (controller) => {
+        const chunk = await source.next();
+        if (chunk.done)
+            controller.close();
+        else
+            controller.enqueue(chunk.value);
+    },
+});
+const zlibDecompressor = (create) => async function* (source) {
+    const transform = create({ chunkSize: CHUNK_BYTES });
+    // The reader gets every error, so the callback has nothing to do.
+    yield* (0,external_node_stream_.pipeline)(source, transform, () => undefined);
+};
+/** The footer of an xz stream, followed by the header of another. */
+const XZ_BOUNDARY = Buffer.from('YZ\xfd7zXZ\0', 'latin1');
+/** The library stops after the first stream, which would make the snapshot look truncated. */
+async function* singleXzStream(source) {
+    let previous = new Uint8Array();
+    for await (const chunk of source) {
+        if (Buffer.concat([previous.subarray(-XZ_BOUNDARY.length), chunk]).includes(XZ_BOUNDARY))
+            throw new Unsupported({ why: 'it consists of several xz streams', next: snapshot_file/* UNPACK */.P4 });
+        // One chunk is held back, because a boundary may start at its end.
+        if (previous.length > 0)
+            yield previous;
+        previous = chunk;
+    }
+    yield previous;
+}
+async function* decompressXz(source) {
+    const { XzReadableStream } = await __webpack_require__.e(/* import() */ 642).then(__webpack_require__.t.bind(__webpack_require__, 36642, 23));
+    const stream = new XzReadableStream(asWebStream(singleXzStream(source)));
+    try {
+        yield* stream.values({ preventCancel: true });
+    }
+    finally {
+        // The library throws if it is cancelled after it has decoded its last chunk.
+        await stream.cancel().catch(() => undefined);
+    }
+}
+/** Enough for zstd's levels up to 20. The decoder copies its window for every block that it writes. */
+const MAX_ZSTD_WINDOW = 32 * MIB;
+/** A byte of zstd can stand for 32 KiB, and the decoder returns at once all that a piece holds. */
+const ZSTD_PIECE_BYTES = 1024;
+const requireSupportedFrame = ({ windowBytes, needsDictionary }) => {
+    if (windowBytes > MAX_ZSTD_WINDOW)
+        throw new Unsupported({ why: 'it is compressed with zstd and a window above 32 MiB', next: snapshot_file/* UNPACK */.P4 });
+    if (needsDictionary)
+        throw new Unsupported({ why: 'it is compressed with a zstd dictionary', next: snapshot_file/* UNPACK */.P4 });
+};
+async function* decompressZstd(source) {
+    const { Decompress } = await __webpack_require__.e(/* import() */ 339).then(__webpack_require__.bind(__webpack_require__, 68339));
+    const blocks = [];
+    const decoder = new Decompress((block) => void blocks.push(block));
+    const scanFrames = zstdFrameScanner(requireSupportedFrame);
+    for await (const chunk of source) {
+        scanFrames(chunk);
+        for (let at = 0; at < chunk.length; at += ZSTD_PIECE_BYTES) {
+            decoder.push(chunk.subarray(at, at + ZSTD_PIECE_BYTES));
+            if (blocks.length > 0)
+                yield* blocks.splice(0);
+        }
+    }
+    decoder.push(new Uint8Array(), true);
+    yield* blocks;
+}
+/** A directory of backups has fewer entries, and an archive with more is not a backup of etcd. */
+const MAX_ENTRIES = 1000;
+const SHOWN_NAMES = 5;
+const tooManyEntriesError = () => new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: snapshot_file/* UNPACK */.P4 });
+/** Hidden files, and those that a data directory has beside its database. */
+const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tmp$)/;
+/**
+ * Picks the snapshot among the files of an archive, by name and size. Backups of kubespray and RKE have other
+ * files beside it. Throws Unsupported unless exactly one file can be the snapshot.
+ */
+const snapshotAmong = (all) => {
+    const files = all.filter(({ name }) => !NEVER_A_SNAPSHOT.test(external_node_path_.posix.basename(name)));
+    const likely = files.filter(({ name, size }) => (0,snapshot_file/* hasDigestBySize */.hr)(size, 4096) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name));
+    const candidates = likely.length > 0 ? likely : files;
+    if (candidates.length === 1)
+        return candidates[0];
+    const names = candidates.slice(0, SHOWN_NAMES).map(({ name }) => name);
+    const listed = `${names.join(', ')}${candidates.length > SHOWN_NAMES ? ', ...' : ''}`;
+    throw new Unsupported({
+        why: `it is an archive with ${(0,src_text/* count */.U9)(candidates.length, 'file')} that could be the snapshot${listed && ` (${listed})`}`,
+        next: snapshot_file/* UNPACK */.P4,
+    });
+};
+/** Yields the entries of a tar archive. Each must be read or resumed before the next one comes. */
+async function* tarEntries(source) {
+    const { extract } = await __webpack_require__.e(/* import() */ 118).then(__webpack_require__.t.bind(__webpack_require__, 56118, 19));
+    const entries = extract();
+    (0,external_node_stream_.pipeline)(external_node_stream_.Readable.from(source), entries, () => undefined);
+    yield* entries;
+}
+/**
+ * Reads a tar archive once to list its files, and returns the content of the one that is the snapshot. Throws
+ * Unsupported if there is not exactly one, or the archive has too many entries.
+ */
+const snapshotInTar = async (archive) => {
+    const files = [];
+    const listing = archive.read();
+    let entries = 0;
+    try {
+        for await (const entry of tarEntries(listing)) {
+            const { type, name, size = 0 } = entry.header;
+            if (type === 'file')
+                files.push({ name, size, index: entries });
+            if (++entries > MAX_ENTRIES)
+                throw tooManyEntriesError();
+            entry.resume();
+        }
+    }
+    finally {
+        await listing.return(undefined);
+    }
+    const { name, index } = snapshotAmong(files);
+    async function* readEntry(source) {
+        let skipped = 0;
+        for await (const entry of tarEntries(source)) {
+            if (skipped++ === index)
+                return yield* entry;
+            entry.resume();
+        }
+    }
+    return decodedContent(archive, readEntry, name);
+};
+/** Yields the bytes from `start` up to `end`, which is not included. */
+async function* byteRange(source, start, end) {
+    let at = 0;
+    for await (const chunk of source) {
+        if (at + chunk.length > start)
+            yield chunk.subarray(Math.max(0, start - at), end - at);
+        if ((at += chunk.length) >= end)
+            return;
+    }
+}
+/**
+ * Returns the content of the snapshot in a zip archive. Reads the whole archive first, because its list of
+ * files is at the end. Throws Unsupported unless exactly one file can be the snapshot, and for too many
+ * entries, a password or an unusual compression.
+ */
+const snapshotInZip = async (archive) => {
+    const { default: yauzl } = await __webpack_require__.e(/* import() */ 663).then(__webpack_require__.t.bind(__webpack_require__, 20663, 19));
+    let [size, tail] = [0, Buffer.alloc(0)];
+    for await (const chunk of archive.read()) {
+        size += chunk.length;
+        tail = Buffer.concat([tail.subarray(-MIB), chunk]);
+    }
+    const tailStart = size - tail.length;
+    const reader = Object.assign(new (class extends yauzl.RandomAccessReader {
+    })(), {
+        _readStreamForRange: (start, end) => external_node_stream_.Readable.from(start >= tailStart
+            ? [tail.subarray(start - tailStart, end - tailStart)]
+            : byteRange(archive.read(), start, end), { objectMode: false }),
+    });
+    const zip = await yauzl.fromRandomAccessReaderPromise(reader, size, { autoClose: false });
+    if (zip.entryCount > MAX_ENTRIES)
+        throw tooManyEntriesError();
+    const files = [];
+    for await (const entry of zip.eachEntry())
+        if (!entry.fileName.endsWith('/'))
+            files.push({ name: entry.fileName, size: entry.uncompressedSize, entry });
+    const { name, entry } = snapshotAmong(files);
+    if (!entry.canDecodeFileData())
+        throw new Unsupported({
+            why: 'it is a zip archive with a password or an unusual compression',
+            next: snapshot_file/* UNPACK */.P4,
+        });
+    return {
+        name,
+        async *read() {
+            yield* await zip.openReadStreamPromise(entry);
+        },
+    };
+};
+const UNPACKERS = {
+    gzip: (content) => decodedContent(content, zlibDecompressor(external_node_zlib_.createGunzip)),
+    zlib: (content) => decodedContent(content, zlibDecompressor(external_node_zlib_.createInflate)),
+    xz: (content) => decodedContent(content, decompressXz),
+    zstd: (content) => decodedContent(content, decompressZstd),
+    tar: snapshotInTar,
+    zip: snapshotInZip,
+};
+
+;// CONCATENATED MODULE: ./src/runner/snapshot-file.ts
+/** Reads a snapshot on the runner. It is decrypted and unpacked as a stream, and never written there. */
+
+
+
+
+
+
+
+
+/** An artifact is a zip, which may hold a tar archive that was compressed and then encrypted. */
+const MAX_LAYERS = 4;
+const unusableSnapshotFailure = (path, problem) => new src_failure/* Failure */.HR({ what: `cannot restore from ${path}`, ...problem });
+const unreadableSnapshotFailure = (path, error) => unusableSnapshotFailure(path, {
+    why: (0,src_failure/* errorClause */.Y7)(error),
+    next: 'make it readable for the user who runs this',
+});
+/**
+ * Returns `path` if it is a file. For a directory, follows its only entry until that is a file, ignoring
+ * hidden entries. Throws Failure for no entry or several, a pipe, a device, or a path that cannot be read.
+ */
+const findSnapshotFile = async (path) => {
+    const fail = (error) => Promise.reject(unreadableSnapshotFailure(path, error));
+    const found = await (0,external_node_fs_promises_.stat)(path).catch(fail);
+    if (found.isFile())
+        return path;
+    if (!found.isDirectory())
+        throw unusableSnapshotFailure(path, {
+            why: 'it is a pipe or a device',
+            next: 'save the snapshot in a file',
+        });
+    const names = (await (0,external_node_fs_promises_.readdir)(path).catch(fail)).filter((name) => !name.startsWith('.'));
+    if (names.length === 1)
+        return findSnapshotFile((0,external_node_path_.join)(path, names[0]));
+    throw unusableSnapshotFailure(path, {
+        why: `it is a directory with ${(0,src_text/* count */.U9)(names.length, 'entry', 'entries')}`,
+        next: 'give the path of one snapshot',
+    });
+};
+/** Throws Failure if the file cannot be read, and the signal's reason after an abort. */
+async function* readChunks({ path, signal }) {
+    try {
+        yield* (0,external_node_fs_.createReadStream)(path, { highWaterMark: CHUNK_BYTES, signal });
+    }
+    catch (error) {
+        signal.throwIfAborted();
+        throw unreadableSnapshotFailure(path, error);
+    }
+}
+/** Reads the first `HEAD_BYTES` bytes of the content, by which its format is recognised. */
+const readLeadingBytes = async ({ read }) => {
+    let head = Buffer.alloc(0);
+    for await (const chunk of read())
+        if ((head = Buffer.concat([head, chunk])).length >= snapshot_file/* HEAD_BYTES */.Lq)
+            break;
+    return head.subarray(0, snapshot_file/* HEAD_BYTES */.Lq);
+};
+/**
+ * Returns content that is decrypted while it is read. Throws Unsupported at once if there is no identity, and
+ * on reading if none of them matches.
+ */
+const decryptWithAge = (content, identities) => {
+    const next = 'set snapshot-identity to the identity of a recipient in snapshot-encrypt-to';
+    if (identities.length === 0)
+        throw new Unsupported({ why: 'it is encrypted with age', next });
+    return decodedContent(content, async function* (source) {
+        const { Decrypter } = await __webpack_require__.e(/* import() */ 253).then(__webpack_require__.bind(__webpack_require__, 24253));
+        const decrypter = new Decrypter();
+        for (const identity of identities)
+            decrypter.addIdentity(identity);
+        yield* await decrypter.decrypt(asWebStream(source)).catch((error) => {
+            if (!(0,src_failure/* errorClause */.Y7)(error).startsWith('no identity matched'))
+                throw error;
+            throw new Unsupported({ why: 'it is encrypted for another key than snapshot-identity', next });
+        });
+    });
+};
+/**
+ * Returns what is inside one layer of encryption, compression or archive around a snapshot. Every error
+ * except an abort becomes a Failure, also while the result is read.
+ */
+const decryptOrUnpackOnce = async (content, packing, file) => {
+    const explain = (error) => {
+        if (error instanceof src_failure/* Failure */.HR || file.signal.aborted)
+            return error;
+        if (error instanceof Unsupported)
+            return unusableSnapshotFailure(file.path, error.problem);
+        return unusableSnapshotFailure(file.path, explainUnpackError(packing, error));
+    };
+    try {
+        const inner = packing === 'age' ? decryptWithAge(content, file.identities) : await UNPACKERS[packing](content);
+        return decodedContent(inner, async function* (source) {
+            try {
+                yield* source;
+            }
+            catch (error) {
+                throw explain(error);
+            }
+        });
+    }
+    catch (error) {
+        throw explain(error);
+    }
+};
+/**
+ * Decrypts and unpacks a snapshot file, recognising each format by its content, and scans it to its end.
+ * Returns the plain content and what the scan has shown; throws Failure if the file cannot be read, decrypted
+ * or unpacked.
+ */
+const openSnapshotFile = async (file) => {
+    let content = { name: file.path, read: () => readChunks(file) };
+    for (const layers = [];;) {
+        const head = await readLeadingBytes(content);
+        const packing = (0,snapshot_file/* packingOf */.bp)(head);
+        if (packing === undefined)
+            return { ...content, name: (0,external_node_path_.basename)(content.name), facts: await (0,snapshot_file/* scanSnapshot */.S8)(head, content.read()) };
+        // The library for xz decodes one stream at a time, so it would wait for itself.
+        if (layers.length === MAX_LAYERS || (packing === 'xz' && layers.includes('xz'))) {
+            const why = `it is still ${(0,snapshot_file/* describePacking */.PA)(packing)} after ${layers.join(', ')} were taken off`;
+            throw unusableSnapshotFailure(file.path, { why, next: snapshot_file/* UNPACK */.P4 });
+        }
+        content = await decryptOrUnpackOnce(content, packing, file);
+        layers.push(packing);
+    }
+};
+
+;// CONCATENATED MODULE: ./src/run/deploy/show-plan.ts
+
+
+/**
+ * Prints a plan of one step and returns it. The report gets no facts to replay the plan, because it depends
+ * on more than `observed`. Throws Failure if the plan is blocked, or is to be carried out while `expect-plan`
+ * names another.
+ */
+const showPlan = (run, observed, plan) => run.part('Plan', () => {
+    const { desired } = run.inputs;
+    const target = { ...desired, waypoints: [], isFinal: true };
+    const digest = (0,decide/* publishPlan */.JL)(run, observed, { plan, target, logLines: [] });
+    run.progress.recorded = undefined;
+    if (plan.kind === 'blocked')
+        throw (0,blocked/* blockedFailure */.Lg)(plan);
+    if (desired.mode === 'do')
+        (0,blocked/* requireExpectedDigest */.Km)(digest, desired);
+    return Promise.resolve(plan);
+});
+
+// EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
+var runner_tools = __webpack_require__(63840);
+;// CONCATENATED MODULE: ./src/run/backup/from-runner.ts
+/** `backup` with `endpoints`: a member streams its snapshot to the runner, which checks and encrypts it. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Plans a backup from `endpoints` and, unless the run only plans, takes it into `snapshot-download`. Logs in
+ * to no host. Throws Failure, and leaves no file then.
+ */
+const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, async (tools) => {
+    const { mode, snapshot } = run.inputs.desired;
+    const readSnapshot = await (0,runner_tools/* findSnapshotReader */.n)(run);
+    const seen = await run.part('Inspect the endpoints', () => (0,abort/* untilAborted */.Eu)(observeEndpoints(run, tools.etcdctl), run.signal));
+    const observed = { hosts: [], links: [], cluster: seen.cluster };
+    await showPlan(run, observed, planBackupFromEndpoints(seen, snapshot.download));
+    const source = sourceEndpoint(seen);
+    await run.part('Check the space on this machine', () => requireSpaceFor(run, tools.folder, source.dbSize));
+    if (mode === 'plan')
+        return;
+    await run.part('Take the snapshot', () => withNamelessTarget(tools.folder, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source)));
+});
+/** Asks the endpoints for their state, tests the client's role, and compares the data of the source. */
+const observeEndpoints = async ({ inputs: { desired } }, run) => {
+    const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] };
+    const answers = await (0,health_probe/* probeHealth */.v_)(probe);
+    const first = seenAtEndpoints(answers, desired.health.expectClusterId);
+    const { endpoint } = sourceEndpoint(first) ?? {};
+    if (endpoint === undefined || first.cluster.clusterId === '')
+        return first;
+    const denial = await (0,ask/* probeRootAccess */.z6)(run, endpoint);
+    if (denial !== undefined)
+        return { ...first, denial };
+    const { divergence } = await (0,observe_data/* compareData */.E5)((0,health_probe/* comparableMembers */.Y7)(answers), (0,health_probe/* dataQueries */.jG)(probe, answers));
+    const seen = { ...first, cluster: { ...first.cluster, ...(divergence && { divergence }) } };
+    if (divergence !== undefined && (0,backup/* agreeingMajority */.I_)(seen.cluster) === undefined)
+        return seen;
+    const source = sourceEndpoint(seen);
+    if (source === undefined)
+        return seen;
+    const others = endpointsWithData(seen).filter(({ memberId }) => memberId !== source.memberId);
+    const compared = await compareSnapshotSource(dataSourceAt(run, source), others.map((other) => dataSourceAt(run, other)), { voters: (0,backup/* countVoters */.Tu)(seen.cluster) });
+    if (compared.kind !== 'differ')
+        return { ...seen, source: compared };
+    const cluster = { ...seen.cluster, divergence: compared.divergence };
+    const members = (0,backup/* agreeingMajority */.I_)(cluster);
+    return { ...seen, cluster, ...(members && { source: { kind: 'same', members } }) };
+};
+const dataSourceAt = (run, { name, endpoint }) => ({
+    name,
+    status: () => (0,ask/* askEndpoint */.Nn)({ run, access: { endpoint } }, ask/* STATUS */.XQ),
+    hash: (revision, { dbSize }) => (0,ask/* runAndParse */._P)(run, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
+});
+const NO_FILE = 'no member was touched, and no file was left on this machine';
+const requireSpaceFor = (run, folder, size) => (0,host_snapshot/* requireRunnerSpace */.MB)(folder, size).catch((cause) => {
+    throw new src_failure/* Failure */.HR({
+        what: 'no snapshot can be taken',
+        why: (0,src_failure/* errorClause */.Y7)(cause),
+        state: NO_FILE,
+        next: `free some space in ${run.place.tempDir}`,
+    });
+});
+/**
+ * Runs `work` with a path for `etcdctl snapshot save`, whose data goes to a file without a name. So the
+ * unencrypted snapshot ends with this process, however that ends. etcdctl writes PATH.part and renames it
+ * (etcd client/v3/snapshot/v3_snapshot.go), and here that is a link to the open file.
+ */
+const withNamelessTarget = async (folder, work) => {
+    const path = (0,external_node_path_.join)(folder, 'snapshot.db');
+    const file = await (0,external_node_fs_promises_.open)(path, 'wx+', 0o600);
+    try {
+        await (0,external_node_fs_promises_.unlink)(path);
+        await (0,external_node_fs_promises_.symlink)(`/proc/${process.pid}/fd/${file.fd}`, `${path}.part`);
+        return await work(path);
+    }
+    finally {
+        await file.close();
+    }
+};
+/**
+ * Saves the snapshot of `source`, checks its digest, its structure and its revision, and stores it in
+ * `snapshot-download`. Logs and records the result. Throws Failure.
+ */
+const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, source: compared }, source) => {
+    const { name, endpoint, dbSize, version } = source;
+    const fail = (what, why, step = src_failure/* RETRY */.p6) => new src_failure/* Failure */.HR({ what, where: name, why, state: NO_FILE, ...step });
+    const valueOf = async (what, asked) => {
+        const answer = await (0,abort/* untilAborted */.Eu)(asked, run.signal);
+        if (answer.ok)
+            return answer.value;
+        const failure = fail(what, (0,snapshots/* withoutQuotedRecord */.gy)(answer.reason), (0,answers/* stepOnAuthenticationError */.e2)(answer.reason));
+        throw (0,snapshots/* isDamagedSnapshotError */.M2)(answer.reason)
+            ? failure.withFacts({ next: DAMAGED_NEXT, kinds: [DAMAGED] })
+            : failure;
+    };
+    run.live.set(`receiving the snapshot of ${name}, whose database has ${(0,format/* formatByteProgress */.d9)(dbSize, undefined)}`);
+    const save = (0,api_etcdctl/* snapshotSave */.ol)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(dbSize, MIN_SAVE_RATE) }, path);
+    await valueOf('cannot save a snapshot', (0,ask/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
+    const witness = dataSourceAt(etcdctl, source);
+    const after = await valueOf(NOT_COMPARED, witness.status());
+    if (after.memberId !== source.memberId)
+        throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
+            next: "list each member's own URL in endpoints",
+        });
+    run.live.set('checking the snapshot');
+    const { facts } = await openSnapshotFile({ path, identities: [], signal: run.signal });
+    const problem = (0,snapshot_file/* snapshotFileProblem */.eV)(facts, false);
+    if (problem !== undefined)
+        throw fail('the snapshot download is incomplete', problem.why);
+    const mismatch = (0,byte_order/* byteOrderMismatch */.h)((0,snapshot_file/* isBigEndianSnapshot */.Ui)(facts), (0,external_node_os_.machine)());
+    if (mismatch)
+        throw fail('cannot verify the snapshot on this machine', mismatch, {
+            next: 'set hosts instead of endpoints',
+        });
+    const { revision } = await valueOf('the snapshot cannot be read back', (0,ask/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
+    const age = await judgeSnapshotRevision(revision, {
+        before: cluster.statuses.find(({ member }) => member === name).revision,
+        after: after.revision,
+        compacted: async () => (await valueOf(NOT_COMPARED, witness.hash(ask/* NEWEST */.RX, after))).compactRevision,
+    });
+    if (typeof age === 'object')
+        throw fail('the snapshot does not match the data of its member', age.wrong);
+    const copy = await storeSnapshot(run, path, {
+        ...facts,
+        name: (0,storage_data/* snapshotName */.aN)(cluster.clusterId, run.startedAt, revision),
+    });
+    const comparedWith = compared?.kind === 'same' ? compared.members.filter((other) => other !== name) : [];
+    const unchecked = [
+        ...(compared?.kind === 'unknown'
+            ? [`its data was not compared with another member (${compared.reason})`]
+            : []),
+        ...(comparedWith.length === 0 && (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') < 0 ? [NO_TEST_RESTORE] : []),
+        ...(age === 'unsure'
+            ? [`its revision does not show that it is current, because ${name} has compacted a later deletion`]
+            : []),
+    ];
+    run.progress.snapshot = {
+        path: '',
+        member: name,
+        sha256: facts.sha256,
+        revision,
+        copy,
+        comparedWith,
+        unchecked,
+    };
+    run.ci.info(`snapshot of ${name}: ${facts.size} bytes`);
+    if (comparedWith.length > 0)
+        run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}`);
+    // A cluster of one member can never do better, so it is not warned each time.
+    for (const clause of unchecked)
+        run.ci[cluster.members.length > 1 ? 'warning' : 'info'](`snapshot of ${name}: ${clause}`);
+};
+const NOT_COMPARED = 'cannot check the snapshot against the data of its member';
+const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that needs hosts)';
+/** Returns the path of the copy in `snapshot-download`. */
+const storeSnapshot = async ({ inputs: { desired }, ci, live, signal }, path, { name, sha256, size }) => {
+    const { download, encryptTo } = desired.snapshot;
+    const isSealed = encryptTo.length > 0;
+    const to = (0,external_node_path_.join)(download, `${name}${isSealed ? '.age' : ''}`);
+    try {
+        await (0,external_node_fs_promises_.mkdir)(download, { recursive: true });
+        return await (0,host_snapshot/* storeOnRunner */.Vm)({
+            to,
+            sha256,
+            size,
+            seal: isSealed ? (plain) => (0,runner_files/* encryptStream */.UO)(encryptTo, plain) : undefined,
+            warn: (message) => ci.warning(message),
+            onProgress: (bytes) => live.set(`writing ${to}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`),
+        }, 
+        // An error destroys the stream, which fails the copy.
+        (content) => (0,external_node_stream_promises_.pipeline)((0,external_node_fs_.createReadStream)(path), content, { signal }).catch(() => undefined));
+    }
+    catch (cause) {
+        signal.throwIfAborted();
+        const next = 'free some space on this machine, or set snapshot-download to another directory';
+        throw new src_failure/* Failure */.HR({ what: `cannot write ${to}`, why: (0,src_failure/* errorClause */.Y7)(cause), state: NO_FILE, next, cause });
+    }
+};
+
+// EXTERNAL MODULE: ./src/run/backup/snapshots.ts
+var backup_snapshots = __webpack_require__(38941);
+;// CONCATENATED MODULE: ./src/run/backup/backup.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
+ * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if `expect-plan`
+ * names another plan.
+ */
+const decideBackup = async (asked, run, sites) => {
+    const { members, snapshot, ...desired } = run.inputs.desired;
+    const reached = members.filter(({ name }) => sites.some(({ member }) => member === name));
+    // The input `snapshot` only applies to changes. A backup always takes one.
+    const always = { ...snapshot, when: 'always' };
+    const seen = await (0,observation/* observeHosts */.Aq)((0,run_run/* runFor */.PJ)(run, { ...desired, members: reached, snapshot: always }), sites);
+    return run.part('Plan', async () => {
+        const [compared, listing, oldData] = await Promise.all([
+            withSourceCompared(run, sites, seen),
+            (0,backup_snapshots/* snapshotsForPlan */.al)(run, sites),
+            desired.removeOldDataMs === undefined
+                ? undefined
+                : findOldData((0,run_run/* runFor */.PJ)(run, withGivenDirectories(run.inputs.desired, asked.inputs.desired)), sites),
+        ]);
+        const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) };
+        return { observed, ...(0,decide/* decideNextStep */.Ay)(run, observed) };
+    });
+};
+/**
+ * Compares the data of the backup's source with the others', and returns `observed` with `source`, and with
+ * `cluster.divergence` if they differ. Members without a session are queried from the source's host.
+ */
+const withSourceCompared = async (run, sites, observed) => {
+    const { desired } = run.inputs;
+    const { cluster } = observed;
+    const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: run.startedAt });
+    const [name] = plan.kind === 'ready' ? (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot') : [];
+    const reached = desired.members.flatMap((member) => sites.filter((site) => site.member === member.name).map((site) => ({ member, site })));
+    const source = reached.find(({ member }) => member.name === name);
+    if (cluster === undefined || source === undefined)
+        return observed;
+    const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
+    if (agreeing && cluster.divergence?.shownBy === 'hashes')
+        return { ...observed, source: { kind: 'same', members: agreeing } };
+    const beyond = cluster.members
+        .filter((row) => !reached.some(({ member }) => (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) === row))
+        .flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : { member: { name, clientUrl }, site: source.site });
+    const others = [...reached.filter((one) => one !== source), ...beyond]
+        .filter(({ member }) => agreeing?.includes(member.name) ?? true)
+        .map(({ member, site }) => memberQueriesAt(member, site));
+    const compared = await compareSnapshotSource(memberQueriesAt(source.member, source.site), answeringFirst(others, cluster), { voters: (0,backup/* countVoters */.Tu)(cluster) });
+    if (compared.kind !== 'differ')
+        return { ...observed, source: compared };
+    const diverged = { ...cluster, divergence: compared.divergence };
+    const members = (0,backup/* agreeingMajority */.I_)(diverged);
+    return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) };
+};
+/** Prints the plan of `backup`, and changes nothing. Throws Failure if the plan is refused. */
+const showBackupPlan = (asked) => asked.inputs.desired.endpoints.length > 0
+    ? backupFromRunner(asked)
+    : (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites) => void (await decideBackup(asked, run, sites)));
+/**
+ * Takes and verifies a snapshot on a healthy member's host, and deletes as planned. With `endpoints`, it goes
+ * straight to the runner. Throws Failure.
+ */
+const backup_backup = (asked) => asked.inputs.desired.endpoints.length > 0
+    ? backupFromRunner(asked)
+    : (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites, cleanupSites) => {
+        const { observed, plan } = await decideBackup(asked, run, sites);
+        const hosts = { observed, sites, cleanupSites, undone: [], untouched: (0,blocked/* describeStateBeforeStep */.OE)() };
+        await carryOut('backup', plan.stages, createApplyContext(run, plan, hosts));
+    });
+
+// EXTERNAL MODULE: ./src/report/snapshots.ts
+var report_snapshots = __webpack_require__(59171);
+;// CONCATENATED MODULE: ./src/run/backup/list.ts
+
+
+
+
+/**
+ * Runs the operation `snapshots`: logs and reports the snapshots and the data that was set aside, on all
+ * hosts that can be reached. Changes nothing.
+ */
+const listSnapshotsAndOldData = (run) => (0,run_sessions/* withReachable */.kB)(run, async (sessions) => {
+    const found = await run.part('List the snapshots', () => (0,backup_snapshots/* collectSnapshots */.Iq)(run, (0,backup_snapshots/* startSnapshotLists */.Al)(run, sessions)));
+    for (const line of (0,report_snapshots/* snapshotLines */.kR)(found))
+        run.ci.info(line);
+    const { found: oldData } = await run.part('List the old data', () => findOldData(run, sessions));
+    run.progress.oldData = oldData;
+    for (const line of (0,report_snapshots/* oldDataLines */.HH)(oldData))
+        run.ci.info(line);
+});
+
+// EXTERNAL MODULE: ./src/run/deploy/credentials.ts
+var deploy_credentials = __webpack_require__(82759);
+;// CONCATENATED MODULE: ./src/run/deploy/sandbox.ts
+
+
+/**
+ * Runs `work`, and reports the rating of `systemd-analyze security` before and after it, for each member that
+ * these stages hand over to a new layout.
+ */
+const rateSandboxes = async ({ ci, progress }, stages, sites, work) => {
+    const isRated = ({ member }) => (0,stage/* membersInNewLayout */.XL)(stages).includes(member);
+    const rated = sites.before.filter(isRated);
+    if (rated.length === 0)
+        return work();
+    const before = await Promise.all(rated.map(rateSandbox));
+    await work();
+    const after = await Promise.all(sites.after.filter(isRated).map(rateSandbox));
+    progress.exposure = rated.map(({ member }, index) => ({
+        member,
+        before: before[index],
+        after: after[index],
+    }));
+    for (const one of progress.exposure)
+        ci.info(`${one.member}: systemd-analyze security: ${one.before} before, ${one.after} after`);
+};
+
+;// CONCATENATED MODULE: ./src/run/deploy/apply-step.ts
+
+
+
+
+
+/** Removes what dead runs have left, and applies a step of `deploy` or `defrag`. Throws Failure. */
+const applyStep = async (run, step) => {
+    const { plan, stages, sitesBefore, verify, ...hosts } = step;
+    const credentials = await (0,deploy_credentials/* credentialsFor */.O)(run, stages, hosts.untouched);
+    const context = { ...createApplyContext(run, plan, hosts), verify, credentials };
+    await removeAbandonedFiles(context);
+    await signAhead(run, stages, context);
+    await rateSandboxes(run, stages, { before: sitesBefore, after: hosts.sites }, () => carryOut(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context));
+};
+
+// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
+var unit = __webpack_require__(25427);
+// EXTERNAL MODULE: ./src/run/locate/sites.ts
+var locate_sites = __webpack_require__(33680);
+;// CONCATENATED MODULE: ./src/run/destroy.ts
+/** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Shows what is left of the cluster and, unless this is a plan, destroys it. Throws Failure. */
+const destroy_destroy = (asked) => {
+    const { leaving = [], ...given } = asked.inputs.desired;
+    const run = (0,run_run/* runFor */.PJ)(asked, { ...given, members: [...given.members, ...leaving] });
+    return (0,run_sessions/* withSessions */.sH)(run, async (sessions, cleanupSessions) => {
+        const homes = await findMembersToDestroy(run, sessions);
+        const work = () => planAndDestroy(run, homes, { sessions, cleanupSessions });
+        const locks = homes.map(({ session, home: { serviceName } }) => ({ session, serviceName }));
+        return given.mode === 'plan' ? work() : (0,run_sessions/* withLocks */.X6)(run, locks, work);
+    });
+};
+/**
+ * Finds the cluster that the inputs mean, and returns its members' homes; none if the hosts have no etcd. A
+ * destroyed cluster counts, so that a repeated run picks no other. Warns of an unused `data-dir`. Throws
+ * Failure if the cluster or a home is unclear.
+ */
+const findMembersToDestroy = async (run, sessions) => {
+    const { desired, givenPlaces } = run.inputs;
+    const hosts = await run.part('Find the members', () => Promise.all(sessions.map(async (session, index) => {
+        const { member, etcds, destroyed } = await (0,search/* searchHost */.r0)(session, desired.members[index], {
+            withDestroyed: true,
+        });
+        return { member, etcds: withDestroyed(etcds, destroyed) };
+    })));
+    if (hosts.every(({ etcds }) => etcds.every((etcd) => (0,found_start/* startSettings */.Y_)(etcd) === undefined)))
+        return [];
+    const choice = (0,places/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
+    if (choice.kind !== 'found')
+        throw (0,search/* failureBeforeAnyChange */.IZ)(choice.facts);
+    const found = sessions.flatMap((session, index) => {
+        const etcd = choice.etcds[index];
+        return etcd
+            ? { session, home: serviceAndDirectoriesOf(session.member, etcd), etcds: hosts[index].etcds }
+            : [];
+    });
+    const findings = found.flatMap(({ home }) => ('problem' in home ? home : []));
+    if (findings.length > 0)
+        await showPlan(run, NOTHING_OBSERVED, (0,blocked/* blocked */.Z5)(CANNOT_DESTROY, { findings }));
+    const homes = found.flatMap(({ session, home, etcds }) => 'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) });
+    for (const { session, home } of homes)
+        if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
+            run.ci.warning(`${session.member}: data-dir is not used, because its service has ${home.dataDir}`);
+    return homes;
+};
+/** Changes nothing. */
+const inspectMemberToDestroy = async ({ session, home, sharers }) => {
+    const { unitText, logHead, pages, ...state } = await (0,destroy/* inspectServiceAndData */.v_)(session, home);
+    const { clusterId = '', memberId = '' } = (0,wal/* walIdentity */.h8)(logHead) ?? {};
+    const { members } = (0,database/* knownMembers */.ZR)(pages, memberId);
+    return {
+        ...state,
+        member: session.member,
+        home,
+        sharers,
+        isOurUnit: (0,unit/* isOurUnit */.ru)(unitText),
+        clusterId,
+        memberId,
+        members,
+    };
+};
+/**
+ * Inspects the members, shows the plan and, unless only that was asked for, destroys the cluster. Records how
+ * to undo that or, with `remove-data`, which old data is left. Throws Failure.
+ */
+const planAndDestroy = async (run, homes, opened) => {
+    const { desired } = run.inputs;
+    const found = await run.part('Inspect the hosts', () => Promise.all(homes.map(inspectMemberToDestroy)));
+    const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found));
+    if (desired.mode === 'plan')
+        return;
+    const { sites } = (0,locate_sites/* locatedByInputs */.r1)(desired, opened.sessions);
+    const cleanupSites = (0,locate_sites/* overSessions */.ok)(sites, opened.cleanupSessions);
+    const hosts = desired.members.map((member, index) => ({ member, site: sites[index] }));
+    await carryOut('destroy', plan.stages, createStageContext(run, { observed: NOTHING_OBSERVED, hosts, cleanupSites }));
+    if (desired.destroy?.removeData) {
+        const left = await findOldData(run, opened.sessions);
+        run.progress.oldData = left.found.filter(({ isShared }) => !isShared);
+    }
+    else if (found.some(({ data }) => data.length > 0))
+        run.progress.wayBack = { name: `member.removed-${plan.clusterId}-${(0,format/* fileTimestamp */.NQ)(run.startedAt)}` };
+};
+
+// EXTERNAL MODULE: ./src/health/causes.ts
+var causes = __webpack_require__(93504);
+// EXTERNAL MODULE: ./src/health/wording.ts
+var wording = __webpack_require__(76010);
+// EXTERNAL MODULE: ./src/observe/cluster-id.ts
+var cluster_id = __webpack_require__(5654);
+// EXTERNAL MODULE: ./src/etcd/api/vital-signs.ts
+var vital_signs = __webpack_require__(77584);
+// EXTERNAL MODULE: external "node:buffer"
+var external_node_buffer_ = __webpack_require__(4573);
+;// CONCATENATED MODULE: ./src/cluster/keys/key-table.ts
+/**
+ * Finds the newest revision of each key among revisions that come in any order, in bounded memory. It keeps
+ * a hash of each key. If there are too many, it keeps every second, then every fourth, and so on.
+ */
+/** 34 bytes each, so 44 MB. */
+const MAX_SLOTS = 1_300_000;
+const MAX_LOAD = 0.85;
+/** Returns a hash of 53 bits that is never 0 (cyrb53, which is in the public domain). */
+const hashOfKey = (key, seed) => {
+    let [a, b] = [0xdeadbeef ^ seed, 0x41c6ce57 ^ seed];
+    for (let at = 0; at < key.length; at++) {
+        a = Math.imul(a ^ key.charCodeAt(at), 2654435761);
+        b = Math.imul(b ^ key.charCodeAt(at), 1597334677);
+    }
+    a = Math.imul(a ^ (a >>> 16), 2246822507) ^ Math.imul(b ^ (b >>> 13), 3266489909);
+    b = Math.imul(b ^ (b >>> 16), 2246822507) ^ Math.imul(a ^ (a >>> 13), 3266489909);
+    return 2 ** 32 * (b & 0x1fffff) + (a >>> 0) || 1;
+};
+/** Returns an empty table with room for `keys` keys, or for as many as the limit allows. */
+const keyTable = (keys) => {
+    const slots = Math.min(MAX_SLOTS, Math.ceil(keys / MAX_LOAD) + 2);
+    const [hashes, newest] = [new Float64Array(slots), new Float64Array(slots)];
+    const [revisions, live, leases] = [new Uint32Array(slots), new Uint32Array(slots), new Uint32Array(slots)];
+    const [allBytes, nodes] = [new Float32Array(slots), new Uint16Array(slots)];
+    const columns = [hashes, newest, revisions, live, leases, allBytes, nodes];
+    let [used, oneIn] = [0, 1];
+    const isKept = (hash) => Math.floor(hash / 2 ** 32) % oneIn === 0;
+    const slotOf = (hash) => {
+        let slot = (hash >>> 0) % slots;
+        while (hashes[slot] !== 0 && hashes[slot] !== hash)
+            slot = (slot + 1) % slots;
+        return slot;
+    };
+    /** Drops every second key. It begins at a gap, so that each key that stays can move up to its place. */
+    const thinOut = () => {
+        oneIn *= 2;
+        const gap = hashes.indexOf(0);
+        for (let step = 1; step < slots; step++) {
+            const from = (gap + step) % slots;
+            const hash = hashes[from];
+            if (hash === 0)
+                continue;
+            const to = isKept(hash) ? slotOf(hash) : undefined;
+            if (to === from)
+                continue;
+            if (to === undefined)
+                used--;
+            for (const column of columns) {
+                if (to !== undefined)
+                    column[to] = column[from];
+                column[from] = 0;
+            }
+        }
+    };
+    const tallyAt = (slot) => ({
+        revisions: revisions[slot],
+        allBytes: allBytes[slot],
+        liveBytes: live[slot],
+        lease: leases[slot],
+        node: nodes[slot],
+    });
+    return {
+        /** Counts a revision. Returns what is known of its key now, or undefined if the key is not kept. */
+        add: (hash, row) => {
+            if (used >= slots * MAX_LOAD)
+                thinOut();
+            if (!isKept(hash))
+                return undefined;
+            const slot = slotOf(hash);
+            if (hashes[slot] === 0)
+                used++;
+            hashes[slot] = hash;
+            revisions[slot]++;
+            allBytes[slot] += row.bytes;
+            if (row.revision >= newest[slot]) {
+                newest[slot] = row.revision;
+                live[slot] = row.isDeletion ? 0 : row.bytes;
+                // Memory that is never written is never taken, and most keys have no lease.
+                if (leases[slot] !== row.lease)
+                    leases[slot] = row.lease;
+                nodes[slot] = row.node;
+            }
+            return tallyAt(slot);
+        },
+        forEach: (visit) => {
+            for (let slot = 0; slot < slots; slot++)
+                if (hashes[slot] !== 0)
+                    visit(tallyAt(slot));
+        },
+        /** Returns the number of different leases that the kept keys have. */
+        leasesInUse: () => {
+            const leased = new Uint32Array(leases.reduce((sum, lease) => sum + Number(lease !== 0), 0));
+            let next = 0;
+            for (const lease of leases)
+                if (lease !== 0)
+                    leased[next++] = lease;
+            return leased.sort().reduce((sum, lease, at) => sum + Number(lease !== leased[at - 1]), 0);
+        },
+        /** 1 as long as every key is kept. */
+        oneIn: () => oneIn,
+    };
+};
+
+;// CONCATENATED MODULE: ./src/cluster/keys/prefix-tree.ts
+/** Bytes by prefix, in bounded memory. Keys are in latin1: one character for each byte. */
+const MAX_DEPTH = 6;
+const MAX_PREFIX_LENGTH = 120;
+/** Up to this many prefixes, each is counted from its first key on. */
+const FREE_NODES = 10_000;
+/** An ID has 16 bits. */
+const MAX_NODES = 60_000;
+/** Later prefixes get in by chance, in proportion to their bytes: about this many in a whole database. */
+const LOTS = 4000;
+const KUBERNETES = '/registry/';
+/**
+ * Returns the lengths of a key's prefixes, the shortest first. Those of Kubernetes end with the resource,
+ * which may follow an API group. A key without directories has its first word as its prefix.
+ */
+const prefixLengths = (key) => {
+    const lengths = [];
+    const separators = key.startsWith('/') ? '/' : '/:|';
+    const end = Math.min(key.length, MAX_PREFIX_LENGTH);
+    for (let at = 1; at < end && lengths.length < MAX_DEPTH; at++)
+        if (separators.includes(key.charAt(at)))
+            lengths.push(at + 1);
+    if (key.startsWith(KUBERNETES))
+        return lengths.slice(0, key.slice(0, lengths[1]).includes('.') ? 3 : 2);
+    if (lengths.length > 0)
+        return lengths;
+    const word = /^[/_.]?[A-Z]{1,40}(?:[-_.#]|(?=\d))/i.exec(key);
+    return word ? [word[0].length] : [];
+};
+/** Returns an empty tree for a database of about `dbSize` bytes. */
+const prefixTree = (dbSize) => {
+    const nodes = [];
+    const grow = (prefix) => {
+        const counts = { bytes: 0, revisions: 0, liveBytes: 0, keys: 0 };
+        nodes.push({ id: nodes.length, prefix, children: new Map(), ...counts, isCrowded: false });
+        return nodes.at(-1);
+    };
+    const root = grow('');
+    /** Counts a revision, and returns its node. `lot` is a number from 0 to 1 that looks random. */
+    const add = (key, bytes, lot) => {
+        const mayGrow = nodes.length < (lot * dbSize < bytes * LOTS ? MAX_NODES : FREE_NODES);
+        let node = root;
+        for (const length of prefixLengths(key)) {
+            const prefix = key.slice(0, length);
+            let child = node.children.get(prefix);
+            if (child === undefined && !mayGrow) {
+                node.isCrowded = true;
+                break;
+            }
+            if (child === undefined) {
+                // A slice would keep the whole key in memory.
+                child = grow(Buffer.from(prefix, 'latin1').toString('latin1'));
+                node.children.set(child.prefix, child);
+            }
+            node = child;
+        }
+        node.bytes += bytes;
+        node.revisions++;
+        return node;
+    };
+    return { nodes: nodes, add };
+};
+const MAX_ROWS = 20;
+const sumOfRows = (prefix, rows) => ({
+    prefix,
+    bytes: rows.reduce((sum, row) => sum + row.bytes, 0),
+    liveBytes: rows.reduce((sum, row) => sum + row.liveBytes, 0),
+    keys: rows.reduce((sum, row) => sum + row.keys, 0),
+});
+const largestFirst = (a, b) => b.bytes - a.bytes || (a.prefix < b.prefix ? -1 : 1);
+/**
+ * Chooses the most informative prefixes, the largest first. Each key counts once, for the longest of them
+ * that it has. A large prefix is divided if it is only a directory of other prefixes, and one of those stands
+ * out. `isEstimate` means that a prefix may lack keys that came before there was room for it.
+ */
+const choosePrefixes = (nodes) => {
+    const totals = [];
+    // A child is younger than its parent.
+    for (const node of nodes.toReversed())
+        totals[node.id] = sumOfRows(node.prefix, [
+            node,
+            ...[...node.children.values()].map(({ id }) => totals[id]),
+        ]);
+    let isEstimate = false;
+    const divide = (node) => {
+        const whole = totals[node.id];
+        const children = [...node.children.values()];
+        const tenth = whole.bytes / 10;
+        const standsOut = children.some(({ id }) => totals[id].bytes > tenth);
+        const isLarge = whole.bytes >= totals[0].bytes / 10;
+        const isDivided = node.prefix === '' || node.prefix.startsWith(KUBERNETES) || (isLarge && standsOut && node.bytes < tenth);
+        if (!isDivided)
+            return [whole];
+        isEstimate ||= node.isCrowded;
+        return [sumOfRows(node.prefix, [node]), ...children.flatMap(divide)];
+    };
+    const all = divide(nodes[0])
+        .filter(({ bytes }) => bytes > 0)
+        .sort(largestFirst);
+    const kept = all.slice(0, MAX_ROWS).map(({ prefix }) => prefix);
+    const homes = [...new Set([...kept, ''])].sort((a, b) => b.length - a.length);
+    const homeOfRow = all.map(({ prefix }) => homes.find((home) => prefix.startsWith(home)));
+    const rows = homes.map((home) => sumOfRows(home, all.filter((_, at) => homeOfRow[at] === home)));
+    return { rows: rows.filter(({ bytes }) => bytes > 0).sort(largestFirst), isEstimate };
+};
+
+;// CONCATENATED MODULE: ./src/etcd/storage/key-sizes.ts
+/** Adds up the lines of host/sh/inspect/key-sizes.sh. Memory is bounded, however many there are. */
+
+
+
+const TOP = 10;
+const MAX_SHOWN_BYTES = 200;
+/** A revision takes at least this much of a database: its header, its number, a name and three counters. */
+const MIN_ROW_BYTES = 42;
+/** etcdserverpb.AlarmType. */
+const ALARMS = { 1: 'NOSPACE', 2: 'CORRUPT' };
+/**
+ * Returns a key, given in latin1, as one short line of text. Bytes that are not printable stand as `\xNN`,
+ * and so does the backslash.
+ */
+const printableKey = (key) => {
+    const whole = Buffer.from(key, 'latin1');
+    const isText = (0,external_node_buffer_.isUtf8)(whole);
+    const encoding = isText ? 'utf8' : 'latin1';
+    const escaped = (character) => Buffer.from(character, encoding).toString('hex').replace(/../g, '\\x$&');
+    const text = whole.toString(encoding, 0, MAX_SHOWN_BYTES);
+    const shown = text.replace(isText ? /[\p{C}\p{Zl}\p{Zp}\\]/gu : /[^ -[\]-~]/g, escaped);
+    return whole.length > MAX_SHOWN_BYTES ? `${shown.replace(/\ufffd$/, '')}\u2026` : shown;
+};
+/** Returns a list of the keys with the highest scores. A key that is offered again keeps its higher score. */
+const topKeys = () => {
+    const top = [];
+    const offer = (hash, key, score, bytes) => {
+        if (top.length === TOP && score <= top[TOP - 1].score)
+            return;
+        const known = top.find((entry) => entry.hash === hash);
+        if (known === undefined)
+            top.push({ hash, key, score, bytes });
+        else if (score > known.score)
+            Object.assign(known, { score, bytes });
+        top.sort((a, b) => b.score - a.score).splice(TOP);
+    };
+    return { top, offer };
+};
+const emptyReading = (dbSize, roomForKeys) => ({
+    tree: prefixTree(dbSize),
+    table: keyTable(roomForKeys),
+    rewritten: topKeys(),
+    largest: topKeys(),
+    alarms: new Set(),
+    counts: { revision: 0, compacted: 0, leases: 0, longestTtl: 0, leasedRevisions: 0, cutKeys: 0 },
+});
+const wholeNumber = (text = '') => (Number.isSafeInteger(Number(text)) ? Number(text) : 0);
+/** Every name is decoded here: a buffer for each would be megabytes of garbage a second. */
+const SCRATCH = Buffer.alloc(8192);
+const countRevision = ({ tree, table, rewritten, largest, counts }, words) => {
+    const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = words.slice(1, 6).map(wholeNumber);
+    if (length < 1)
+        return;
+    const decoded = SCRATCH.write(words[6] ?? '', 'base64');
+    const key = SCRATCH.toString('latin1', skip, Math.min(decoded, skip + length));
+    const bytes = length + Math.max(0, value);
+    const hash = hashOfKey(key, length);
+    // The golden ratio gives each revision of a key another lot.
+    const { id: node } = tree.add(key, bytes, (hash / 2 ** 53 + revision * 0.618033988749895) % 1);
+    const known = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node });
+    if (known && known.revisions > 1)
+        rewritten.offer(hash, key, known.revisions, known.allBytes);
+    if (value > 0)
+        largest.offer(hash, key, value, value);
+    counts.revision = Math.max(counts.revision, revision);
+    if (lease !== 0)
+        counts.leasedRevisions++;
+    if (key.length < length)
+        counts.cutKeys++;
+};
+/**
+ * Sets the live keys and bytes of each prefix. With a sample of the keys, a prefix has the same share of them
+ * as its sample. Its bytes in all are exact even then.
+ */
+const countLiveKeys = (nodes, table) => {
+    const samples = nodes.map(() => ({ keys: 0, liveBytes: 0, revisions: 0, bytes: 0 }));
+    table.forEach(({ node, liveBytes, revisions, allBytes }) => {
+        const sample = samples[node];
+        sample.keys += Number(liveBytes > 0);
+        sample.liveBytes += liveBytes;
+        sample.revisions += revisions;
+        sample.bytes += allBytes;
+    });
+    const scaled = (part, whole, all) => table.oneIn() === 1 ? part : Math.min(all, Math.round(whole === 0 ? all : (all * part) / whole));
+    for (const node of nodes) {
+        const { keys, liveBytes, revisions, bytes } = samples[node.id];
+        node.keys = scaled(keys, revisions, node.revisions);
+        node.liveBytes = scaled(liveBytes, bytes, node.bytes);
+    }
+};
+const contentsRead = (reading, isSteady) => {
+    const { tree, table, counts } = reading;
+    countLiveKeys(tree.nodes, table);
+    const { rows, isEstimate } = choosePrefixes(tree.nodes);
+    const sum = (field) => tree.nodes.reduce((total, node) => total + node[field], 0);
+    const isSampled = table.oneIn() > 1;
+    const leasesInUse = isSampled ? counts.leasedRevisions : table.leasesInUse();
+    const estimates = [
+        !isSteady &&
+            'all key statistics, because the database changed while it was read, or a page could not be read',
+        isSampled &&
+            `the numbers of keys, the shares of history and the keys most often rewritten, which come from one key in ${table.oneIn()}`,
+        isEstimate && 'the bytes of each prefix, which may be a little low, because there are very many prefixes',
+        counts.cutKeys > 0 &&
+            'the history of keys with names over 4 KiB, which are told apart only by their start',
+    ];
+    return {
+        revision: counts.revision,
+        compactedRevision: counts.compacted,
+        keys: sum('keys'),
+        revisions: sum('revisions'),
+        liveBytes: sum('liveBytes'),
+        historyBytes: sum('bytes') - sum('liveBytes'),
+        prefixes: rows.map(({ prefix, keys, bytes, liveBytes }) => ({
+            prefix: printableKey(prefix),
+            isRest: rows.some((other) => other.prefix !== prefix && other.prefix.startsWith(prefix)),
+            keys,
+            liveBytes,
+            historyBytes: bytes - liveBytes,
+        })),
+        mostRewritten: reading.rewritten.top.map(({ key, score, bytes }) => ({
+            key: printableKey(key),
+            revisions: score,
+            bytes,
+        })),
+        largestValues: reading.largest.top.map(({ key, bytes }) => ({ key: printableKey(key), bytes })),
+        leases: {
+            count: counts.leases,
+            withoutKeys: Math.max(0, counts.leases - leasesInUse),
+            longestTtlSeconds: counts.longestTtl,
+        },
+        alarms: [...reading.alarms],
+        estimates: estimates.filter((estimate) => estimate !== false),
+    };
+};
+/**
+ * Returns a reader for a database of about `dbSize` bytes. `take` gets every line, and `contents` then
+ * returns the result, or undefined if the lines did not come to their end. Only tests pass `roomForKeys`.
+ */
+const keySizesReader = (dbSize, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
+    let reading;
+    let end;
+    const take = (line) => {
+        const words = line.split(' ', 7);
+        const [word, first = ''] = words;
+        if (word === 'start')
+            return void ([reading, end] = [undefined, undefined]);
+        if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(word))
+            return;
+        reading ??= emptyReading(dbSize, roomForKeys);
+        const { counts } = reading;
+        if (word === 'row')
+            countRevision(reading, words);
+        else if (word === 'revision')
+            counts.revision = Math.max(counts.revision, wholeNumber(first));
+        else if (word === 'compacted')
+            counts.compacted = wholeNumber(first);
+        else if (word === 'end')
+            end = first;
+        else if (word === 'alarm' && Object.hasOwn(ALARMS, first))
+            reading.alarms.add(ALARMS[first]);
+        else if (word === 'lease') {
+            counts.leases++;
+            counts.longestTtl = Math.max(counts.longestTtl, wholeNumber(first));
+        }
+    };
+    const contents = () => reading && end !== undefined ? contentsRead(reading, end === '1') : undefined;
+    return { take, contents };
+};
+
+// EXTERNAL MODULE: ./src/health/host-signals.ts
+var health_host_signals = __webpack_require__(95518);
+// EXTERNAL MODULE: ./src/host/diagnosis.ts
+var diagnosis = __webpack_require__(49795);
+;// CONCATENATED MODULE: ./src/observe/health/examine.ts
+/** Gathers the figures that `diagnose` shows. It needs neither a leader nor a login to etcd. */
+
+
+
+
+
+
+
+
+const unknownMember = ({ name }, why) => ({
+    name,
+    role: 'unknown',
+    why,
+    ...vital_signs/* DEFAULT_TIMEOUTS */.Rh,
+});
+const examinedByMetrics = ({ role, version = '', dbSize = 0, dbSizeInUse = 0, quota = 0, compactedAgoMs, speed, }) => ({
+    role,
+    version,
+    dbSize,
+    dbSizeInUse,
+    quota,
+    ...(compactedAgoMs !== undefined && { compactedAgoMs }),
+    speed,
+});
+/** Returns what a status says, for a member whose metrics cannot be read. */
+const examinedByStatus = (status) => {
+    if (!status.ok) {
+        if ((0,answers/* authenticationRefusal */.dz)(status.reason))
+            return { role: 'running' };
+        return { role: 'unknown', why: `it reports neither metrics nor status: ${status.reason}` };
+    }
+    const { leader, memberId, isLearner, version, dbSize, dbSizeInUse } = status.value;
+    const role = leader === '' ? 'no leader' : leader === memberId ? 'leader' : isLearner ? 'learner' : 'follower';
+    return { role, version, dbSize, dbSizeInUse };
+};
+const examineMember = (member, status, { host, metrics, settings, quota } = {}) => {
+    const disks = (0,health_host_signals/* hostSignal */.B)({ host }, 'disks');
+    const freeBytes = disks?.ok ? disks.value[0]?.freeBytes : undefined;
+    const setting = (name) => (0,cluster_desired/* lastFlag */.p3)(settings ?? [], name) ?? '';
+    const retention = setting('auto-compaction-retention');
+    const mode = setting('auto-compaction-mode') || 'periodic';
+    // A bare number means hours.
+    const kept = mode === 'periodic' && Number(retention) ? `${retention}h` : retention;
+    return {
+        name: member.name,
+        ...(quota !== undefined && { quota }),
+        ...(metrics?.ok ? examinedByMetrics(metrics.value) : examinedByStatus(status)),
+        ...(freeBytes !== undefined && { diskFreeBytes: freeBytes }),
+        ...(0,vital_signs/* timeoutsInSettings */.pP)(settings ?? []),
+        ...(settings && { autoCompaction: /[1-9]/.test(retention) ? (0,src_text/* visibleLine */.P8)(`${mode} ${kept}`, 40) : '' }),
+    };
+};
+/** Stands in for the size of a database whose member does not tell it: the most that etcd recommends. */
+const LARGE_DATABASE = 8 * 1024 ** 3;
+/** Measures the keys in a member's database. `onRows` hears how many revisions are read. Never rejects. */
+const measureDatabase = async (site, { dbSize = LARGE_DATABASE }, onRows) => {
+    const reader = keySizesReader(dbSize);
+    let rows = 0;
+    try {
+        await (0,diagnosis/* streamKeySizes */.g4)(site, dbSize, (line) => {
+            reader.take(line);
+            if (++rows % 10_000 === 0)
+                onRows(rows);
+        });
+    }
+    catch (error) {
+        return { ok: false, reason: (error instanceof src_failure/* Failure */.HR && error.facts.why) || (0,src_failure/* errorClause */.Y7)(error) };
+    }
+    const value = reader.contents();
+    return value ? { ok: true, value } : { ok: false, reason: 'the read was interrupted' };
+};
+
+// EXTERNAL MODULE: ./src/run/health/check.ts
+var check = __webpack_require__(14816);
+// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
+var host_collector = __webpack_require__(45591);
+;// CONCATENATED MODULE: ./src/run/health/diagnose.ts
+/** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const WINDOW_MS = 5000;
+/**
+ * Runs the guard step, and returns what it could not check. Every member must be of the expected cluster,
+ * because the database of any of them may be read. Throws Failure.
+ */
+const guardDiagnosis = async ({ inputs: { desired } }, sites) => {
+    const { expectClusterId } = desired.health;
+    if (expectClusterId === '')
+        return [];
+    const members = await Promise.all(desired.members.map(async (member) => {
+        const site = sites.find((one) => one.member === member.name);
+        const clusterId = site && (await (0,cluster_id/* readClusterId */.m)(site, member));
+        return clusterId ? { name: member.name, clusterId } : [];
+    }));
+    const known = members.flat();
+    for (const { name, clusterId } of known) {
+        const refusal = (0,guards/* refusalByGuards */._)(desired, { cluster: { clusterId }, hosts: [] });
+        if (refusal)
+            throw (0,blocked/* blockedFailure */.Lg)(refusal).withFacts({ where: name });
+    }
+    return known.length > 0
+        ? []
+        : [`whether this is cluster ${expectClusterId}: no member reports its cluster ID`];
+};
+/** Runs the health check once. Its queries keep the timeouts that they have in `health`. */
+const checkOnce = (run, sites) => {
+    const { desired } = run.inputs;
+    const withoutWaiting = (0,run_run/* runFor */.PJ)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } });
+    return (0,check/* assessHealth */.XH)(withoutWaiting, (0,host_collector/* hostCollector */.k)(run, sites, WINDOW_MS));
+};
+/** Gathers the figures of all members, and finds out whether those that report nothing are down. */
+const examineMembers = async (run, sites, signals) => {
+    const examined = run.inputs.desired.members.map((member, index) => sites.some((site) => site.member === member.name)
+        ? examineMember(member, signals.answers.endpoints[index].status, signals.members?.[index])
+        : unknownMember(member, 'this run could not log in to its host'));
+    const silent = examined.filter(({ role }) => role === 'unknown').map(({ name }) => name);
+    const down = await (0,why_it_failed/* downMembers */.ec)(sites.filter(({ member }) => silent.includes(member)));
+    return examined.map((one) => {
+        const why = down.find(({ member }) => member === one.name)?.why;
+        return why === undefined ? one : { ...one, role: 'down', why };
+    });
+};
+/** A refused login is not a finding here, because `diagnose` is meant to work without a password. */
+const isRefusedLogin = ({ kind }) => kind === 'authentication';
+const uncheckedOnMembers = (verdict, members) => {
+    const refusal = verdict.findings.find(isRefusedLogin);
+    return [
+        ...(refusal ? [`what needs a login to etcd, such as a read on each member: ${refusal.next}`] : []),
+        ...(0,health_verdict/* uncheckedItems */.Xj)(verdict),
+        ...members
+            .filter(({ role, autoCompaction }) => autoCompaction === undefined && role !== 'down' && role !== 'unknown')
+            .map(({ name }) => `the timeouts and the compaction of ${name}: its settings could not be read`),
+    ];
+};
+/** The list of alarms needs a leader, but a member's status does not. */
+const alarmsSeenByCheck = ({ verdict, signals }) => [
+    ...(verdict.alarms ?? []),
+    ...(signals.answers?.endpoints ?? []).flatMap(({ status }) => status.ok ? (0,status_alarms/* parseAlarms */.ci)(status.value.errors) : []),
+].map(({ alarm }) => alarm);
+/** The window is longer than usual if the probe had to wait for a member. */
+const longestWindowMs = ({ members = [] }) => Math.max(WINDOW_MS, ...members.map(({ metrics }) => (metrics?.ok ? 1000 * Math.floor(metrics.value.windowMs / 1000) : 0)));
+/** Whose database is read: best one that is current, and whose host no write has to wait for. */
+const SOURCES = [
+    'follower',
+    'leader',
+    'running',
+    'learner',
+    'no leader',
+    'unknown',
+    'down',
+];
+/** Reads the database of the best member whose host lets it. */
+const readOneDatabase = async (run, sites, members) => {
+    const reasons = [];
+    const syncMs = ({ speed }) => speed?.logSyncs.window.medianMs ?? 0;
+    const ranked = members.toSorted((a, b) => SOURCES.indexOf(a.role) - SOURCES.indexOf(b.role) || syncMs(a) - syncMs(b));
+    for (const member of ranked) {
+        const site = sites.find((one) => one.member === member.name && (0,host_site/* dataDirAt */.N)(one) !== '');
+        if (site === undefined)
+            continue;
+        const answer = await measureDatabase(site, member, (rows) => run.live.set(`${member.name}: ${(0,wording/* withCommas */.rX)(rows)} revisions read`));
+        run.signal.throwIfAborted();
+        if (!answer.ok) {
+            reasons.push(`${member.name}: ${answer.reason}`);
+            continue;
+        }
+        const isCurrent = member.role === 'follower' || member.role === 'leader';
+        const unchecked = [
+            ...reasons.map((reason) => `the database of ${reason}`),
+            ...(isCurrent ? [] : [`whether the database of ${member.name}, which was read, is up to date`]),
+        ];
+        return { database: { member: member.name, ...answer.value }, unchecked };
+    }
+    return { unchecked: [`what fills the database: ${reasons.join('; ') || 'no data directory is known'}`] };
+};
+/**
+ * Measures a cluster, and records the diagnosis. It changes nothing and takes no lock. A finding is an
+ * answer, so it throws Failure only for an unexpected cluster, or if nothing at all could be measured.
+ */
+const diagnose = (asked) => (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites) => {
+    const unverified = await guardDiagnosis(run, sites);
+    // The database comes second, so that its reading is not in the members' figures.
+    const health = await run.part(`Watch the members for ${(0,format/* formatAge */.nV)(WINDOW_MS)}`, () => checkOnce(run, sites));
+    const members = await examineMembers(run, sites, health.signals);
+    const { database, unchecked } = await run.part('Measure the keys', () => readOneDatabase(run, sites, members));
+    if (database === undefined && members.every(({ dbSize }) => dbSize === undefined)) {
+        const { each, problems } = (0,src_failure/* listOfProblems */.wV)(members.map(({ name, why }) => ({ where: name, what: why || 'its service is not active' })));
+        throw new src_failure/* Failure */.HR({
+            what: 'there is nothing to diagnose',
+            why: 'no member answers, and no database could be read',
+            next: 'check hosts, and run operation: health, which shows how to recover the members',
+            nextRun: (0,src_failure/* runOf */.ng)('health'),
+            each: [...each, ...unchecked],
+            problems,
+            kinds: ['no-member-answers'],
+        });
+    }
+    const examination = {
+        windowMs: longestWindowMs(health.signals),
+        members,
+        alarms: [...new Set([...alarmsSeenByCheck(health), ...(database?.alarms ?? [])])],
+        ...(database && { database }),
+        unchecked: [...unverified, ...uncheckedOnMembers(health.verdict, members), ...unchecked],
+    };
+    const findings = health.verdict.findings.filter((finding) => !isRefusedLogin(finding));
+    const diagnosis = (0,causes/* findCauses */.il)(examination, findings, run.inputs);
+    run.progress.diagnosis = { ...diagnosis, notes: [...diagnosis.notes, ...(health.verdict.notes ?? [])] };
+    run.progress.findings = (0,causes/* allFindings */.c4)(diagnosis, findings);
+});
+
+// EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
+var final_checks = __webpack_require__(85532);
+// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
+var for_changes = __webpack_require__(38470);
+;// CONCATENATED MODULE: ./src/run/restart.ts
+/** The operations `restart` and `reboot`, and their plans. Each has one step. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Returns the boot ID of this machine, which its containers share; empty if it is not Linux. */
+const ownBootId = () => (0,external_node_fs_promises_.readFile)('/proc/sys/kernel/random/boot_id', 'utf8').then((text) => text.trim(), () => '');
+/** Completes an observation with the facts that only these operations need. Throws Failure. */
+const withBootFacts = async (operation, { run, sites, observed }) => {
+    const own = await ownBootId();
+    const boots = sites.map(async (site) => {
+        const paths = (0,comeback/* pathsToStart */.u)(run.inputs.desired, (0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
+        const facts = await readBootFacts(site, operation, paths);
+        return facts.bootId === own ? { ...facts, runsAction: true } : facts;
+    });
+    return { ...observed, boots: await Promise.all(boots) };
+};
+/**
+ * Returns the locks of the other etcds on the hosts. A run on their cluster must not take a member down while
+ * a reboot takes another.
+ */
+const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) => (0,neighbours/* otherEtcdUnits */.Ew)((0,state_hosts/* hostOf */.w)(observed, { name: session.member }))
+    .map((unit) => ({ session, serviceName: unit.slice(0, -'.service'.length) }))
+    .filter(({ serviceName }) => [...run.locks].every((held) => held.target !== session.target || held.serviceName !== serviceName)));
+/** Returns the work of an operation: it plans and, unless only that is asked, does it. Throws Failure. */
+const restartOrReboot = (operation) => (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => {
+    const seen = await observe();
+    const { sites, cleanupSites } = seen;
+    const { observed, plan, target } = await asked.part('Plan', async () => {
+        const observed = await withBootFacts(operation, seen);
+        return { observed, ...(0,decide/* decideNextStep */.Ay)(seen.run, observed) };
+    });
+    if (target.mode === 'plan')
+        return;
+    const run = (0,run_run/* runFor */.PJ)(seen.run, target);
+    const end = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
+    const hosts = { observed, sites, cleanupSites, undone: [], untouched: (0,blocked/* describeStateBeforeStep */.OE)() };
+    const find = (0,for_changes/* newMemberFinder */.P)(asked, sites);
+    const observeAgain = async () => {
+        const { desired, ...found } = await find();
+        return {
+            desired,
+            observed: await withBootFacts(operation, { ...found, run: (0,run_run/* runFor */.PJ)(asked, desired) }),
+        };
+    };
+    const context = {
+        ...createApplyContext(run, plan, hosts),
+        verify: end.verify,
+        operation,
+        locks: run.locks,
+        caller: { run: run.place.runUrl, actor: run.place.actor },
+        observeAgain,
+    };
+    const further = (0,stage/* membersIn */.Jp)(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : [];
+    await (0,run_sessions/* withLocks */.X6)(run, further, () => carryOut(operation, plan.stages, context));
+    await end.close();
+});
+const restart = restartOrReboot('restart');
+const reboot = restartOrReboot('reboot');
+
+// EXTERNAL MODULE: ./src/cluster/keys/prefixes.ts
+var keys_prefixes = __webpack_require__(53935);
+;// CONCATENATED MODULE: ./src/observe/compare-keys.ts
+/** Compares the keys of a snapshot with those of a cluster, and counts the clients that they belong to. */
+
+
+
+
+
+/**
+ * Merges the sorted keys of a snapshot and of a cluster. Yields each key once, in order, with its entry on
+ * each side that has it.
+ */
+async function* pairKeys(savedKeys, liveKeys) {
+    const next = async (keys) => (await keys.next()).value;
+    let [saved, live] = await Promise.all([next(savedKeys), next(liveKeys)]);
+    for (;;) {
+        if (live && (!saved || live.key < saved.key)) {
+            yield { saved: undefined, live };
+            live = await next(liveKeys);
+        }
+        else if (!saved)
+            return;
+        else if (saved.key === live?.key) {
+            yield { saved, live };
+            [saved, live] = await Promise.all([next(savedKeys), next(liveKeys)]);
+        }
+        else {
+            yield { saved, live: undefined };
+            saved = await next(savedKeys);
+        }
+    }
+}
+/**
+ * Values are compared in databases up to this size. In larger ones a key counts as older if it was written.
+ */
+const MAX_COMPARED_BYTES = 32 * 1024 * 1024;
+/**
+ * etcd loads the values of a page even if it returns only the keys. A page should cost it about this much.
+ */
+const LOADED_BYTES = 32 * 1024 * 1024;
+const keysPerPage = (number, bytes) => Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))));
+/**
+ * Passes each key of a snapshot, and whether it has a lease, to `counter`, which infers the programs that use
+ * the cluster. `version` is that of the temporary etcd that serves the snapshot. Throws Failure.
+ */
+const countSnapshotClients = async ({ contents, keys }, version, counter) => {
+    const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes);
+    // Since 3.7 etcd takes keys without values from its index, which knows no leases, unless it must sort them
+    // by value (server/etcdserver/txn/range.go, FastKeysOnly). So each page is read once more in that way.
+    const hidesLeases = (0,cluster_version/* compareMinors */.I2)(version, '3.7.0') >= 0;
+    const withLeases = async (page) => {
+        if (!hidesLeases || page.length === 0)
+            return page;
+        const range = { from: page[0].key, to: `${page.at(-1).key}\0` };
+        const read = await readPages(keys, [range], { limit: page.length, withValues: false, isByValue: true });
+        if (read === undefined)
+            throw valueTooLargeFailure(keys);
+        return read.pages[0].keys;
+    };
+    const page = [];
+    const countPage = async () => {
+        for (const { key, lease } of await withLeases(page.splice(0)))
+            counter.add(key, lease !== '');
+    };
+    for await (const key of keysIn(keys, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues: false, maxKeys }))
+        if (page.push(key) === maxKeys)
+            await countPage();
+    await countPage();
+};
+/**
+ * Counts the keys that restoring a snapshot would delete, bring back or set to an older value. Compares with
+ * one member, which needs no quorum; in large databases by each key's revisions instead of its value.
+ * `onGone` gets each key that only the cluster has. Never rejects.
+ */
+const countRestoreLoss = async ({ contents, keys }, site, access, onGone) => {
+    try {
+        const cluster = { ...clusterKeys(site, access), isLocal: true };
+        const [status, total] = await Promise.all([statusOf(cluster), countKeys(cluster)]);
+        const liveBytes = status.dbSizeInUse || status.dbSize;
+        const withValues = Math.max(contents.sizeInUseBytes, liveBytes) <= MAX_COMPARED_BYTES;
+        const read = (store, number, bytes) => keysIn(store, { ranges: [keys_keys/* ALL_KEYS */.nX], withValues, maxKeys: keysPerPage(number, bytes) });
+        const isSame = (a, b) => withValues
+            ? a.value === b.value
+            : a.modRevision === b.modRevision && a.createRevision === b.createRevision;
+        const counter = (0,keys_keys/* lossCounter */.gC)();
+        const pairs = pairKeys(read(keys, contents.keys, contents.sizeInUseBytes), read(cluster, total, liveBytes));
+        for await (const { saved, live } of pairs) {
+            if (!saved) {
+                counter.add(live.key, 'gone');
+                onGone?.(live.key);
+            }
+            else if (!live)
+                counter.add(saved.key, 'back');
+            else if (!isSame(saved, live))
+                counter.add(saved.key, 'older');
+        }
+        return { ok: true, value: counter.result(status.revision) };
+    }
+    catch (error) {
+        return { ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) };
+    }
+};
+const newTally = (prefix) => ({
+    prefix,
+    range: (0,keys_keys/* prefixRange */.EE)(prefix),
+    same: keys_keys/* NO_KEYS */.vu,
+    missing: keys_keys/* NO_KEYS */.vu,
+    different: keys_keys/* NO_KEYS */.vu,
+    leased: keys_keys/* NO_KEYS */.vu,
+    expired: keys_keys/* NO_KEYS */.vu,
+    added: 0,
+    bytes: 0,
+    writes: new Map(),
+    hash: (0,external_node_crypto_.createHash)('sha256'),
+});
+/**
+ * Compares snapshot and cluster below prefixes that do not overlap. Returns for each prefix, in the order of
+ * etcd's keys, how its keys differ and which ones `restore-keys` must write, but no values. Throws Failure.
+ */
+const surveyPrefixes = async ({ snapshot, cluster }, prefixes, { overwrite, leases }) => {
+    let alive;
+    const stateOf = async (saved, live) => {
+        if (saved.value === live?.value)
+            return 'same';
+        if (live && !overwrite)
+            return 'different';
+        if (saved.lease !== '' && !(alive ??= await leasesIn(cluster)).has(saved.lease))
+            return 'expired';
+        // A live lease does not show that the key is wanted: a client keeps its lease when it releases a lock.
+        if (leases !== 'keep' && (saved.lease || live?.lease))
+            return 'leased';
+        return live ? 'different' : 'missing';
+    };
+    const tallies = prefixes.map(newTally).sort((a, b) => (a.range.from < b.range.from ? -1 : 1));
+    const reading = { ranges: tallies.map(({ range }) => range), withValues: true };
+    let at = 0;
+    for await (const { saved, live } of pairKeys(keysIn(snapshot, reading), keysIn(cluster, reading))) {
+        while (!(saved ?? live).key.startsWith(tallies[at].range.from))
+            at++;
+        const tally = tallies[at];
+        if (saved === undefined) {
+            tally.added++;
+            continue;
+        }
+        const state = await stateOf(saved, live);
+        tally[state] = (0,keys_keys/* sampleWithKey */.gY)(tally[state], saved.key);
+        if (state !== 'missing' && !(state === 'different' && overwrite))
+            continue;
+        const ifRevision = live?.modRevision ?? '0';
+        tally.writes.set(saved.key, ifRevision);
+        tally.bytes += saved.key.length + saved.value.length;
+        // The digest is published, so it covers no value: a short one could be guessed from it.
+        tally.hash.update(JSON.stringify([saved.key, ifRevision]));
+    }
+    return tallies.map(({ hash, ...found }) => ({ ...found, sha256: hash.digest('hex') }));
+};
+
+// EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
+var unfinished_restore = __webpack_require__(87514);
+;// CONCATENATED MODULE: ./src/plan/restore/keys.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const REFUSED = 'no keys can be restored';
+const PURPOSE = 'restore keys';
+/** Returns the voters that see a leader, in the order of `hosts`. */
+const writableMembers = (desired, observed) => observed.cluster ? (0,backup/* snapshotSources */.V6)(desired, observed, observed.cluster).map(({ member }) => member) : [];
+const refusalOfWrites = (desired, observed) => {
+    const { cluster } = observed;
+    const refusal = (0,guards/* refusalByGuards */._)(desired, observed) ?? (0,blocked/* refusalOfDivergence */.SM)(observed);
+    if (refusal)
+        return refusal;
+    if (cluster === undefined || writableMembers(desired, observed).length === 0) {
+        const ifDown = 'restore-keys needs a cluster with a quorum';
+        const down = (0,backup/* refusalWithoutSource */.ED)(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown });
+        return (0,unfinished_restore/* withUnfinishedRestore */.kQ)(down, observed);
+    }
+    const findings = [
+        ...(0,identity/* confirmFindings */.N0)(desired.restore?.confirm ?? '', cluster.clusterId),
+        ...(0,backup/* snapshotClusterFindings */.Z$)(observed, { ...cluster, alarms: [] }, PURPOSE),
+        ...(0,alarms/* alarmFindings */.u)(cluster),
+    ];
+    return (0,blocked/* blockedIfAny */.mV)(REFUSED, findings);
+};
+const NOTHING_IN_LATEST = 'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (operation snapshots lists them)';
+/**
+ * Plans `restore-keys` from the comparison of a snapshot with a cluster that `refusalOfWrites` has accepted.
+ * The plan is blocked if a prefix is ambiguous, no prefix has keys, or the keys could exceed a quota.
+ */
+const planRestoreKeys = (desired, observed, surveyed) => {
+    const { member, snapshot, questions, surveys } = surveyed;
+    const { clusterId = '', members: listed = [] } = observed.cluster ?? {};
+    const overwrite = desired.restore?.overwrite === true;
+    const empty = surveys.filter(hasNoKeysInSnapshot);
+    const noKeys = (0,plan_findings/* when */.z)(empty.length > 0, emptyPrefixesFinding(empty));
+    const findings = [
+        ...questions.map(unclearPrefixFinding),
+        ...(empty.length === surveys.length ? noKeys : []),
+        ...keysOverQuotaFindings(observed, surveys),
+    ];
+    if (findings.length > 0)
+        return (0,blocked/* blocked */.Z5)(REFUSED, { findings });
+    const keysToWrite = groupIntoPlanLines(surveys.filter(({ writes }) => writes.size > 0)).flatMap((line) => {
+        const reason = describeKeysToWrite(line, overwrite);
+        return line.map(({ prefix, sha256 }) => ({
+            member,
+            prefix,
+            snapshot: snapshot.sha256,
+            keys: sha256,
+            reason,
+            ...(line.length > 1 && { among: line.length }),
+        }));
+    });
+    const leftOut = leasedKeyNotes(surveys);
+    const isLeftOutOnRequest = desired.restore?.leases === 'revoke';
+    const total = surveys.reduce((sum, { writes }) => sum + writes.size, 0);
+    const skipsVerdict = !doAllMembersServe(desired, observed);
+    // If the name has a cluster ID, the choice of the snapshot has already warned.
+    const isForeign = snapshot.clusterId === '' &&
+        !surveyed.contents.members.some(({ id }) => listed.some((row) => row.id === id));
+    const plan = {
+        kind: 'ready',
+        stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, keysToWrite, skipsVerdict }),
+        summary: total === 0
+            ? `no key of ${snapshot.name} needs to be restored into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}`
+            : `restore ${(0,src_text/* count */.U9)(total, 'key')} from ${snapshot.name} into ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}, without a restart`,
+        units: [],
+        clusterId,
+        notes: [...changedKeyNotes(surveys, overwrite), ...(isLeftOutOnRequest ? leftOut : [])],
+        warnings: [
+            ...(0,plan_findings/* when */.z)(isForeign, `${snapshot.name} is probably from another cluster: it has none of this one's members`),
+            ...(0,plan_findings/* when */.z)(skipsVerdict, 'not every member answers, so the run ends without a health check'),
+            ...noKeys.map(({ problem }) => problem),
+            ...(0,plan_findings/* when */.z)(total === 0 && desired.restore?.from.kind === 'latest', NOTHING_IN_LATEST),
+            ...(isLeftOutOnRequest ? [] : leftOut),
+        ],
+    };
+    return (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed);
+};
+/**
+ * Checks whether all members in `hosts` are voters that see a leader, and the cluster has no others.
+ * `restore-keys` goes on even if not, because keys are needed too urgently to wait.
+ */
+const doAllMembersServe = (desired, observed) => {
+    const { length } = writableMembers(desired, observed);
+    return length === desired.members.length && length === observed.cluster?.members.length;
+};
+const hasNoKeysInSnapshot = ({ same, missing, different, leased, expired }) => same.count + missing.count + different.count + leased.count + expired.count === 0;
+const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }) => {
+    const [one, other] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes));
+    return {
+        kind: 'unclear-prefix',
+        about: (0,plan/* aboutInput */.qj)('restore-keys'),
+        problem: bothMatch
+            ? `the line ${(0,keys_keys/* showPrefix */.a0)(line)} can be read in two ways, and the snapshot has keys for both`
+            : `the snapshot has no key that begins with ${narrow.map(keys_keys/* showPrefix */.a0).join(' or ')}, and a part of that line would match other keys`,
+        next: `write that line as a JSON list, whose strings are taken as they are: ${one} or ${other}`,
+    };
+};
+const emptyPrefixesFinding = (surveys) => ({
+    kind: 'no-such-keys',
+    about: (0,plan/* aboutInput */.qj)('restore-keys'),
+    problem: `the snapshot has no key that begins with ${(0,keys_keys/* listSample */.no)((0,keys_keys/* joinSamples */.Az)(surveys.map(({ prefix }) => ({ count: 1, names: [(0,keys_keys/* showPrefix */.a0)(prefix)] }))))}`,
+    next: 'check the prefix, or set restore-from to a time before the keys were deleted',
+});
+/** The bytes that etcd stores with each key: its revisions, its lease, and the header of its row. */
+const ROW_BYTES = 80;
+/** A database that reaches its quota stops all writes, including those of other clients. */
+const keysOverQuotaFindings = (observed, surveys) => {
+    // A value that is slightly larger than a page takes two.
+    const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0);
+    return (observed.cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
+        const quota = (0,risks/* quotaOfMember */.i)(observed, member);
+        if (need === 0 || dbSize + need < quota)
+            return [];
+        return {
+            kind: 'keys-exceed-quota',
+            about: (0,plan/* aboutMembers */.zp)(member),
+            problem: `the keys need up to ${(0,cluster_sizes/* inMebibytes */.Ko)(need)}, and its database has ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} of its quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`,
+            next: 'run operation: defrag, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
+        };
+    });
+};
+/** The most lines that a plan has of one kind, however many prefixes there are. */
+const MAX_LINES = 10;
+/**
+ * Groups prefixes into the lines of the plan, one each. If there are more than `MAX_LINES`, the last line is
+ * for all the rest.
+ */
+const groupIntoPlanLines = (surveys) => surveys.slice(0, MAX_LINES).map((survey, at) => (at < MAX_LINES - 1 ? [survey] : surveys.slice(at)));
+const describeKeysToWrite = (line, overwrite) => {
+    const total = (state) => line.reduce((sum, survey) => sum + survey[state].count, 0);
+    return `${total('missing')} missing${overwrite ? `, ${total('different')} with another value` : ''}`;
+};
+const keySamplesInState = (surveys, state) => groupIntoPlanLines(surveys.filter((survey) => survey[state].count > 0)).map((line) => (0,keys_keys/* listSample */.no)((0,keys_keys/* joinSamples */.Az)(line.map((survey) => survey[state]))));
+const changedKeyNotes = (surveys, overwrite) => {
+    const fate = overwrite
+        ? 'values to replace'
+        : 'values that differ are kept, unless restore-overwrite is true';
+    return [
+        ...keySamplesInState(surveys, 'missing').map((keys) => `missing keys: ${keys}`),
+        ...keySamplesInState(surveys, 'different').map((keys) => `${fate}: ${keys}`),
+    ];
+};
+const leasedKeyNotes = (surveys) => [
+    ...keySamplesInState(surveys, 'leased').map((keys) => `keys with a lease, such as locks and leader keys, are not restored unless restore-leases is keep: ${keys}`),
+    ...keySamplesInState(surveys, 'expired').map((keys) => `keys whose lease has ended are not restored: ${keys}`),
+];
+
+;// CONCATENATED MODULE: ./src/plan/restore/programs.ts
+
+
+
+/**
+ * Chooses the binaries that open a snapshot on a member's host for `restore-keys`: the member's own, unless
+ * the snapshot is from a later minor release, as after a downgrade. From 3.6 on, etcd refuses such data
+ * (server/storage/schema/schema.go, Validate), so a release of that minor is sent to the host.
+ */
+const programsToOpen = ({ release }, observed, member, snapshot) => {
+    const runs = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? '';
+    const isRefused = (0,cluster_version/* compareMinors */.I2)(runs, '3.6.0') >= 0 && (0,cluster_version/* compareMinors */.I2)(`${snapshot.minor}.0`, runs) > 0;
+    const version = [release.version, snapshot.release, upgrade_rules/* BEST_PATCH */.Gd[snapshot.minor] ?? ''].find((candidate) => (0,cluster_version/* minorOf */.Hs)(candidate) === snapshot.minor);
+    return isRefused && version ? { machine: (0,state_hosts/* hostOf */.w)(observed, { name: member }).machine, version } : 'installed';
+};
+
+;// CONCATENATED MODULE: ./src/run/restore/scratch.ts
+
+
+
+
+
+
+/** An upload slower than this many bytes a second counts as stalled. */
+const scratch_MIN_UPLOAD_RATE = 50_000;
+/**
+ * Runs `work` with a temporary etcd that has the data of a snapshot. Nothing stays on the host, even if the
+ * run dies. Throws Failure, also if the file is damaged or the host lacks space.
+ */
+const withScratchMember = async (run, site, { programs, ...snapshot }, work) => {
+    const materials = makeMaterials(run);
+    const pair = await materials.scratchPair();
+    const open = (toolkit) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, toolkit, pair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
+    const { binDir } = site.layout;
+    if (programs === 'installed')
+        return open(installedToolkit(site));
+    if ('folder' in programs)
+        return open((0,scratch_member/* toolkitIn */.eN)(programs.folder));
+    const { machine, version } = programs;
+    const { path: archive, ...facts } = await materials.archiveFor(machine, version);
+    const release = { ...facts, archive, binDir, version, timeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(facts.size, scratch_MIN_UPLOAD_RATE) };
+    return (0,scratch_member/* withScratchRelease */.sI)(site, release, (folder) => open((0,scratch_member/* toolkitIn */.eN)(folder)));
+};
+/** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
+const installedToolkit = (site) => {
+    const toolkit = site.discovery?.toolkit ?? (0,scratch_member/* toolkitIn */.eN)(site.layout.binDir);
+    if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '')
+        return toolkit;
+    throw new src_failure/* Failure */.HR({
+        what: 'cannot open the snapshot in a temporary etcd',
+        where: (0,refusal/* describeHost */.Ys)(site),
+        why: typeof toolkit === 'string' ? toolkit : 'the etcd binary was not found',
+        next: 'set bin-dir to the directory with etcd, etcdctl and etcdutl',
+    });
+};
+
+;// CONCATENATED MODULE: ./src/apply/snapshot-source.ts
+
+
+
+/**
+ * Bundles a verified snapshot with functions that copy it to hosts and keep backups from deleting it.
+ * `holder` is the host that has the snapshot in `snapshot-dir`. Without a `holder`, protecting does nothing.
+ */
+const makeSnapshotSource = (snapshot, read, live, holder) => {
+    async function* readWithProgress() {
+        let bytes = 0;
+        for await (const chunk of read()) {
+            live.set(`copying the snapshot: ${(0,format/* formatByteProgress */.d9)((bytes += chunk.length), snapshot.size)}`);
+            yield chunk;
+        }
+    }
+    return {
+        snapshot,
+        deliver: (to) => (0,stored_snapshots/* deliverSnapshot */.Uu)(snapshot, to, readWithProgress).finally(() => live.clear()),
+        protect: async () => holder && (0,stored_snapshots/* protectSnapshot */.Yr)(holder, (0,cluster_places/* folderOf */.yS)(snapshot.path), snapshot.name),
+    };
+};
+
+// EXTERNAL MODULE: ./src/plan/restore/choose-snapshot.ts
+var choose_snapshot = __webpack_require__(134);
+// EXTERNAL MODULE: ./src/plan/data/old-data.ts
+var data_old_data = __webpack_require__(7886);
+;// CONCATENATED MODULE: ./src/run/restore/source-on-host.ts
+/** Finds the sources of a restore that are on a host, but not in `snapshot-dir`: old data, and any file. */
+
+
+
+
+
+
+
+
+/** Returns the session of the host that `MEMBER:/path` names, by its member or address. Throws Failure. */
+const namedHost = ({ inputs }, sessions, given) => {
+    const name = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs.desired).find(({ address }) => address === given)?.name ?? given;
+    const session = sessions.find(({ member }) => member === name);
+    if (session)
+        return session;
+    throw new src_failure/* Failure */.HR({
+        what: 'cannot choose a snapshot',
+        why: `restore-from names ${given}, which is not one of the hosts that were reached`,
+        next: `name one of ${sessions.map(({ member }) => member).join(', ')}`,
+    });
+};
+/**
+ * Finds data that was set aside by its name or path, and reads its database as a snapshot. Logs the copies on
+ * other hosts that it passes over. Throws Failure.
+ */
+const findInOldData = async (run, sessions, wanted) => {
+    const beside = wanted.folder.startsWith('/') ? [(0,old_data/* formerPath */.n2)(wanted.folder)] : [];
+    const { chosen, others } = (0,data_old_data/* chooseOldData */.J)((await findOldData(run, sessions, beside)).found, wanted);
+    const { name, member, clusterId, revision, time, size } = chosen;
+    for (const other of others)
+        run.ci.info(`${other.member}:${other.path} has revision ${other.revision}, and got no further`);
+    const holder = sessions.find((session) => session.member === member);
+    const path = (0,old_data/* databaseIn */.j6)(chosen.path);
+    const found = { name, member, path, clusterId, revision, time, isOldData: true };
+    return { holder, facts: await (0,stored_snapshots/* inspectSnapshot */.XA)(holder, { path, size }), found };
+};
+/**
+ * Finds a snapshot file by its absolute path on the hosts, and reads it. Throws Failure if several hosts have
+ * one and they differ, or if no host has it, which the run records as an invalid input.
+ */
+const findByPath = async ({ progress }, sessions, path) => {
+    const reads = sessions.map(async (holder) => {
+        const file = await (0,stored_snapshots/* findSnapshotOnHost */.Z0)(holder, path);
+        if (file === undefined)
+            return [];
+        const found = { name: (0,external_node_path_.basename)(path), member: holder.member, path: file.path };
+        return { holder, facts: await (0,stored_snapshots/* inspectSnapshot */.XA)(holder, file), found };
+    });
+    const copies = (await Promise.all(reads)).flat();
+    const [first] = copies;
+    if (first === undefined) {
+        progress.hasInvalidInput = true;
+        const why = `there is no such file on this machine, nor on ${sessions.map(({ member }) => member).join(', ')}`;
+        throw unusableSnapshotFailure(path, {
+            why,
+            next: 'check the path, and the step that should have written the file',
+        });
+    }
+    if (copies.every(({ facts }) => facts.sha256 === first.facts.sha256))
+        return first;
+    throw unusableSnapshotFailure(path, {
+        why: `${copies.length} hosts have a file there, and these differ`,
+        next: `choose one, as in restore-from: ${first.holder.member}:${path}`,
+    }).withFacts({
+        ...(0,src_failure/* listOfProblems */.wV)(copies.map(({ holder, facts }) => ({
+            where: holder.member,
+            what: `${facts.size} bytes, SHA-256 ${facts.sha256}`,
+        }))),
+    });
+};
+
+;// CONCATENATED MODULE: ./src/run/restore/source.ts
+/** Turns `restore-from` into one verified snapshot that can be copied to any host. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns the description of a snapshot file that was read. Throws Failure if the file is unusable, or
+ * differs from the SHA-256 that was recorded for it, if there is one.
+ */
+const requireIntactSnapshot = (found, facts, { allowUnhashed }) => {
+    const { name, member, path, release } = found;
+    const { sha256, size, digestMatches: hasHash } = facts;
+    const isReplaced = found.sha256 !== '' && found.sha256 !== sha256;
+    const problem = (0,snapshot_file/* snapshotFileProblem */.eV)(facts, allowUnhashed) ??
+        (isReplaced && { why: 'it is not the file that was saved under this name', next: snapshot_file/* ANOTHER_COPY */.YP });
+    if (problem)
+        throw unusableSnapshotFailure(path, problem).withFacts({ where: member || undefined });
+    const minor = (0,snapshot_file/* minorOfDatabase */.u$)(facts.pages);
+    return {
+        name,
+        member,
+        path,
+        sha256,
+        size,
+        hasHash,
+        minor,
+        release,
+        ...(0,choose_snapshot/* factsInName */.YD)(name),
+        ...((0,snapshot_file/* isBigEndianSnapshot */.Ui)(facts) && { isBigEndian: true }),
+    };
+};
+/** etcd reports a database with the other byte order as invalid, which would look like damage. */
+const requireSameByteOrder = (snapshot, { machines = [] }) => {
+    const why = machines
+        .map((machine) => (0,byte_order/* byteOrderMismatch */.h)(snapshot.isBigEndian === true, machine))
+        .find(Boolean);
+    const next = 'restore it on hosts with the architecture that it was taken on';
+    if (why)
+        throw unusableSnapshotFailure(snapshot.path, { why, next });
+};
+const sourceOnRunner = async (run, asked, given) => {
+    const path = await findSnapshotFile(given);
+    const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal };
+    const { name, facts, read } = await openSnapshotFile(file);
+    const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, asked);
+    return makeSnapshotSource(snapshot, read, run.live);
+};
+const peerUrlsInSnapshot = ({ pages }) => (0,database/* knownMembers */.ZR)(pages, '').rows.flatMap(({ peerUrls }) => peerUrls);
+/**
+ * Chooses the wanted snapshot in `snapshot-dir` on all hosts, verifies it, and returns it as the source of a
+ * restore. Throws Failure. The operation `restore` also refuses a snapshot that may be of the wrong cluster,
+ * unless `restore-from` names it.
+ */
+const sourceInSnapshotDir = async (run, asked, sessions, wanted, { clusterId, destroyedId, own }) => {
+    const files = (await Promise.all(sessions.map((session) => (0,backup_snapshots/* storedSnapshotsOn */.Cv)(session, wanted.dir)))).flat();
+    const holderOf = (file) => sessions.find(({ member }) => member === file.member);
+    const stored = (0,choose_snapshot/* chooseSnapshot */.Ip)(files, wanted);
+    const holder = holderOf(stored);
+    const facts = await (0,stored_snapshots/* inspectSnapshot */.XA)(holder, stored);
+    if (own && wanted.from.kind !== 'name') {
+        if (![clusterId, destroyedId].includes(stored.clusterId))
+            (0,choose_snapshot/* refuseSnapshotOfNeighbour */.j8)(stored, peerUrlsInSnapshot(facts), own);
+        // The hosts remember a destroy also after another cluster has run there, and lost its data.
+        for (const later of wanted.clusterId === ''
+            ? (0,choose_snapshot/* newestSnapshotsOfLaterClusters */.kI)(files, stored.clusterId)
+            : [])
+            (0,choose_snapshot/* refuseSnapshotOfSuccessor */.M)(later, peerUrlsInSnapshot(await (0,stored_snapshots/* inspectSnapshot */.XA)(holderOf(later), later)), own);
+    }
+    const snapshot = requireIntactSnapshot(stored, facts, asked);
+    return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.live, holder);
+};
+/**
+ * Finds and verifies data that was set aside, or a snapshot file at a path on a host, and returns it as the
+ * source of a restore. If `member` is given, only that member's host is inspected. Throws Failure.
+ */
+const sourceAtHostPath = async (run, asked, sessions, { path, member }) => {
+    const only = member === undefined ? undefined : namedHost(run, sessions, member);
+    const folder = (0,old_data/* setAsideFolderIn */.G7)(path);
+    const { holder, facts, found } = await (folder === ''
+        ? findByPath(run, only ? [only] : sessions, path)
+        : findInOldData(run, sessions, { folder, member: only?.member }));
+    // Old data never had a digest, and never left its disk. Its member would have started from this very file.
+    const allowUnhashed = asked.allowUnhashed || folder !== '';
+    const snapshot = {
+        ...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
+        ...found,
+    };
+    const isPruned = (0,cluster_places/* folderOf */.yS)(snapshot.path) === run.inputs.desired.snapshot.dir;
+    const read = () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot);
+    return makeSnapshotSource(snapshot, read, run.live, isPruned ? holder : undefined);
+};
+/**
+ * Runs `open` in a log group of its own, then logs the snapshot that it returns and keeps it for the report.
+ * A Failure gets `state` as the state of the hosts.
+ */
+const openAndLogSnapshotSource = (run, state, open) => run.part('Check the snapshot', async () => {
+    const source = await open().catch((error) => {
+        throw (0,apply_context/* withState */.Q2)(error, state);
+    });
+    const { snapshot } = source;
+    run.progress.restored = { snapshot };
+    for (const line of (0,report_snapshots/* describeChosenSnapshot */.oQ)(snapshot, run.startedAt.toISOString()))
+        run.ci.info(line);
+    return source;
+});
+const warnAboutChosenSnapshot = ({ ci }, { from }, snapshot, clusterId) => {
+    const { name } = snapshot;
+    if (from.kind === 'time')
+        ci.notice(`${name} was taken ${(0,format/* formatAge */.nV)((0,snapshots/* ageAt */.h_)(snapshot, from.time))} before ${from.time}`);
+    if (snapshot.isOldData)
+        ci.warning(`${name} is not a snapshot: it has no checksum, and if etcd was killed, it may lack the last writes`);
+    else if (!snapshot.hasHash)
+        ci.warning(`${name} has no checksum, so damage in it could go unnoticed`);
+    if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
+        ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`);
+};
+/**
+ * Warns if `restore-from` is `latest` or a time and some hosts cannot be read. A snapshot stays on one host,
+ * so a newer one may be there.
+ */
+const warnOfUnreadHosts = (run, { from, gone }, sessions) => {
+    const names = run.inputs.desired.members.map(({ name }) => name);
+    const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...gone];
+    if (['latest', 'time'].includes(from.kind) && unread.length > 0)
+        run.ci.warning(`newer snapshots may be on hosts that cannot be read: ${unread.join(', ')}`);
+};
+/**
+ * Returns the function that chooses and verifies the snapshot in `restore-from` once the hosts are known. A
+ * file on the runner is verified at once, so call this before any connection. Throws Failure.
+ */
+const prepareSource = async (run) => {
+    const { restore: asked, health, snapshot: policy } = run.inputs.desired;
+    if (asked === undefined)
+        throw new Error('only a restore has a source');
+    const { from } = asked;
+    // After a restore the hosts have another cluster, whereas the inputs still name the old one.
+    const clusterMeant = ({ clusterId }) => asked.confirm || health.expectClusterId || clusterId;
+    if (from.kind === 'file') {
+        const state = 'no host was contacted and nothing was changed';
+        const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, asked, from.path));
+        return (_, context) => {
+            requireSameByteOrder(source.snapshot, context);
+            warnAboutChosenSnapshot(run, asked, source.snapshot, clusterMeant(context));
+            return Promise.resolve(source);
+        };
+    }
+    return (sessions, context) => openAndLogSnapshotSource(run, 'nothing was changed on any host', async () => {
+        const { placed = run, pinned, destroyedId } = context;
+        const clusterId = clusterMeant(context);
+        const open = () => {
+            if (from.kind === 'path')
+                return sourceAtHostPath(placed, asked, sessions, pinned ?? from);
+            if (from.kind === 'name' && (0,old_data/* setAsideFolderIn */.G7)(from.name) !== '')
+                return sourceAtHostPath(placed, asked, sessions, pinned ?? { path: from.name });
+            const wanted = pinned ? { kind: 'name', name: pinned.name } : from;
+            return sourceInSnapshotDir(run, asked, sessions, { from: wanted, clusterId, destroyedId, dir: policy.dir }, context);
+        };
+        if (!pinned)
+            warnOfUnreadHosts(placed, asked, sessions);
+        const source = await open();
+        if (pinned && pinned.sha256 !== source.snapshot.sha256) {
+            const why = 'it has changed since an earlier run of this restore used it';
+            throw unusableSnapshotFailure(source.snapshot.path, { why, next: snapshot_file/* ANOTHER_COPY */.YP });
+        }
+        requireSameByteOrder(source.snapshot, context);
+        warnAboutChosenSnapshot(run, asked, source.snapshot, pinned ? '' : clusterId);
+        return source;
+    });
+};
+
+;// CONCATENATED MODULE: ./src/run/restore/keys.ts
+/** `restore-keys` and `plan-restore-keys`. The cluster keeps running. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Shows the keys of a snapshot that would be written into the running cluster and, unless this is a plan,
+ * writes them. Throws Failure.
+ */
+const restoreKeys = async (asked) => {
+    const choose = await prepareSource(asked);
+    return (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites, cleanupSites) => {
+        const { desired } = run.inputs;
+        const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
+        const observed = await (0,observation/* observeHosts */.Aq)((0,run_run/* runFor */.PJ)(run, { ...desired, members }), sites);
+        const refusal = refusalOfWrites(desired, observed);
+        if (refusal)
+            await showPlan(run, observed, refusal);
+        const source = await choose(sites, {
+            placed: run,
+            clusterId: observed.cluster?.clusterId ?? '',
+            machines: observed.hosts.map(({ machine }) => machine),
+        });
+        const observe = { run, sites, cleanupSites, observed };
+        const place = chooseHostForKeyRestore(observe, source.snapshot);
+        await withOpenSnapshot(observe, place, source, (scratch) => planAndWriteKeys(observe, place, source.snapshot, scratch)).catch((error) => {
+            throw run.progress.plan === undefined ? (0,apply_context/* withState */.Q2)(error, (0,blocked/* describeStateBeforeStep */.OE)()) : error;
+        });
+    });
+};
+/**
+ * Chooses the member that gets the writes of `restore-keys`, and whose host opens the snapshot. Prefers a
+ * host that can query the cluster, and among those the one with the snapshot. Ignores who leads, so that an
+ * election does not change the plan's digest.
+ */
+const chooseHostForKeyRestore = ({ run, sites, observed }, snapshot) => {
+    const places = writableMembers(run.inputs.desired, observed).map((member) => ({
+        member,
+        site: sites.find((site) => site.member === member.name),
+    }));
+    const equipped = places.filter(({ site }) => (0,as_member/* canQuery */.Nt)(site));
+    return equipped.find(({ member }) => member.name === snapshot.member) ?? equipped[0] ?? places[0];
+};
+/**
+ * Runs `work` with a temporary etcd that has the snapshot's data on the chosen host. First copies the file to
+ * a temporary directory there if it is elsewhere, or is data that was set aside.
+ */
+const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
+    const { snapshot } = source;
+    const programs = programsToOpen(run.inputs.desired, observed, site.member, snapshot);
+    const open = (path) => {
+        run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`);
+        return withScratchMember(run, site, { path, programs, skipHash: !snapshot.hasHash }, work);
+    };
+    // The user of etcd controls the path to old data, so that is copied first.
+    if (snapshot.member === site.member && !snapshot.isOldData)
+        return open(snapshot.path);
+    return (0,scratch_member/* withScratchFolder */.pk)(site, async (folder) => {
+        const path = `${folder}/snapshot.db`;
+        await run.part('Send the snapshot', () => source.deliver([{ session: site, path }]));
+        return open(path);
+    });
+};
+/**
+ * Compares the snapshot's keys with the cluster's under the prefixes in `restore-keys`. If a line of that
+ * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns questions for the
+ * user.
+ */
+const compareRequestedKeys = async (stores, asked) => {
+    const { keys, unclear = [] } = asked;
+    const candidates = (0,keys_prefixes/* prefixesInQuestion */.o)(unclear);
+    const totals = await countKeysIn(stores.snapshot, candidates.map(keys_keys/* prefixRange */.EE));
+    const withKeys = new Set(candidates.filter((_, at) => totals[at] > 0));
+    const { prefixes, questions } = (0,keys_prefixes/* settlePrefixes */.u)(keys, unclear, (prefix) => withKeys.has(prefix));
+    const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), asked);
+    return { questions, surveys };
+};
+/**
+ * Compares the keys of an open snapshot with the cluster's, shows the plan and, unless only that was asked
+ * for, writes them. Ends with the final checks if every member serves. Throws Failure.
+ */
+const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, { contents, keys }) => {
+    const { desired } = run.inputs;
+    const { observed } = hosts;
+    run.ci.info(`${snapshot.name}: ${(0,keys_keys/* describeSnapshotContents */.s0)(contents)}`);
+    const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) };
+    const { questions, surveys } = await run.part('Compare the keys', () => compareRequestedKeys(stores, desired.restore));
+    const differences = surveys.map(({ prefix, added, missing, different }) => ({
+        prefix,
+        onlyInCluster: added,
+        onlyInSnapshot: missing.count,
+        changed: different.count,
+    }));
+    const onWritten = (keysWritten) => {
+        run.progress.restored = { snapshot, revision: contents.revision, differences, keysWritten };
+    };
+    onWritten(0);
+    const surveyed = { member: member.name, snapshot, contents, questions, surveys };
+    const plan = await showPlan(run, observed, planRestoreKeys(desired, observed, surveyed));
+    if (desired.mode === 'plan')
+        return;
+    const { verify, close } = (0,final_checks/* finalChecks */.e)(run, { ...hosts, plan });
+    const context = createApplyContext(run, plan, {
+        ...hosts,
+        undone: [],
+        untouched: (0,blocked/* describeStateBeforeStep */.OE)(),
+    });
+    await carryOut('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten });
+    if (doAllMembersServe(desired, observed))
+        await close();
+};
+
+// EXTERNAL MODULE: ./src/cluster/data/history.ts
+var data_history = __webpack_require__(1907);
+// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
+var other_etcds_neighbours = __webpack_require__(54374);
+// EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
+var common_name = __webpack_require__(77251);
+// EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
+var networks = __webpack_require__(91455);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
+var release_and_token = __webpack_require__(18860);
+// EXTERNAL MODULE: ./src/cluster/auth/access.ts
+var access = __webpack_require__(90863);
+// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
+var authentication = __webpack_require__(16905);
+;// CONCATENATED MODULE: ./src/plan/restore/access.ts
+/** What a whole restore does to etcd's authentication. */
+
+
+
+
+
+
+
+const accountChanges = (noun, now, then) => {
+    if (now === undefined || then === undefined)
+        return [`the ${noun} could not be compared`];
+    const clause = (fate, names) => (0,plan_findings/* when */.z)(names.length > 0, `${noun} that ${fate}: ${(0,keys_keys/* listSample */.no)(names.reduce(keys_keys/* sampleWithKey */.gY, keys_keys/* NO_KEYS */.vu))}`);
+    const [before, after] = [[...now.keys()], [...then.keys()]];
+    return [
+        ...clause('come back', after.filter((name) => !now.has(name))),
+        ...clause('go', before.filter((name) => !then.has(name))),
+        ...clause('change', before.filter((name) => then.has(name) && then.get(name) !== now.get(name))),
+    ];
+};
+const SWITCHED_OFF = 'the restore disables authentication, because it is off in the snapshot: every certificate of the CA can then read and write all keys; ' +
+    'restore a later snapshot, or deploy with authentication set to true at once';
+const STAYS_ON = 'authentication is on in the snapshot: users, passwords and roles will be those of that time';
+/**
+ * Returns warnings on how a restore changes etcd's authentication, users and roles. `old` has the
+ * authentication of each old database that could be read.
+ */
+const accessWarnings = (old, snapshot) => {
+    const now = old.find(({ isOn }) => isOn) ?? old[0];
+    const names = (0,keys_keys/* listSample */.no)([...(snapshot.users?.keys() ?? [])].reduce(keys_keys/* sampleWithKey */.gY, keys_keys/* NO_KEYS */.vu));
+    const users = (0,plan_findings/* when */.z)(names !== '', `the snapshot brings these users, with their passwords and permissions of that time: ${names}`);
+    if (!snapshot.isOn && !now?.isOn)
+        return users;
+    const changes = now && [
+        ...accountChanges('users', now.users, snapshot.users),
+        ...accountChanges('roles', now.roles, snapshot.roles),
+    ];
+    return [
+        snapshot.isOn ? STAYS_ON : SWITCHED_OFF,
+        ...(0,plan_findings/* when */.z)(now?.isOn === false, 'the restore enables authentication: clients without a user are locked out'),
+        ...(changes?.length ? [changes.join('; ')] : []),
+        ...users,
+    ];
+};
+/** Checks whether the members' certificates could name one of the snapshot's users. */
+const mayKnowCertificate = ({ desired, observed }, users) => desired.members.some((member) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || (host.adopted && (0,authentication/* ignoresCertificateNames */.py)(host)))
+        return false;
+    // In the action's own layout, the restore replaces a certificate that has another subject.
+    const kept = host.adopted ? [host.files.serverCertificate, host.files.peerCertificate] : [];
+    const names = [
+        ...kept.map((file) => (0,access/* commonNameOf */.K)(file?.text ?? '')),
+        ...desired.certificates.subject.flatMap(([type, value]) => (0,plan_findings/* when */.z)(type === 'CN', value)),
+    ];
+    return names.some((name) => users?.has(Buffer.from(name).toString('latin1')) ?? true);
+});
+/**
+ * Reports a snapshot whose authentication would refuse the action, so that the restore could not check its
+ * result. `refusal` is what a temporary etcd with the snapshot has said to `etcd-user`.
+ */
+const lockedOutFindings = (situation, { isOn, users }, refusal) => {
+    const { etcdUser } = situation.desired;
+    const isOurs = situation.observed.hosts.every(({ adopted }) => !adopted);
+    const isRefused = etcdUser === undefined ? !mayKnowCertificate(situation, users) : refusal !== undefined;
+    const why = refusal
+        ? `rejects the user ${etcdUser}: ${refusal.said}`
+        : 'has no user for the certificates of the members';
+    return (0,plan_findings/* when */.z)(isOn && isRefused, {
+        kind: 'authentication',
+        about: plan/* ABOUT_CLUSTER */.Dw,
+        problem: `authentication is on in the snapshot, and ${why}; the restored cluster could not be checked`,
+        next: `set etcd-user and etcd-password to a user with the role root, with the password that it had when the snapshot was taken${isOurs ? '; or omit both, and set certificate-subject: CN=root' : ''}`,
+    });
+};
+
+;// CONCATENATED MODULE: ./src/plan/restore/clients.ts
+
+
+
+const listLeasedPrefixes = ({ leased }) => leased.map(({ prefix, keys }) => `${prefix} (${(0,src_text/* count */.U9)(keys, 'key')})`).join(', ');
+const leaseEffect = (clients, leases) => leases === 'revoke'
+    ? `all leases are revoked, which deletes their keys, so clients must take locks and register again: ${listLeasedPrefixes(clients)}`
+    : `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeasedPrefixes(clients)}`;
+const MAX_SHOWN_SCOPES = 10;
+/**
+ * Returns what a restore does to Patroni, with advice on keeping the primary. A pause protects the primary,
+ * but ends when the restore replaces the key `config`. Without a leader key all nodes race, and a replica
+ * holds back only if it remembers and reaches the primary (patroni/ha.py, is_healthiest_node). Unless etcd
+ * serves (`isServing`), Patroni cannot be paused, and its nodes must compare their logs.
+ */
+const patroniEffect = ({ patroni }, isServing) => {
+    const scopes = (0,keys_keys/* listSample */.no)({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) });
+    const advice = isServing
+        ? 'To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. ' +
+            'Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused'
+        : 'It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data';
+    return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/backup.md#patroni`;
+};
+const clientEffects = (clients, { leases }, isServing) => {
+    const { leased, patroni, hasKubernetes, hasApisix, hasOthers, unread } = clients;
+    const isAnyKnown = patroni.length > 0 || hasKubernetes || hasApisix;
+    return [
+        ...(0,plan_findings/* when */.z)(leased.length > 0, leaseEffect(clients, leases)),
+        ...(0,plan_findings/* when */.z)(patroni.length > 0, patroniEffect(clients, isServing)),
+        ...(0,plan_findings/* when */.z)(hasKubernetes, 'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes'),
+        // It does so when its watch is compacted (apisix/core/config_etcd.lua).
+        ...(0,plan_findings/* when */.z)(hasApisix, 'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time'),
+        ...(0,plan_findings/* when */.z)(hasOthers || unread !== undefined, `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`),
+    ];
+};
+const leaseWarnings = (clients, { leases }) => [
+    ...(0,plan_findings/* when */.z)(clients.unread !== undefined, `the plan may not name all clients, locks and leader keys of the snapshot: ${clients.unread}`),
+    ...(0,plan_findings/* when */.z)(leases === undefined && clients.leased.length > 0, `keys with a lease, such as old locks and leader keys, become valid again: ${listLeasedPrefixes(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`),
+];
+
+// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
+var peer_names = __webpack_require__(729);
+;// CONCATENATED MODULE: ./src/plan/restore/peer-names.ts
+
+
+
+
+/**
+ * Returns the hosts with units whose peer port admits the names that the restored members will have. Nothing
+ * else in a unit changes, because a restore often lacks the `etcd-args` that it was written with.
+ */
+const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
+    if (layouts)
+        return hosts;
+    const names = hosts.map(({ host, differences }) => differences.some(({ aspect }) => aspect === 'certificate')
+        ? (0,peer_names/* commonNameIn */.cp)(certificates.subject)
+        : ((0,common_name/* peerNameOn */.t9)(host) ?? ''));
+    const flag = (value) => (0,parse_unit/* quoteArgument */.on)(`--${peer_names/* ALLOWED_CN */.Dz}=${value}`);
+    return hosts.map((restored) => {
+        const { member, unit, differences } = restored;
+        const allowed = (0,read_unit/* settingsIn */.RV)(unit).value(peer_names/* ALLOWED_CN */.Dz);
+        if (names.every((name) => (0,peer_names/* admitsName */.i4)(allowed, name)))
+            return restored;
+        const detail = `its unit differs: --${peer_names/* ALLOWED_CN */.Dz}: ${allowed} -> ${(0,peer_names/* allowing */.SL)(names)}`;
+        return {
+            ...restored,
+            unit: unit.replace(flag(allowed), () => flag((0,peer_names/* allowing */.SL)(names))),
+            differences: [...differences, { member: member.name, aspect: 'unit', removedBy: 'start', detail }],
+        };
+    });
+};
+
+;// CONCATENATED MODULE: ./src/plan/restore/restore.ts
+/** Plans a restore from its start. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const refusalOfRestore = (findings) => (0,blocked/* blockedIfAny */.mV)('the snapshot cannot be restored now', findings);
+/**
+ * Returns `situation` with `desired` set to the restored cluster's release and token, and the flags that its
+ * members keep. A `cluster-token` that is set wins over `token`.
+ */
+const withRestoreTarget = (situation, { version, token }) => {
+    const [{ observed }, desired] = [situation, (0,networks/* withSourcesKept */.Xh)(situation.desired, situation.observed)];
+    const kept = (0,release_and_token/* withKeptFlags */.q6)((0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token), desired, observed);
+    return { ...situation, desired: { ...kept, release: { ...desired.release, version } } };
+};
+const planRestoredHosts = (situation, now) => withNamesAdmitted(situation.desired, situation.desired.members.map((member) => planRestoredHost(situation, member, now)));
+/**
+ * Reports the obstacles to a restore that are known before the snapshot is sent anywhere. The first argument
+ * comes from `withRestoreTarget`.
+ */
+const preflightFindings = (situation, snapshot, now) => {
+    const { desired, observed } = situation;
+    const risks = (0,release_and_token/* blockNewRisks */.G6)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
+    return [
+        ...releaseFindings(desired.release.version, snapshot, observed.hosts.some(({ adopted }) => adopted)),
+        ...(0,release_and_token/* unknownFlagFindings */.z$)(desired, desired.release.version),
+        ...(desired.layouts
+            ? []
+            : [...(0,common_name/* peerNameFindings */.W8)(desired, observed), ...(0,common_name/* nameListFindings */.WK)(desired, desired)]),
+        ...(risks.kind === 'blocked' && !(0,old_cluster/* begunRestore */.y0)(situation) ? risks.findings : []),
+        ...((0,old_cluster/* begunRestore */.y0)(situation) ? [] : (0,v2_keys/* v2RestoreFindings */.Le)(desired, observed)),
+        ...(0,networks/* networkFindings */.n)(desired, { ...observed, links: [] }),
+        ...restoreHostFindings(situation, snapshot, now),
+        ...certificateFindings(desired, planRestoredHosts(situation, now)),
+    ];
+};
+/** Plans a restore that has passed `preflightFindings`. What `proven` shows may still block it. */
+const planRestore = (situation, proven, now) => {
+    const { desired } = situation;
+    const { snapshot, contents } = proven;
+    const hosts = planRestoredHosts(situation, now);
+    const refusal = refusalOfRestore([
+        ...(0,old_cluster/* outsiderFindings */.Sc)(situation, proven.outsiders),
+        ...snapshotQuotaFindings(hosts, contents),
+        ...emptySnapshotFindings(situation, proven),
+        ...lockedOutFindings(situation, contents.access, proven.loginRefusal),
+    ]);
+    if (refusal)
+        return refusal;
+    const everyone = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }) => name);
+    const isUnprepared = ({ member, host, differences }) => !(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && differences.length + (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0;
+    const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
+    const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
+    const effects = clientEffects(proven.clients, situation.asked, isServing);
+    return {
+        ...readyRestorePlan(situation, hosts, {
+            sha256: snapshot.sha256,
+            revokesLeases: situation.asked.leases === 'revoke',
+            unprepared: hosts.filter(isUnprepared).map(({ member }) => member.name),
+            building: desired.members.map(({ name }) => name),
+            stopping: everyone,
+            closed: everyone,
+            opening: everyone,
+        }),
+        summary: `restore ${snapshot.name} to ${(0,cluster_desired/* describeCluster */.K$)(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
+        ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+        ...(effects.length > 0 && { clientEffects: effects }),
+        notes: [...lossNotes(situation, proven, now), ...inputNotes(situation, hosts)],
+        warnings: restoreWarnings(situation, proven),
+    };
+};
+/**
+ * Returns the stages and units of a restore as a ready plan without a summary. If members are missing
+ * (`isWhole` is false), the restored cluster gets no health check and no backup.
+ */
+const readyRestorePlan = ({ desired, observed }, firstStarts, restore, isWhole = true) => {
+    const backsUp = isWhole && restore.opening.length > 0 && desired.snapshot.when !== 'never';
+    const snapshotOn = backsUp
+        ? { member: desired.members[0].name, reason: 'the first backup of the restored cluster' }
+        : undefined;
+    return {
+        kind: 'ready',
+        stages: (0,planners/* stagesFor */.vP)({
+            ...planned_work/* NO_WORK */.I,
+            desired,
+            observed,
+            firstStarts,
+            restore,
+            snapshotOn,
+            skipsVerdict: !isWhole,
+        }),
+        units: firstStarts.map(({ member, unit }) => ({ member: member.name, settled: unit })),
+    };
+};
+/** A snapshot with the alarm NOSPACE is not checked, because its size is known only after compaction. */
+const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
+    .filter(({ quota }) => sizeInUseBytes >= quota && !alarms.includes('NOSPACE'))
+    .map(({ member, quota }) => ({
+    kind: 'snapshot-above-quota',
+    about: (0,plan/* aboutMembers */.zp)(member.name),
+    problem: `has a quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}, and the snapshot holds ${(0,cluster_sizes/* inMebibytes */.Ko)(sizeInUseBytes)}`,
+    next: 'raise --quota-backend-bytes',
+}));
+/** Returns a clause if a snapshot without keys would replace a cluster that has keys, or may have. */
+const describeLossToEmptySnapshot = (situation, { snapshot, contents, goneKeys }) => contents.keys > 0 || goneKeys === 0 || (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0
+    ? undefined
+    : `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${(0,src_text/* count */.U9)(goneKeys, 'key')}` : 'all that it has'}`;
+/**
+ * Reports a snapshot without keys that `latest` or a time has chosen, if the cluster has keys or may have. A
+ * backup may have run after the keys were deleted, so only a named snapshot may empty a cluster.
+ */
+const emptySnapshotFindings = (situation, proven) => {
+    const problem = ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, proven);
+    const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty';
+    return problem ? [{ kind: 'snapshot-empty', about: (0,plan/* aboutInput */.qj)('restore-from'), problem, next }] : [];
+};
+const lossNotes = (situation, { snapshot, contents: { revision, keys }, loss }, now) => {
+    const minutes = Math.max(0, Math.round((now.getTime() - Date.parse(snapshot.time)) / 60_000));
+    const lost = (0,restore_record/* lostRevisions */.LY)({
+        snapshot,
+        revision,
+        oldClusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
+        oldRevision: (0,old_cluster/* oldRevision */.hz)(situation, snapshot),
+    });
+    const age = snapshot.time && `, and was taken ${(0,src_text/* count */.U9)(minutes, 'minute')} ago`;
+    return [
+        `the snapshot has ${(0,src_text/* count */.U9)(keys, 'key')} at revision ${revision}${age}`,
+        ...(0,plan_findings/* when */.z)((0,old_cluster/* hostsWithMember */.kq)(situation).length > 0, `all later writes are lost${lost === undefined ? '' : ` (${(0,src_text/* count */.U9)(Number(lost), 'revision')} so far)`}, and keys that were deleted since come back`),
+        ...loss,
+    ];
+};
+const inputNotes = (situation, hosts) => {
+    const id = (0,old_cluster/* oldClusterId */.Rk)(situation);
+    const destroyed = (0,data_history/* firstDestroyedMember */.O)(situation.observed.hosts);
+    return [
+        ...(0,plan_findings/* when */.z)(Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined), `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`),
+        ...(0,plan_findings/* when */.z)((0,old_cluster/* begunRestore */.y0)(situation) !== undefined, 'an earlier restore was interrupted before it was committed: this one takes its place'),
+        ...(0,plan_findings/* when */.z)(id !== '' && situation.asked.confirm === '', `the restore needs confirm: ${id}`),
+        ...(0,plan_findings/* when */.z)(hosts.some(({ unit, host }) => unit === host.service.unit?.text), 'existing members keep their settings: only a deploy changes those'),
+        ...(0,plan_findings/* when */.z)(hosts.some(({ hasOtherCa }) => hasOtherCa), 'the members keep their CA, which is not ca-cert: only a deploy changes it'),
+        'the cluster gets a new ID from a random token: update expect-cluster-id wherever it is set',
+    ];
+};
+const restoreWarnings = (situation, proven) => {
+    const { snapshot, contents } = proven;
+    const { members, release } = situation.desired;
+    const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)));
+    const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData);
+    return [
+        ...[describeLossToEmptySnapshot(situation, proven) ?? []].flat(),
+        ...(0,v2_keys/* v2RestoreWarnings */._m)(situation.observed),
+        ...(0,plan_findings/* when */.z)(isClone, 'the snapshot comes from other hosts: this cluster will hold all their secrets, and applications that use it act on the same real systems; give a clone its own CA'),
+        ...accessWarnings(situation.traces.flatMap(({ access }) => access ?? []), contents.access),
+        ...leaseWarnings(proven.clients, situation.asked),
+        ...(0,plan_findings/* when */.z)(!isClone && contents.members.some(({ peerUrls }) => peerUrls.length > 1), 'each restored member is listed with one peer URL, at its address in hosts: add the others with etcdctl member update'),
+        ...(0,plan_findings/* when */.z)(contents.alarms.includes('NOSPACE'), 'the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed'),
+        ...(0,plan_findings/* when */.z)(contents.alarms.includes('CORRUPT'), 'the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong'),
+        ...(0,plan_findings/* when */.z)((0,cluster_version/* isDowngrade */.qk)([snapshot.release], release.version), `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`),
+        ...(0,plan_findings/* when */.z)(!isClone && (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0 && (0,old_cluster/* oldRevision */.hz)(situation) === '', 'no old data shows the last revision: it is raised by a billion or more, but restart all clients if they may have seen a higher one'),
+        ...unlinked.map(({ member }) => `${member} runs on deleted files: its data is lost when it stops, and cannot be recovered`),
+    ];
+};
+/** Returns the record that all hosts keep of a new restore, still without the digest of its plan. */
+const newRestoreRecord = (situation, { snapshot, contents }, token) => {
+    const { members, release } = situation.desired;
+    return {
+        token,
+        clusterId: (0,storage_data/* computeClusterId */.rt)(members.map(({ peerUrl }) => (0,storage_data/* bootstrapMemberId */.up)([peerUrl], token))),
+        oldClusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
+        confirm: situation.asked.confirm,
+        expectClusterId: situation.desired.health.expectClusterId,
+        from: situation.from,
+        snapshot,
+        digest: '',
+        version: release.version,
+        members: Object.fromEntries(members.map(({ name, peerUrl }) => [name, peerUrl])),
+        ...(situation.asked.leases === 'revoke' && { revokesLeases: true }),
+        revision: contents.revision,
+        oldRevision: (0,old_cluster/* oldRevision */.hz)(situation, snapshot),
+    };
+};
+/**
+ * Returns what is needed to undo a restore on a host: the suffix under which its old data is set aside, and
+ * whether etcd ran. After an interrupted restore, both come from the host's record of that restore.
+ */
+const stateBeforeRestore = (situation, name, { token, now }) => {
+    const record = (0,old_cluster/* restoreRecordOn */.xE)(situation, name);
+    if (record && ((0,restore_record/* isRestoreUnfinished */.sz)(record) || record.token === token))
+        return { suffix: record.suffix, wasRunning: record.wasRunning };
+    const { dataOf, service } = (0,state_hosts/* hostOf */.w)(situation.observed, { name });
+    return {
+        suffix: `removed-${dataOf?.memberId ?? 'unknown'}-${(0,format/* fileTimestamp */.NQ)(now)}`,
+        wasRunning: ['active', 'activating'].includes(service.activeState),
+    };
+};
+
+;// CONCATENATED MODULE: ./src/plan/restore/resume.ts
+/** Resumes a restore that was interrupted after its commit. */
+
+
+
+
+
+
+
+/** Plans the rest of a committed restore: empty if it is done, blocked if inputs or hosts do not fit. */
+const planRestOfRestore = (situation, record, now) => {
+    const refusal = refusalOfRestore((0,old_cluster/* continuedIdentityFindings */.s5)(situation, record));
+    if (refusal)
+        return refusal;
+    const { desired } = situation;
+    const { clusterId, snapshot } = record;
+    const own = situation.traces.filter((trace) => trace.record?.token === record.token);
+    const closed = own.filter((trace) => (0,restore_record/* isRestoreUnfinished */.sz)(trace.record)).map(({ member }) => member);
+    const isDone = closed.length === 0 && own.some((trace) => trace.record?.phase === 'done');
+    const hosts = planRestoredHosts(situation, now).filter(({ member }) => closed.includes(member.name));
+    const findings = isDone
+        ? []
+        : [
+            ...otherInputFindings(situation, record, closed),
+            ...certificateFindings(desired, hosts),
+            ...hosts.flatMap((one) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member.name), keptUnitFindings(situation, one))),
+        ];
+    if (findings.length > 0)
+        return (0,blocked/* blocked */.Z5)('an earlier restore must be finished first', { findings });
+    const opening = isDone ? [] : own.map(({ member }) => member);
+    const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name));
+    const restore = { sha256: snapshot.sha256, unprepared: [], building: [], stopping: [], closed, opening };
+    return {
+        ...readyRestorePlan(situation, hosts, restore, missing.length === 0),
+        clusterId,
+        summary: isDone
+            ? `cluster ${clusterId} was already restored from ${snapshot.name}`
+            : `finish the restore of ${snapshot.name} as cluster ${clusterId}`,
+        ...(!isDone && record.oldClusterId !== '' && { needsConfirm: record.oldClusterId }),
+        warnings: [
+            ...(0,plan_findings/* when */.z)(isDone, `nothing is restored, because a restore with these inputs has just ended: to restore again, which loses all writes since then, set confirm: ${clusterId}`),
+            ...missing.map((name) => `${name} is not started, because its host is not listed or has lost its disk: replace it with deploy`),
+        ],
+    };
+};
+/** Reports inputs that differ from those of the committed restore, and hosts that have gone on without it. */
+const otherInputFindings = (situation, record, closed) => {
+    const otherInput = (input, problem) => ({
+        kind: 'restore-has-other-inputs',
+        about: (0,plan/* aboutInput */.qj)(input),
+        problem,
+        next: 'run it again with its own inputs; another restore can follow',
+    });
+    const urlOf = (name) => situation.desired.members.find((member) => member.name === name)?.peerUrl;
+    const recorded = Object.entries(record.members).map(([name, url]) => `${name} at ${url}`);
+    const hasOtherHosts = closed.some((name) => urlOf(name) !== record.members[name]) ||
+        (0,old_cluster/* hostsWithMember */.kq)(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId);
+    const leases = record.revokesLeases ? 'revoke' : 'keep';
+    const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`;
+    return [
+        ...(0,plan_findings/* when */.z)(!(0,old_cluster/* asksForSameRestore */.y1)(situation, record), otherInput('restore-from', `the earlier restore is of ${record.snapshot.name}${confirm}`)),
+        ...(0,plan_findings/* when */.z)((situation.asked.leases ?? leases) !== leases, otherInput('restore-leases', `the earlier restore has built its data with ${leases}`)),
+        ...(0,plan_findings/* when */.z)(hasOtherHosts, otherInput('hosts', `the earlier restore has the members ${recorded.join(', ')}`)),
+    ];
+};
+
+// EXTERNAL MODULE: ./src/plan/stages/restore.ts
+var stages_restore = __webpack_require__(27909);
+// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
+var digest = __webpack_require__(29453);
+// EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
+var client_files = __webpack_require__(85904);
+;// CONCATENATED MODULE: ./src/cluster/keys/clients.ts
+/** The clients of a cluster, as the names of their keys show them. */
+
+/** The API server notes its compactions outside its prefix. */
+const clients_KUBERNETES = /^\/registry\/|^compact_rev_key$/;
+const APISIX = /^\/apisix\//;
+const OURS = /^etcd-deploy\//;
+/** The keys of Patroni below NAMESPACE/SCOPE (patroni/dcs/__init__.py, AbstractDCS). */
+const PATRONI = /^(.{1,200}?)\/(?:(initialize|config|leader|failover|history|status|sync|failsafe|optime\/leader)|members\/[^/]+)$/s;
+const MAX_FOLDERS = 10_000;
+/**
+ * Returns a collector that tells from key names which programs use a cluster (Kubernetes, APISIX, Patroni,
+ * others), and counts leased keys by prefix. Keys may be added in any order, and twice unless marked as
+ * leased. Its memory is bounded.
+ */
+const clientCounter = () => {
+    const found = { hasKubernetes: false, hasApisix: false, hasOthers: false };
+    const namesByFolder = new Map();
+    const leased = (0,keys_keys/* lossCounter */.gC)();
+    const addToFolder = (key) => {
+        const [, folder, name = 'members'] = PATRONI.exec(key) ?? [];
+        if (!folder || (namesByFolder.size >= MAX_FOLDERS && !namesByFolder.has(folder)))
+            return false;
+        namesByFolder.set(folder, (namesByFolder.get(folder) ?? new Set()).add(name));
+        return true;
+    };
+    return {
+        /** `isLeased` is for keys of the snapshot, each of which is counted once. */
+        add: (key, isLeased = false) => {
+            if (OURS.test(key))
+                return;
+            if (isLeased)
+                leased.add(key, 'back');
+            if (clients_KUBERNETES.test(key))
+                found.hasKubernetes = true;
+            else if (APISIX.test(key))
+                found.hasApisix = true;
+            else if (!addToFolder(key))
+                found.hasOthers = true;
+        },
+        result: () => {
+            // Many programs have keys named `config` or `leader`, so these keys alone do not identify Patroni.
+            const scopes = [...namesByFolder].filter(([, names]) => names.has('initialize') && names.size > 1);
+            return {
+                ...found,
+                hasOthers: found.hasOthers || scopes.length < namesByFolder.size,
+                patroni: scopes.map(([folder]) => (0,keys_keys/* showKey */.Nh)(folder)).sort(),
+                leased: leased.result('').prefixes.map(({ prefix, back }) => ({ prefix, keys: back })),
+            };
+        },
+    };
+};
+
+// EXTERNAL MODULE: ./src/observe/offline-data.ts
+var offline_data = __webpack_require__(21356);
+// EXTERNAL MODULE: ./src/pki/authority.ts
+var pki_authority = __webpack_require__(3133);
+// EXTERNAL MODULE: ./src/plan/stages/bootstrap.ts
+var stages_bootstrap = __webpack_require__(54533);
+;// CONCATENATED MODULE: ./src/run/restore/test-snapshot.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Copies the snapshot to the first host, and opens it in a temporary etcd of the release that will run it.
+ * Returns its contents, its clients, how its keys differ from the cluster's, and which of its members outside
+ * `hosts` still answer. Throws Failure.
+ */
+const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy) => {
+    const { run, desired } = situation;
+    await deliver([copy]);
+    const first = planRestoredHosts(situation, run.startedAt)[0];
+    const programs = (0,stages_bootstrap/* needsRelease */.Do)(first)
+        ? { machine: first.host.machine, version: desired.release.version }
+        : 'installed';
+    // etcdutl opens some files whose revision it cannot raise.
+    const bump = (0,restore_record/* revisionBump */.wv)({ revision: '0', oldRevision: '' });
+    return withScratchMember(run, copy.session, { path: copy.path, programs, bump, skipHash: !snapshot.hasHash }, async (scratch) => {
+        const { contents } = scratch;
+        const probes = (0,old_cluster/* oldMembersNotInHosts */.SI)(situation, contents.members).map(async (row) => ({
+            name: row.name || row.id,
+            answers: (await (0,offline_data/* idIfReachable */.Q)(copy.session, row)).length > 0,
+        }));
+        const { login } = copy.session;
+        const tried = login && contents.access.isOn ? await scratch.tryLogin(login) : undefined;
+        return {
+            snapshot,
+            contents,
+            loginRefusal: tried && (0,answers/* authenticationRefusal */.dz)(tried.stderr),
+            outsiders: await Promise.all(probes),
+            ...(await readClientsAndKeyLoss(situation, scratch)),
+        };
+    });
+};
+/**
+ * Returns which programs use the cluster, inferred from the names of keys, and which keys the restore would
+ * lose or change. Never rejects, because a restore can do without both.
+ */
+const readClientsAndKeyLoss = async (situation, scratch) => {
+    const counter = clientCounter();
+    const [fault, compared] = await Promise.all([
+        countSnapshotClients(scratch, situation.desired.release.version, counter).then(() => ({}), (error) => ({ unread: (0,src_failure/* errorClause */.Y7)(error) })),
+        compareKeys(situation, scratch, counter),
+    ]);
+    return { ...compared, clients: { ...counter.result(), ...fault } };
+};
+/**
+ * Compares the snapshot's keys with those of an old member that is active, if there is one. Returns lines on
+ * what the restore changes and the number of keys that it loses, and keeps the counts for the report.
+ */
+const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) => {
+    const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w)(observed, one).service.activeState === 'active');
+    if (member === undefined)
+        return { loss: [] };
+    const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, (0,state_hosts/* hostOf */.w)(observed, member));
+    const loss = await countRestoreLoss(scratch, sites[desired.members.indexOf(member)], { endpoint: clientUrl }, counter.add);
+    if (!loss.ok)
+        return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] };
+    const differences = loss.value.prefixes.map(({ prefix, gone, older, back }) => ({
+        prefix,
+        onlyInCluster: gone,
+        changed: older,
+        onlyInSnapshot: back,
+    }));
+    run.progress.restored &&= { ...run.progress.restored, differences };
+    return { loss: (0,keys_keys/* lossLines */.Tj)(loss.value), goneKeys: loss.value.gone };
+};
+const makeRestoreSource = async (situation, { snapshot, contents, deliver, protect }, copies) => {
+    const { run, desired } = situation;
+    const { session, path } = copies[0];
+    return {
+        contents,
+        protect,
+        quota: Math.min(...planRestoredHosts(situation, run.startedAt).map(({ quota }) => quota)),
+        pems: await createTrialCredentials(run, desired),
+        deliver: async () => {
+            if (copies.length > 1)
+                await deliver(copies.slice(1));
+            return copies.map((copy) => copy.path);
+        },
+        examine: (bump, folder) => withScratchMember(run, session, { path, bump, programs: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash }, (scratch) => Promise.resolve(scratch.contents)),
+    };
+};
+/**
+ * Creates a temporary CA, certificate and key for the first start of restored members, which accept no other
+ * client. The certificate is for the user root, who may do everything if etcd's authentication is on.
+ */
+const createTrialCredentials = async (run, { members, certificates }) => {
+    const [now, key] = [new Date(), 'ecdsa-p256'];
+    const ca = await (0,new_ca/* createCa */.x)(now, 'etcd-deploy restore', key);
+    const { authority } = (0,pki_authority/* checkAuthority */.Q)(ca.certificatePem, ca.privateKeyPem(), now);
+    const request = (0,issue/* memberCertificateRequest */.vK)({
+        member: members[0],
+        members,
+        certificates: { ...certificates, mode: 'shared', sans: ['127.0.0.1'] },
+    });
+    const pair = await (0,issue/* issueForRequest */.Ed)(authority, { ...request, key, subject: [['CN', 'root']] }, { days: 1, now });
+    run.keepSecret(pair.privateKeyPem());
+    return () => [ca.certificatePem, pair.certificatePem, pair.privateKeyPem()];
+};
+
+;// CONCATENATED MODULE: ./src/run/restore/restore.ts
+/**
+ * `restore` and `plan-restore`: observe the hosts, choose the snapshot, verify it in a scratch member, make
+ * the plan, and carry it out.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
+const restore_restore = async (asked) => {
+    const choose = await prepareSource(asked);
+    await (0,observation/* withCluster */.Bq)(asked, async (observe) => {
+        const situation = await readRestoreSituation(await observe(), (0,digest/* settingsDigest */.KI)(asked.inputs.desired));
+        const earlier = (0,old_cluster/* committedRestore */.Hz)(situation) ?? (0,old_cluster/* repeatedRestore */.Zf)(situation);
+        return earlier
+            ? continueRestore(withRestoreTarget(situation, earlier), earlier)
+            : beginRestore(situation, choose);
+    });
+};
+/**
+ * Adds to an observation the inputs of the restore, and what each host has of earlier restores and old data.
+ * If the members cannot be changed, prints a blocked plan and throws Failure.
+ */
+const readRestoreSituation = async (observe, settings) => {
+    const { inputs: { desired }, progress, } = observe.run;
+    const asked = desired.restore;
+    // A file on the runner may have another path in the next run, or other content at the same path.
+    const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from);
+    const situation = { ...observe, desired, asked, from, settings, traces: [] };
+    const refusal = (0,guards/* refusalByGuards */._)(desired, observe.observed);
+    if (refusal)
+        publishRestorePlan(situation, refusal);
+    refuseRestoreOnFindings(situation, unchangeableFindings(situation));
+    return {
+        ...situation,
+        traces: await Promise.all(observe.sites.map((site) => readRestoreFactsOfHost(situation, site))),
+    };
+};
+const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
+    const { destroyed, restored, hasMemberData } = (0,state_hosts/* hostOf */.w)(observed, { name: site.member });
+    const [traces, since, destroyedRevision, access] = await Promise.all([
+        (0,restore/* readRestoreTraces */.Zb)(site),
+        restored &&
+            (0,host_history/* sinceRestore */.FA)(site, {
+                ...restored,
+                serviceName: site.layout.serviceName,
+                snapshotDir: desired.snapshot.dir,
+            }),
+        destroyed && pastRevision(site, destroyed),
+        // A restore is the remedy for a damaged database, so it must do without this.
+        hasMemberData ? (0,data/* readMemberRows */.eb)(site).then(database/* authenticationInDatabase */.hj, () => undefined) : undefined,
+    ]);
+    return {
+        ...traces,
+        ...(since && { since }),
+        ...(destroyedRevision && { destroyedRevision }),
+        ...(access && { access }),
+    };
+};
+const unchangedStateOfRestore = ({ traces }) => {
+    if (!traces.some(({ record }) => (0,restore_record/* isRestoreUnfinished */.sz)(record)))
+        return (0,blocked/* describeStateBeforeStep */.OE)();
+    const state = 'this run changed nothing, and the earlier restore is still unfinished';
+    return traces.some(({ record }) => record?.phase === 'committed')
+        ? state
+        : `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`;
+};
+/** Prints and returns a plan with its digest, and drops the facts for a replay. Throws if blocked. */
+const publishRestorePlan = (situation, plan) => {
+    const target = { ...situation.desired, waypoints: [], isFinal: true };
+    const digest = (0,decide/* publishPlan */.JL)(situation.run, situation.observed, { plan, target, logLines: [] });
+    // The plan depends on the snapshot too, so the facts of the hosts could not replay it.
+    situation.run.progress.recorded = undefined;
+    if (plan.kind === 'blocked')
+        throw (0,blocked/* blockedFailure */.Lg)(plan, unchangedStateOfRestore(situation));
+    return { plan, digest };
+};
+const refuseRestoreOnFindings = (situation, findings) => {
+    const refusal = refusalOfRestore(findings);
+    if (refusal)
+        publishRestorePlan(situation, refusal);
+};
+/**
+ * Prints the plan of a restore, and returns it with the digest to record on the hosts. Throws Failure if the
+ * plan is blocked. Unless this is only a plan, also throws if `expect-plan` is set and is the digest of
+ * neither this plan nor the restore in `continued` with the same settings.
+ */
+const publishAndCheckApproval = (situation, plan, continued) => situation.run.part('Plan', () => {
+    const { mode, expectPlan } = situation.desired;
+    const published = publishRestorePlan(situation, plan);
+    const isStillApproved = expectPlan === continued?.digest && [undefined, situation.settings].includes(continued.settings);
+    if (mode === 'do' && !isStillApproved)
+        (0,blocked/* requireExpectedDigest */.Km)(published.digest, situation.desired);
+    return Promise.resolve({ ...published, digest: expectPlan || published.digest });
+});
+const keepRestoreForReport = ({ progress }, record) => {
+    const { snapshot, revision } = record;
+    progress.restored = { ...progress.restored, snapshot, revision, lostRevisions: (0,restore_record/* lostRevisions */.LY)(record) };
+};
+/**
+ * Plans the rest of a committed restore and, unless this is a plan, carries it out. If nothing is left of it,
+ * only checks the cluster's health.
+ */
+const continueRestore = async (situation, record) => {
+    const { run, desired } = situation;
+    const { plan } = await publishAndCheckApproval(situation, planRestOfRestore(situation, record, run.startedAt), record);
+    keepRestoreForReport(run, record);
+    if (desired.mode === 'do')
+        await carryOutRestore(situation, plan, { record });
+};
+/**
+ * Chooses and tests the snapshot, shows the plan and, unless only that was asked for, carries out the restore
+ * from its start. It also takes over from one that was interrupted before its commit. Throws Failure.
+ */
+const beginRestore = async (seen, choose) => {
+    const { run, sites } = seen;
+    refuseRestoreOnFindings(seen, ownershipFindings(seen));
+    refuseRestoreOnFindings(seen, (0,old_cluster/* identityFindings */.XN)(seen));
+    const begun = (0,old_cluster/* begunRestore */.y0)(seen);
+    const pinned = begun && (0,old_cluster/* asksForSameRestore */.y1)(seen, begun) ? begun.snapshot : undefined;
+    const source = await choose(sites, { ...factsForSnapshotChoice(seen), pinned });
+    const token = (0,external_node_crypto_.randomBytes)(16).toString('hex');
+    const situation = withRestoreTarget(seen, { version: restoreVersion(seen, source.snapshot), token });
+    refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt));
+    const { members, mode } = situation.desired;
+    const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length);
+    await withAllScopes(receivers, scratch_member/* withScratchFolder */.pk, async (folders) => {
+        const copies = receivers.map((session, index) => ({ session, path: `${folders[index]}/snapshot.db` }));
+        const proven = await run.part('Test the snapshot in a temporary etcd', () => testSnapshotBeforeRestore(situation, source, copies[0]).catch((error) => {
+            throw (0,apply_context/* withState */.Q2)(error, unchangedStateOfRestore(situation));
+        }));
+        const record = newRestoreRecord(situation, proven, token);
+        keepRestoreForReport(run, record);
+        const continued = begun && isSameRestore(begun, record) ? begun : undefined;
+        const { plan, digest } = await publishAndCheckApproval(situation, planRestore(situation, proven, run.startedAt), continued);
+        if (mode === 'plan')
+            return;
+        await carryOutRestore(situation, plan, {
+            record: { ...record, digest, settings: situation.settings },
+            source: await makeRestoreSource(situation, { ...source, ...proven }, copies),
+        });
+    });
+};
+const factsForSnapshotChoice = (situation) => {
+    const [{ members }, { hosts }] = [situation.desired, situation.observed];
+    const addresses = [
+        ...members.flatMap((member) => [member.address, (0,cluster_addresses/* peerAddressOf */.uN)(member)]),
+        ...hosts.flatMap(other_etcds_neighbours/* etcdsOn */.vD).flatMap((etcd) => etcd.addresses),
+    ];
+    const inUnits = hosts.flatMap((host) => ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap((flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.urls(flag) ?? []));
+    return {
+        placed: (0,run_run/* runFor */.PJ)(situation.run, situation.desired),
+        clusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
+        machines: hosts.map(({ machine }) => machine),
+        destroyedId: (0,data_history/* firstDestroyedMember */.O)(hosts)?.clusterId,
+        own: { peerUrls: members.map(({ peerUrl }) => peerUrl), addresses, inUnits },
+    };
+};
+const isSameRestore = (...records) => new Set(records.map(({ snapshot, members, version, revokesLeases }) => JSON.stringify([snapshot.sha256, members, version, revokesLeases]))).size === 1;
+/**
+ * The suffix of the directory for a host's old data contains no member ID if the host has no data to set
+ * aside.
+ */
+const suffixHasMemberId = (suffix) => !suffix.startsWith('removed-unknown-');
+/**
+ * Carries out the stages of a restore. A failure before the commit puts the old cluster back. Ends with the
+ * final checks and any client certificates, unless there are stages but no `verify`. Throws Failure.
+ */
+const carryOutRestore = async (situation, plan, given) => {
+    const { desired, observed, sites } = situation;
+    const { clusterId: expectClusterId, token } = given.record;
+    const run = (0,run_run/* runFor */.PJ)(situation.run, { ...desired, health: { ...desired.health, expectClusterId } });
+    const work = {
+        ...given,
+        hasBegun: (0,old_cluster/* begunRestore */.y0)(situation) !== undefined,
+        formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
+    };
+    const end = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
+    const usual = createApplyContext(run, plan, {
+        ...situation,
+        undone: [],
+        untouched: unchangedStateOfRestore(situation),
+    });
+    // The restored members have the addresses in `hosts`, whatever the old ones had.
+    const context = {
+        ...usual,
+        verify: end.verify,
+        restore: work,
+        hosts: usual.hosts.map((host) => ({ ...host, currentMember: host.member })),
+    };
+    await signAhead(run, plan.stages, context);
+    const reversible = plan.stages.filter(({ kind }) => given.source && stages_restore/* REVERSIBLE_STAGES */.kd.includes(kind));
+    await carryOut('restore', reversible, context).catch(async (error) => {
+        throw await undoRestore(context, error);
+    });
+    keepRestoreForReport(run, work.record);
+    const suffix = observed.hosts.map(({ member }) => work.formerState(member).suffix).find(suffixHasMemberId);
+    if (suffix)
+        run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId };
+    await carryOut('restore', plan.stages.slice(reversible.length), context).catch((error) => {
+        throw withStateAfterCommit(error, run);
+    });
+    if (plan.stages.length > 0 && (0,stage/* membersIn */.Jp)(plan.stages, 'verify').length === 0)
+        return;
+    await end.close();
+    await (0,client_files/* issueClientCertificates */.d)(run, sites);
+};
+/**
+ * Rewords a Failure that came after the commit of a restore: its `state` becomes whether the restored cluster
+ * serves or the restore is unfinished. Adds the advice to finish the restore if the Failure has no advice.
+ * Returns any other error unchanged.
+ */
+const withStateAfterCommit = (error, { progress }) => error instanceof src_failure/* Failure */.HR
+    ? error.withFacts({
+        state: progress.verdict?.healthy
+            ? 'the cluster is restored and serves clients'
+            : 'the restore is unfinished: any member that runs has the new data, and the old data is kept in a renamed directory',
+        ...((0,src_failure/* stepIn */.eC)(error.facts) ?? { next: restore_record/* FINISH_RESTORE */.XI }),
+    })
+    : error;
+
+;// CONCATENATED MODULE: ./src/run/executors.ts
+/** Everything that lazy.ts loads together with the executors of stages. */
+
+
+
+
+
+
+
+
+
+
+
+/***/ })
+
+};
+;
+if (globalThis.etcdDeployBuild !== '2e73b31f617cac7f8c650e0210eb8295b0e0cd50b6214eea0e68e82acb6dbf7a') throw new Error('etcd-deploy was updated during this run; run it again');

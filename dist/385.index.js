@@ -1,0 +1,2137 @@
+"use strict";
+exports.id = 385;
+exports.ids = [385];
+exports.modules = {
+
+/***/ 73649:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ck: function() { return /* binding */ isTaken; },
+/* harmony export */   Nr: function() { return /* binding */ firstUnused; },
+/* harmony export */   zn: function() { return /* binding */ writeNewFiles; }
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71243);
+
+
+
+
+/** A dangling symbolic link also counts as taken. */
+const isTaken = (path) => {
+    try {
+        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.lstatSync)(path);
+        return true;
+    }
+    catch {
+        return false;
+    }
+};
+/** Returns the first of `NAME`, `NAME-2`, `NAME-3`, ... that is not in use: by default, as a path. */
+const firstUnused = (name, isUsed = isTaken) => {
+    for (let number = 1;; number++) {
+        const candidate = number === 1 ? name : `${name}-${number}`;
+        if (!isUsed(candidate))
+            return candidate;
+    }
+};
+/**
+ * Writes all of the files or none, and replaces none but `changed`. A file that already has its text is left
+ * alone. Throws Failure.
+ */
+const writeNewFiles = (files, changed) => {
+    const created = [];
+    const create = (path, content, mode) => {
+        // The file is noted before it is filled, so that a full disk leaves no half of a key behind.
+        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, '', { flag: 'wx', mode });
+        created.push(path);
+        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, content, { flag: 'r+' });
+    };
+    const undo = (path, why, next, cause) => {
+        for (const file of created)
+            (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.rmSync)(file, { force: true });
+        return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ what: `cannot write ${path}`, why, next, cause });
+    };
+    for (const { path, text, isPrivate } of files) {
+        try {
+            if ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(path, 'utf8') === text)
+                continue;
+            (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true, mode: isPrivate ? 0o700 : 0o777 });
+            create(path, text, isPrivate ? 0o600 : 0o666);
+        }
+        catch (cause) {
+            const isInTheWay = isTaken(path) && !created.includes(path);
+            const why = isInTheWay ? 'it already exists, and init does not overwrite files' : (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(cause);
+            const flags = isPrivate ? '--keys-dir' : '--cluster or --workflow';
+            throw undo(path, why, `choose another path with ${flags}`, cause);
+        }
+    }
+    if (changed === undefined)
+        return;
+    try {
+        // It gets its new text in one step, and a symbolic link to it stays one.
+        const path = (0,_git_js__WEBPACK_IMPORTED_MODULE_3__/* .realPath */ .Ye)(changed.path);
+        const draft = firstUnused(`${path}.new`);
+        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true });
+        create(draft, Buffer.from(changed.text, changed.encoding), (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).mode : 0o666);
+        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.renameSync)(draft, path);
+    }
+    catch (cause) {
+        throw undo(changed.path, (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(cause), 'choose another file with --config', cause);
+    }
+};
+
+
+/***/ }),
+
+/***/ 2644:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  init: function() { return /* binding */ init; }
+});
+
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./src/failure.ts
+var src_failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
+var lines = __webpack_require__(98774);
+// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
+var error_layout = __webpack_require__(96216);
+// EXTERNAL MODULE: ./src/report/redact.ts
+var redact = __webpack_require__(20649);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/wrap.ts
+var wrap = __webpack_require__(85215);
+// EXTERNAL MODULE: ./src/init/dialog.ts
+var init_dialog = __webpack_require__(67024);
+// EXTERNAL MODULE: ./src/init/files.ts
+var files = __webpack_require__(73649);
+// EXTERNAL MODULE: ./src/init/key-notes.ts
+var key_notes = __webpack_require__(61729);
+// EXTERNAL MODULE: ./src/init/log-in.ts
+var log_in = __webpack_require__(17538);
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __webpack_require__(73024);
+// EXTERNAL MODULE: ./src/inputs/clusters-file.ts
+var clusters_file = __webpack_require__(62493);
+// EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
+var inputs_source = __webpack_require__(70756);
+// EXTERNAL MODULE: ./src/inputs/table.ts
+var table = __webpack_require__(85541);
+// EXTERNAL MODULE: external "node:util"
+var external_node_util_ = __webpack_require__(57975);
+// EXTERNAL MODULE: ./src/etcd/settings/yaml.ts
+var yaml = __webpack_require__(90851);
+;// CONCATENATED MODULE: ./src/init/add-cluster.ts
+/** Adds a cluster to the text of etcd-clusters.yml. Text is only inserted, so all that is there stays. */
+
+
+
+
+
+/** The inputs that are written as lists. Others with several lines, such as digests, are blocks of text. */
+const LISTS = ['hosts', 'etcd-args', 'certificate-sans'];
+/**
+ * Returns the text with one more cluster at the end of `clusters`, and that cluster as a run reads it. Throws
+ * Failure if the file has problems, or if it would not read back as the same clusters and this one.
+ */
+const addCluster = (file, name, values, wave) => {
+    const entry = Object.fromEntries(Object.entries(values).map(([key, text]) => {
+        const lines = text.split('\n');
+        return [key, LISTS.includes(key) && text !== '' && !lines.includes('') ? lines : text];
+    }));
+    const before = (0,clusters_file/* parseClustersFile */.JG)(file.path, file.text);
+    const text = withEntry(file.text, name, { wave, ...entry });
+    const after = (0,clusters_file/* parseClustersFile */.JG)(file.path, text);
+    // A file without clusters has a problem that the new one fixes.
+    if (after.problems.length > 0 && before.problems.length > 0)
+        throw (0,table/* inputFailure */.vQ)(before.problems);
+    const cluster = after.clusters.at(-1);
+    const isSame = after.problems.length === 0 &&
+        (0,external_node_util_.isDeepStrictEqual)(after.clusters.slice(0, -1).map(meaningOf), before.clusters.map(meaningOf)) &&
+        Object.entries(values).every(([key, value]) => cluster && meaningOf(cluster).texts[key] === value);
+    if (cluster?.name === name && isSame)
+        return { text, cluster };
+    throw new src_failure/* Failure */.HR({
+        what: `cannot add ${name} to ${file.path}`,
+        why: 'the entry cannot be inserted without changing the meaning of the file',
+        next: 'write another file with --config, and copy the cluster from there',
+    });
+};
+const meaningOf = ({ name, wave, values }) => ({
+    name,
+    wave,
+    texts: Object.fromEntries([...values].map(([key, { text }]) => [key, text])),
+});
+/** Inserts an entry in the style that the file has: block or flow, its indentation and its line ends. */
+const withEntry = (text, name, entry) => {
+    const { isMap, isScalar, parseDocument, stringify } = (0,yaml/* yaml */.o)();
+    const top = parseDocument(text).contents;
+    const pairs = isMap(top) ? top.items : [];
+    const index = pairs.findIndex(({ key }) => isScalar(key) && key.value === 'clusters');
+    const clusters = pairs[index]?.value;
+    if (isMap(clusters) && clusters.flow)
+        return intoFlow(text, clusters, { [name]: entry });
+    if (isMap(top) && top.flow)
+        return intoFlow(text, top, { clusters: { [name]: entry } });
+    const lineStart = (offset) => text.slice(0, offset).lastIndexOf('\n') + 1;
+    const columnOf = ({ range: [start] }) => text.slice(lineStart(start), start).replace('\uFEFF', '').length;
+    const margin = pairs[0] ? columnOf(pairs[0].key) : 0;
+    const first = isMap(clusters) ? clusters.items[0] : undefined;
+    const indent = first ? columnOf(first.key) - margin : 2;
+    const next = index < 0 ? undefined : pairs[index + 1];
+    const limit = next ? lineStart(next.key.range[0]) : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length);
+    const head = index < 0 ? text.slice(0, limit) : withoutLastRemarks(text.slice(0, limit), margin + indent);
+    const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
+    const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
+        .split('\n')
+        .slice(index < 0 ? 0 : 1, -1)
+        .map((line) => `${' '.repeat(margin)}${line}${lineEnd}`);
+    const gap = /^\uFEFF?$/.test(head) || head.endsWith('\n') ? '' : lineEnd;
+    return `${head}${gap}${lines.join('')}${text.slice(head.length)}`;
+};
+/**
+ * Cuts off the blank lines at the end of a text, and the comments there that are indented no further than
+ * `column`. Those that are indented further belong to the last cluster.
+ */
+const withoutLastRemarks = (text, column) => {
+    const lines = text.split(/(?<=\n)/);
+    const last = lines.findLastIndex((line) => {
+        const words = line.trimStart();
+        return words !== '' && !(words.startsWith('#') && line.length - words.length <= column);
+    });
+    return lines.slice(0, last + 1).join('');
+};
+/** `addition` must have exactly one pair. The inserted text is also valid JSON. */
+const intoFlow = (text, map, addition) => {
+    const last = map.items.at(-1);
+    const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1;
+    return `${text.slice(0, at)}${last ? ', ' : ''}${JSON.stringify(addition).slice(1, -1)}${text.slice(at)}`;
+};
+
+;// CONCATENATED MODULE: ./src/init/workflow-steps.ts
+/**
+ * The shell steps of the generated workflows, as YAML. script/generate also inserts them into the examples.
+ * Text from hosts and pull requests reaches these scripts only through environment variables.
+ */
+/** The directory that holds the result of merging a pull request. */
+const PROPOSED = 'proposed';
+/**
+ * GitHub computes refs/pull/N/merge in the background, so under pull_request_target it can be stale or
+ * missing. Hooks are disabled because a reused runner may have a core.hooksPath inside the work tree.
+ */
+const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
+  id: merge
+  shell: bash
+  env:
+    HEAD_SHA: \${{ github.event.pull_request.head.sha }}
+    GIT_LFS_SKIP_SMUDGE: '1'
+  run: |
+    git worktree add --force --detach ${PROPOSED}
+    git -C ${PROPOSED} -c core.hooksPath=/dev/null -c user.name=plan -c user.email=plan@localhost \\
+      merge --no-commit --no-ff "$HEAD_SHA"`;
+const REFUSE_RERUN_STEP = `- name: Refuse a re-run
+  if: github.run_attempt != 1
+  run: |
+    echo '::error::A re-run would deploy its original commit, which may be outdated. Use "Run workflow" instead.'
+    exit 1`;
+const API_ENV = `GH_TOKEN: \${{ github.token }}
+    API: \${{ github.api_url }}/repos/\${{ github.repository }}`;
+const RUN_URL = '${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}';
+/** Anyone can quote a marker, so it only counts at the very start of a text that a workflow wrote. */
+const SELECT_OWN = '.[] | select(.user.login == "github-actions[bot]" and (.body // "" | startswith(env.MARKER)))';
+const planMarker = (cluster) => `'<!-- etcd ${cluster} plan:'`;
+/** The action escapes `plan-markdown`, and keeps it below GitHub's size limit for comments. */
+const planCommentStep = (cluster) => `- name: Post or update the plan comment
+  if: always()
+  shell: bash
+  env:
+    ${API_ENV}
+    RUN_URL: ${RUN_URL}
+    MARKER: ${planMarker(cluster)}
+    NUMBER: \${{ github.event.pull_request.number }}
+    HEAD_SHA: \${{ github.event.pull_request.head.sha }}
+    MERGE: \${{ steps.merge.outcome }}
+    PLAN: \${{ steps.etcd.outputs.plan-markdown }}
+    DIGEST: \${{ steps.etcd.outputs.plan-digest }}
+  run: |
+    [ "$MERGE" != failure ] || PLAN='**No plan:** the merge failed. Resolve any conflicts, and push again.'
+    body=$(printf '%s\\n\\n' "$MARKER $HEAD_SHA $DIGEST -->" "Cluster **${cluster}** after merging $HEAD_SHA ([log]($RUN_URL)):" \\
+      "\${PLAN:-**No plan:** the job did not finish.}")
+    url=$(gh api --paginate "$API/issues/$NUMBER/comments" \\
+      --jq '${SELECT_OWN} | .url' | tail -n 1)
+    if [ -z "$url" ]; then
+      gh api --silent --method POST "$API/issues/$NUMBER/comments" -f body="$body"
+    else
+      gh api --silent --method PATCH "$url" -f body="$body"
+    fi`;
+/**
+ * A re-run, or anyone with write access, can change the comment, so only later approvals count. The
+ * reviewer's permission is checked because everyone who can read a repository can submit a review.
+ */
+const approvedPlanStep = (cluster) => `- name: Find the plan that a reviewer approved
+  id: approved
+  shell: bash
+  env:
+    ${API_ENV}
+    MARKER: ${planMarker(cluster)}
+  run: |
+    refuse() { echo "::error::$1 Nothing was deployed. Open a pull request that edits the cluster file, and have its plan approved."; exit 1; }
+    pull=$(gh api "$API/commits/$GITHUB_SHA/pulls" --jq '.[] | select(.merged_at) | "\\(.number) \\(.head.sha)"')
+    read -r number head <<<"$pull"
+    [ -n "$number" ] || refuse 'This commit is not from a pull request.'
+    comment=$(gh api --paginate "$API/issues/$number/comments" \\
+      --jq '${SELECT_OWN}' | tail -n 1)
+    [[ $(jq -r .body <<<"$comment") =~ ^"$MARKER $head "([0-9a-f]{64}) ]] || refuse "The last commit of #$number has no plan."
+    digest=\${BASH_REMATCH[1]}
+    approvers=$(gh api --paginate "$API/pulls/$number/reviews" | jq -rs --arg head "$head" --arg since "$(jq -r .updated_at <<<"$comment")" '
+      add | map(select(.state != "COMMENTED")) | group_by(.user.login)[] | last
+      | select(.state == "APPROVED" and .commit_id == $head and .submitted_at > $since) | .user.login | @uri')
+    for user in $approvers; do
+      case $(gh api "$API/collaborators/$user/permission" --jq .permission) in
+        admin | write) echo "digest=$digest" >>"$GITHUB_OUTPUT" && exit ;;
+      esac
+    done
+    refuse "Nobody with write access approved #$number after its last plan was posted."`;
+/**
+ * Keeps one issue open while a job fails. `name` identifies the issue, such as "production backup".
+ * `always()` also covers a job that timed out. Without findings, the cluster ID distinguishes a missed backup
+ * from an unreachable cluster. The comment precedes the edit, so the next run repeats a failed notification.
+ */
+const alertStep = (name) => `- name: Open, update or close the issue
+  if: always()
+  shell: bash
+  env:
+    ${API_ENV}
+    RUN_URL: ${RUN_URL}
+    MARKER: '<!-- etcd ${name}:'
+    TITLE: etcd ${name} failed
+    STATUS: \${{ job.status }}
+    FAILURE: \${{ steps.etcd.outputs.failure || 'The job was cancelled, timed out, or failed in another step.' }}
+    FINDINGS: \${{ steps.etcd.outputs.findings || '[]' }}
+    CLUSTER_ID: \${{ steps.etcd.outputs.cluster-id }}
+  run: |
+    issue=$(gh api --paginate "$API/issues?state=open&creator=github-actions%5Bbot%5D" \\
+      --jq '${SELECT_OWN}' | tail -n 1)
+    url=$(jq -r .url <<<"$issue")
+    # Messages contain measurements, so they are not compared.
+    state=$(jq 'map([.kind, .member, .severity]) | unique[] // env.CLUSTER_ID' <<<"$FINDINGS" | cksum)
+    # In an indented code block, text from hosts cannot mention anyone or add Markdown.
+    details=$(jq -r 'env.FAILURE, (.[] | "\\n\\(.severity) \\(.kind) \\(.member): \\(.message)")' <<<"$FINDINGS" |
+      tr '\\r' '\\n' | fold -sw 100 | sed -n '1,300s/^/    /p')
+    body=$(printf '%s\\n\\n' "$MARKER $state -->" "[This run]($RUN_URL) failed, and its log has the full output:" "$details")
+    if [ -z "$url" ]; then
+      [ "$STATUS" = success ] || gh api --silent --method POST "$API/issues" -f title="$TITLE" -f body="$body"
+    elif [ "$STATUS" = success ]; then
+      gh api --silent --method POST "$url/comments" -f body="Recovered: [this run]($RUN_URL) passed."
+      gh api --silent --method PATCH "$url" -f state=closed
+    elif [[ $(jq -r .body <<<"$issue") != "$MARKER $state -->"* ]]; then
+      gh api --silent --method POST "$url/comments" -f body="$body"
+      gh api --silent --method PATCH "$url" -f body="$body"
+    fi`;
+const heartbeatSecret = (job) => `${job.toUpperCase()}_HEARTBEAT_URL`;
+/** Runs only after success, so the monitor also notices a failure that could not open an issue. */
+const heartbeatStep = (job) => `- name: Send a heartbeat
+  env:
+    URL: \${{ secrets.${heartbeatSecret(job)} }}
+  run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"`;
+
+;// CONCATENATED MODULE: ./src/init/workflows.ts
+/** The four workflows that `init` writes for a cluster. docs/workflows.md explains their design. */
+
+
+
+
+
+const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1';
+const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.';
+/** The environment for read-only jobs has no required reviewers. */
+const readOnlyEnvironment = (environment) => `${environment}-read`;
+/** Returns the paths of a cluster's workflows. They are beside the one that deploys, and named after it. */
+const workflowPaths = (deploy) => {
+    const { dir, name, ext } = (0,external_node_path_.parse)(deploy);
+    const beside = (purpose) => (0,external_node_path_.format)({ dir, name: `${name}-${purpose}`, ext });
+    return { deploy, plan: beside('plan'), health: beside('health'), backup: beside('backup') };
+};
+/**
+ * Returns the inputs that jobs read from GitHub's secrets: a read-only job does not get the CA key.
+ * `ssh-private-key` is a dedicated key, because the user's personal key is only used by `init`.
+ */
+const secretInputs = (inputs, job) => [
+    'ssh-private-key',
+    ...(job === 'changes' && inputs['ca-cert'] && !inputs['ca-sign-command'] ? ['ca-key'] : []),
+    ...(inputs['sudo-password'] ? ['sudo-password'] : []),
+    ...(inputs['client-key'] ? ['client-key'] : []),
+    ...(inputs['etcd-password'] ? ['etcd-password'] : []),
+];
+const toYaml = (value, collectionStyle = 'flow') => (0,yaml/* yaml */.o)().stringify(value, { lineWidth: 0, singleQuote: true, flowCollectionPadding: false, collectionStyle });
+const inline = (value) => toYaml(value).trimEnd();
+const indented = (texts) => texts.map((text) => text.replace(/^/gm, '  '));
+const environmentLines = ({ environment, server }, { id }) => {
+    const name = inline(id === 'deploy' ? environment : readOnlyEnvironment(environment));
+    // A server that does not know `deployment` rejects the whole workflow.
+    return id === 'deploy' || server !== 'github.com'
+        ? [`environment: ${name}`]
+        : ['environment:', `  name: ${name}`, '  deployment: false'];
+};
+const renderJob = (settings, all, spec) => {
+    const { cluster, runsOn, uses, server } = settings;
+    const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
+    const config = fromRoot(settings, settings.configPath);
+    const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks');
+    const inputs = {
+        operation: id,
+        cluster,
+        ...(config !== clusters_file/* CLUSTERS_FILE */.ZW && { config }),
+        ...spec.inputs,
+        // Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
+        ...Object.fromEntries(clusters_file/* RUN_BESIDE_SECRETS */.$C.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
+        ...Object.fromEntries(secrets.map((name) => [name, table/* BY_WORKFLOW */.gX.example(name)])),
+    };
+    const inputLines = toYaml(inputs, 'block')
+        .trimEnd()
+        .replace(/^expect-plan:/m, `${FALLBACK_COMMENT}\n$&`);
+    const steps = [
+        `- uses: ${CHECKOUT}`,
+        ...indented(['with:', ...indented(['persist-credentials: false', ...checkout])]),
+        ...before,
+        '- id: etcd',
+        ...indented([`uses: ${uses}`, 'with:', ...indented([inputLines])]),
+        ...after,
+    ];
+    const body = [
+        `name: ${id}`,
+        ...lines,
+        `runs-on: ${inline(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
+        `timeout-minutes: ${minutes}`,
+        ...environmentLines(settings, spec),
+        'permissions:',
+        ...indented(['contents: read # to check out the cluster file', ...permissions]),
+        'steps:',
+        ...indented(server === 'enterprise' ? steps.map(withEnterpriseToken) : steps),
+    ];
+    return [`${id}:`, ...indented(body)].join('\n');
+};
+/** gh does not send GH_TOKEN to GitHub Enterprise Server. Both are set, because the server is a guess. */
+const withEnterpriseToken = (step) => step.replace(/^( +)GH_TOKEN(: .*)/m, '$&\n$1GH_ENTERPRISE_TOKEN$2');
+const fromRoot = ({ root }, path) => (0,external_node_path_.relative)(root, path).replaceAll('\\', '/');
+/** A major version tag moves with each release. */
+const howToPin = (uses) => {
+    const tag = /@(v\d+)$/.exec(uses)?.[1];
+    return tag
+        ? [`@${tag} tracks the latest ${tag} release. To pin a release, replace ${tag} with its commit SHA.`]
+        : [];
+};
+const changeFilters = (settings) => {
+    const { branches, configPath, cluster } = settings;
+    const paths = [configPath, (0,external_node_path_.join)(configPath, '..', cluster, '**')].map((path) => fromRoot(settings, path));
+    return indented([`branches: ${inline(branches)}`, `paths: ${inline(paths)}`]);
+};
+/** gh cannot talk to Gitea or Forgejo, so their workflows have no comments or issues. */
+const ifGitHub = ({ server }, text) => server === 'gitea' ? [] : [text];
+const deployWorkflow = (settings) => {
+    const isReviewed = settings.ci === 'github-review';
+    return {
+        about: isReviewed
+            ? [
+                'After a merge, applies the plan that the plan workflow posted on the pull request. Needs gh and jq on the runner.',
+                'Fails if the plan is stale, or if no reviewer with write access approved the pull request after it was posted.',
+            ]
+            : [
+                'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
+                "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
+            ],
+        group: isReviewed ? 'deploy-reviewed' : 'deploy',
+        on: ['push:', ...changeFilters(settings), 'workflow_dispatch:'],
+        jobs: [
+            {
+                id: 'plan',
+                minutes: 10,
+                lines: [
+                    'outputs:',
+                    '  kind: ${{ steps.etcd.outputs.plan-kind }}',
+                    ...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
+                ],
+            },
+            {
+                id: 'deploy',
+                minutes: 120,
+                lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
+                permissions: isReviewed ? ['pull-requests: read # to read the plan comment and the reviews'] : [],
+                before: isReviewed ? [approvedPlanStep(settings.cluster)] : ifGitHub(settings, REFUSE_RERUN_STEP),
+                inputs: {
+                    'expect-plan': `\${{ ${isReviewed ? 'steps.approved' : 'needs.plan'}.outputs.digest || 'missing' }}`,
+                },
+            },
+        ],
+    };
+};
+const planWorkflow = (settings) => ({
+    about: [
+        'Plans the result of merging a pull request. Pull requests from forks are skipped.',
+        ...ifGitHub(settings, 'Posts the plan as one comment, and updates it on each push. Needs gh on the runner.'),
+        `GitHub runs this workflow from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
+        ...ifGitHub(settings, 'In a public repository, an Actions policy must allow the pull_request_target event.'),
+    ],
+    group: 'plan/${{ github.event.pull_request.number }}',
+    on: [
+        'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code',
+        ...changeFilters(settings),
+    ],
+    jobs: [
+        {
+            id: 'plan',
+            minutes: 10,
+            lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
+            permissions: ifGitHub(settings, 'pull-requests: write # to post the plan'),
+            checkout: [
+                'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run',
+                "fetch-depth: 0 # includes the pull request's branch",
+            ],
+            before: [MERGE_STEP],
+            inputs: { config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)) },
+            after: ifGitHub(settings, planCommentStep(settings.cluster)),
+        },
+    ],
+});
+const SCHEDULES = {
+    health: {
+        name: 'health check',
+        about: 'Runs a read-only health check every 15 minutes. The check also fails if backups have stopped.',
+        // GitHub drops the most runs at the start of an hour.
+        cron: '7,22,37,52 * * * *',
+        minutes: 10,
+    },
+    backup: {
+        name: 'backup',
+        about: "Stores a verified snapshot on one of the hosts every night. For an off-site copy, see the action's docs/backup.md.",
+        cron: '47 1 * * *',
+        minutes: 60,
+    },
+};
+/** One day, plus the hours by which GitHub may delay the nightly backup. */
+const MAX_SNAPSHOT_AGE = '30h';
+const scheduledWorkflow = (settings, id, inputs) => {
+    const { name, about, cron, minutes } = SCHEDULES[id];
+    return {
+        about: [
+            about,
+            ...ifGitHub(settings, 'A failure opens one issue, and the next successful run closes it. Needs gh and jq on the runner.'),
+            `GitHub may delay or drop scheduled runs. To detect that, set the secret ${heartbeatSecret(id)} to a monitor's URL.`,
+        ],
+        on: ['schedule:', `  - cron: '${cron}'`, 'workflow_dispatch:'],
+        jobs: [
+            {
+                id,
+                minutes,
+                inputs,
+                permissions: ifGitHub(settings, 'issues: write # to open, update and close the issue'),
+                after: [...ifGitHub(settings, alertStep(`${settings.cluster} ${name}`)), heartbeatStep(id)],
+            },
+        ],
+    };
+};
+const renderWorkflows = (settings, inputs) => {
+    const { cluster, uses } = settings;
+    const render = (purpose, { about, on, jobs, group = purpose }) => [
+        ...[...about, ...howToPin(uses)].map((line) => `# ${line}`),
+        `name: etcd ${cluster} ${purpose}`,
+        'on:',
+        ...indented(on),
+        'permissions: {}',
+        'concurrency:',
+        `  group: etcd-${cluster}/${group}`,
+        '  cancel-in-progress: false',
+        'jobs:',
+        ...indented(jobs.map((job) => renderJob(settings, inputs, job))),
+        '',
+    ].join('\n');
+    // An input of the step would override the user's own limit in the cluster file.
+    const age = inputs['max-snapshot-age'] ? {} : { 'max-snapshot-age': MAX_SNAPSHOT_AGE };
+    return {
+        deploy: render('deploy', deployWorkflow(settings)),
+        plan: render('plan', planWorkflow(settings)),
+        health: render('health', scheduledWorkflow(settings, 'health', age)),
+        backup: render('backup', scheduledWorkflow(settings, 'backup', {})),
+    };
+};
+const workflowFiles = (request, inputs) => {
+    if (request.ci === 'none')
+        return [];
+    const paths = workflowPaths(request.workflowPath);
+    return Object.entries(renderWorkflows(request, inputs)).map(([purpose, text]) => ({
+        path: paths[purpose],
+        text,
+        isPrivate: false,
+    }));
+};
+
+;// CONCATENATED MODULE: ./src/init/repository.ts
+/** What `init` reads of the repository, and writes there besides workflows: the file and the public keys. */
+
+
+
+
+
+
+
+
+
+/** Returns the nearest etcd-clusters.yml from `folder` up to `root`, or else the place for one in `root`. */
+const usualConfigPath = (folder, root) => {
+    const path = (0,external_node_path_.join)(folder, clusters_file/* CLUSTERS_FILE */.ZW);
+    return folder === root || (0,external_node_fs_.existsSync)(path) ? path : usualConfigPath((0,external_node_path_.dirname)(folder), root);
+};
+/** Returns the default branch of the remote `origin`, or the two usual names if Git has not noted it. */
+const defaultBranches = (root) => {
+    const path = (0,external_node_path_.join)(root, '.git/refs/remotes/origin/HEAD');
+    const name = /^ref: refs\/remotes\/origin\/(\S+)/.exec((0,external_node_fs_.existsSync)(path) ? (0,external_node_fs_.readFileSync)(path, 'utf8') : '')?.[1];
+    return name === undefined ? ['main', 'master'] : [name];
+};
+const hasOnlyOtherRemotes = (root) => {
+    const path = (0,external_node_path_.join)(root, '.git/config');
+    const urls = ((0,external_node_fs_.existsSync)(path) ? (0,external_node_fs_.readFileSync)(path, 'utf8') : '').match(/^[ \t]*url *=.*/gm);
+    return urls !== null && !urls.some((url) => /\bgithub\.com[:/]/i.test(url));
+};
+/**
+ * Returns the text of the file with its byte order mark, and the encoding that gives its bytes back. The text
+ * is empty if there is no file. Throws Failure if it cannot be read, or not be written back as it is.
+ */
+const readConfig = (path) => {
+    if (!(0,files/* isTaken */.Ck)(path))
+        return { path, text: '', encoding: 'utf8' };
+    let bytes;
+    try {
+        // This refuses what is too large, or no text.
+        (0,inputs_source/* readTextFile */.Gu)(path);
+        bytes = (0,external_node_fs_.readFileSync)(path);
+    }
+    catch (cause) {
+        const { code = (0,src_failure/* errorSentence */.O8)(cause) } = cause;
+        throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code, cause });
+    }
+    const encoding = bytes[0] === 0xff ? 'utf16le' : 'utf8';
+    const text = bytes.toString(encoding);
+    if (!text.includes('\0') && Buffer.from(text, encoding).equals(bytes))
+        return { path, text, encoding };
+    throw new src_failure/* Failure */.HR({ what: `cannot extend ${path} in the encoding that it has`, next: 'save it as UTF-8' });
+};
+/** Returns the clusters in a file that need not exist. Throws Failure if it cannot be read. */
+const existingClusters = (path) => (0,clusters_file/* parseClustersFile */.JG)(path, readConfig(path).text).clusters;
+const clusterNamesIn = (path) => existingClusters(path).map(({ name }) => name);
+/**
+ * Names are compared without regard to case, because GitHub ignores it. Throws Failure if the name cannot be
+ * used.
+ */
+const checkNewName = (name, others) => {
+    const next = 'choose another name (--cluster)';
+    if (!table/* CLUSTER_NAME */.H9.test(name))
+        throw new src_failure/* Failure */.HR({ what: 'the name of a cluster has up to 63 letters, digits, ".", "_" or "-"', next });
+    if (name === 'defaults')
+        throw new src_failure/* Failure */.HR({ what: 'defaults is a word of the file itself', next });
+    const environments = (cluster) => [
+        cluster.toLowerCase(),
+        readOnlyEnvironment(cluster.toLowerCase()),
+    ];
+    const other = others.find((one) => environments(one).some((its) => environments(name).includes(its)));
+    if (other === undefined)
+        return;
+    throw new src_failure/* Failure */.HR({
+        what: other.toLowerCase() === name.toLowerCase()
+            ? `the file already has a cluster named ${other}, and init replaces none`
+            : `${name} would share a GitHub environment with the cluster ${other}`,
+        next,
+    });
+};
+/**
+ * Returns the inputs that a new cluster of this name gets from `defaults`, with the files that they name
+ * read. Throws Failure if the file has problems.
+ */
+const inheritedInputs = (path, name, env) => {
+    const { cluster } = addCluster(readConfig(path), name, { hosts: '' });
+    const source = (0,inputs_source/* collectInputTexts */.DD)({
+        env: { HOME: env['HOME'] },
+        commandLine: { flags: new Map(), faults: [] },
+        plugin: false,
+        readFile: inputs_source/* readTextFile */.Gu,
+        file: { path, clusters: [cluster], problems: [] },
+        cluster,
+    });
+    if (source.problems.length > 0)
+        throw (0,table/* inputFailure */.vQ)(source.problems);
+    return Object.fromEntries(clusters_file/* FILE_KEYS */.AH.filter((key) => key in source.origins).map((key) => [key, source.read(key)]));
+};
+/** The public inputs that get a file of their own, in a folder with the cluster's name. */
+const PUBLIC_FILES = {
+    'ssh-known-hosts': 'known_hosts',
+    'ca-cert': 'ca.pem',
+    'client-cert': 'client.pem',
+};
+/** Returns where editors find the file's schema, for the version of the action in `uses`. */
+const schemaAddress = ({ uses, root, configPath }) => {
+    const schema = 'docs/clusters.schema.json';
+    if (uses.startsWith('./'))
+        return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, uses, schema));
+    const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? [];
+    return server
+        ? `${server}${repository}/raw/${ref}/${schema}`
+        : `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
+};
+/**
+ * Returns etcd-clusters.yml with the cluster added, and the public files that it names. It leaves out what
+ * equals `defaults` or the built-in default. Reads the file anew, which somebody may have edited during the
+ * questions. Throws Failure.
+ */
+const describeInRepository = (request, inputs) => {
+    const { cluster, configPath, inherited, cwd } = request;
+    const folder = (0,external_node_path_.dirname)(configPath);
+    const files = [];
+    const values = {};
+    for (const name of new Set(['hosts', 'version', ...clusters_file/* FILE_KEYS */.AH])) {
+        const text = inputs[name]?.trim();
+        // A certificate for the person's own key is of no use to anybody else.
+        if (text === undefined || name === 'ssh-certificate' || clusters_file/* RUN_BESIDE_SECRETS */.$C.includes(name))
+            continue;
+        if (text === (inherited[name] ?? table/* DEFAULTS */.zY.get(name)))
+            continue;
+        const file = text && PUBLIC_FILES[name];
+        if (file)
+            files.push({ path: (0,external_node_path_.join)(folder, cluster, file), text: `${text}\n`, isPrivate: false });
+        const isRelative = text !== '' && (0,table/* specOf */.rI)(name).type === 'local-path' && !(0,external_node_path_.isAbsolute)(text);
+        values[name] = file
+            ? `@${cluster}/${file}`
+            : isRelative
+                ? (0,external_node_path_.relative)(folder, (0,external_node_path_.resolve)(cwd, text)) || '.'
+                : text;
+    }
+    const old = readConfig(configPath);
+    const text = old.text || `# yaml-language-server: $schema=${schemaAddress(request)}\n`;
+    return { config: { ...old, text: addCluster({ ...old, text }, cluster, values, request.wave).text }, files };
+};
+
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/command-line/words.ts + 1 modules
+var words = __webpack_require__(31603);
+// EXTERNAL MODULE: ./src/git.ts
+var git = __webpack_require__(71243);
+// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
+var looks_secret = __webpack_require__(77190);
+// EXTERNAL MODULE: ./src/inputs/list.ts
+var list = __webpack_require__(34233);
+// EXTERNAL MODULE: ./src/inputs/parse-host.ts
+var parse_host = __webpack_require__(49329);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
+var read = __webpack_require__(57446);
+// EXTERNAL MODULE: ./src/inputs/secrets.ts
+var secrets = __webpack_require__(73332);
+// EXTERNAL MODULE: ./src/inputs/tilde.ts
+var tilde = __webpack_require__(39039);
+// EXTERNAL MODULE: ./src/ssh/private-key.ts
+var private_key = __webpack_require__(63907);
+// EXTERNAL MODULE: ./src/inputs/hosts-text.ts + 8 modules
+var hosts_text = __webpack_require__(64934);
+;// CONCATENATED MODULE: ./src/init/hosts-answer.ts
+
+
+
+
+/**
+ * Converts the answer to the question for the hosts, which is a list, a pasted inventory or `@FILE`. Throws
+ * Failure if the file or the inventory cannot be read.
+ */
+const hostsOfAnswer = (answer, inputs, resolvePath) => {
+    const part = answer.startsWith('@') ? readHostsFile(resolvePath(answer.slice(1))) : { text: answer };
+    const hosts = (0,hosts_text/* hostsAsList */.G)([part], { label: 'hosts', given: (0,inputs_source/* inputReaderFor */.$k)(inputs), readFile: inputs_source/* readTextFile */.Gu });
+    if (hosts.problems.length > 0)
+        throw new src_failure/* Failure */.HR({ what: hosts.problems.map(table/* renderProblem */.yM).join('\n  ') });
+    return hosts;
+};
+const readHostsFile = (path) => {
+    try {
+        return { path, text: (0,inputs_source/* readTextFile */.Gu)(path) };
+    }
+    catch (error) {
+        const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
+        throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code === 'ENOENT' ? 'it does not exist' : code });
+    }
+};
+
+;// CONCATENATED MODULE: ./src/init/workflow-questions.ts
+/** The questions of `init` about how a cluster is deployed: its workflows and its wave. */
+
+
+
+
+
+const CI_CHOICES = {
+    github: "an environment's required reviewers approve each deploy",
+    'github-review': 'a pull request review approves it (needs no GitHub Enterprise)',
+    none: 'no workflows; you deploy with the CLI',
+};
+const askCi = async (given, dialog) => {
+    if (given === undefined && dialog.prompt) {
+        const choices = Object.entries(CI_CHOICES).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`);
+        dialog.print(['init can write workflows to plan, deploy, check health and back up:', ...choices].join('\n'));
+    }
+    const check = (answer) => {
+        if (!Object.hasOwn(CI_CHOICES, answer))
+            throw new src_failure/* Failure */.HR({ what: 'ci must be github, github-review or none' });
+    };
+    const question = { text: 'Workflows', given, suggested: words/* INIT_FLAGS */.jQ.ci.default, check };
+    return (await (0,init_dialog/* askQuestion */.e$)(dialog, question));
+};
+const askJobSettings = async ({ flags }, { cluster, root }, dialog) => {
+    const ci = await askCi(flags.get('ci')?.at(-1), dialog);
+    const askFor = (flag, text, pattern, form) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
+        text,
+        given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
+        suggested: words/* INIT_FLAGS */.jQ[flag].default,
+        check: (answer) => {
+            if (!pattern.test(answer))
+                throw new src_failure/* Failure */.HR({ what: `${flag} must be ${form}` });
+        },
+    });
+    const uses = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
+    // GitHub does not accept a URL in `uses`.
+    const server = uses.includes('://') ? 'gitea' : hasOnlyOtherRemotes(root) ? 'enterprise' : 'github.com';
+    if (server === 'gitea' && ci === 'github-review')
+        throw new src_failure/* Failure */.HR({
+            what: 'approval by pull request review is not available on Gitea or Forgejo',
+            next: 'use --ci github',
+        });
+    return {
+        ci,
+        server,
+        uses,
+        runsOn: await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas'),
+        environment: await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes'),
+    };
+};
+/** .github/workflows/fleet.yml refuses to deploy a file with more waves. */
+const FLEET_WAVES = 5;
+/** Asks for the new cluster's wave. Returns undefined for the first cluster, unless `--wave` is given. */
+const askWave = async ({ flags }, others, dialog) => {
+    const given = flags.get('wave')?.at(-1);
+    if (given === undefined && others.length === 0)
+        return undefined;
+    const waves = [...new Set(others.map(({ wave }) => wave))].sort((a, b) => a - b);
+    if (given === undefined && dialog.prompt) {
+        dialog.print('deploy --all starts with the lowest wave, and changes the clusters of a wave');
+        dialog.print('at the same time. You can reorder the waves in the cluster file later.');
+        for (const wave of waves)
+            dialog.print(`  wave ${wave}: ${others.flatMap((one) => (one.wave === wave ? one.name : [])).join(', ')}`);
+    }
+    const next = (waves.at(-1) ?? 0) + (waves.length < FLEET_WAVES ? 1 : 0);
+    const answer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+        text: 'Wave of this cluster',
+        given,
+        suggested: String(Math.min(next, clusters_file/* MAX_WAVE */.be)),
+        check: (text) => {
+            if (!/^[1-9]\d*$/.test(text) || Number(text) > clusters_file/* MAX_WAVE */.be)
+                throw new src_failure/* Failure */.HR({ what: `wave must be a whole number from 1 to ${clusters_file/* MAX_WAVE */.be}` });
+        },
+    });
+    return Number(answer);
+};
+
+;// CONCATENATED MODULE: ./src/init/request.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all that is wrong. */
+const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
+    secrets: table/* BY_VARIABLE */.Jm,
+});
+/**
+ * Parses inputs for a first observation, without `client-certificates` or a `ca-key` that lacks `ca-cert`.
+ * Sets `health` and `accept-new` only so that the parser needs no CA or host keys: the login still checks the
+ * host keys strictly.
+ */
+const parseForSurvey = (texts, env) => parseInputs({
+    ...texts,
+    operation: 'health',
+    'ssh-host-key-checking': 'accept-new',
+    'client-certificates': '',
+    'ca-key': texts['ca-cert'] ? (texts['ca-key'] ?? '') : '',
+}, env);
+/**
+ * Reads the flags and variables of `init`, asks the user for what they leave open, and registers the secrets.
+ * Contacts no host. Throws Failure.
+ */
+const readInitRequest = async (commandLine, around) => {
+    const { dialog, env, cwd } = around;
+    const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around);
+    if (dialog.prompt === undefined)
+        requireFlags(flagged, env);
+    const place = await askCluster(commandLine, { name, config }, around);
+    const { inherited } = place;
+    const hosts = await askHosts(flagged.hosts, { ...inherited, ...flagged }, around);
+    const routeWith = (more) => around.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagged, hosts, ...more }));
+    const usual = (await routeWith({}))?.stops.at(-1);
+    const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+        text: 'SSH user (root, or one with sudo)',
+        given: flagged['ssh-user'],
+        suggested: inherited['ssh-user'] ?? usual?.target.user ?? (0,table/* defaultOf */.HA)('ssh-user'),
+        check: (answer) => {
+            const parsed = (0,parse_host/* parseLoginName */.O5)(answer);
+            if (!parsed.ok)
+                throw faultsFailure('ssh-user', parsed.faults);
+        },
+    });
+    const keyFile = flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around, usual?.identityFiles);
+    const key = keyFile === undefined ? (flagged['ssh-private-key'] ?? '') : (0,inputs_source/* readTextFile */.Gu)(keyFile);
+    const passphrase = flagged['ssh-passphrase'] ?? (await askPassphrase(key, dialog));
+    // A runner has no ~/.ssh/config, so the file must have the way.
+    const { texts: way = {} } = (await routeWith({ 'ssh-user': user })) ?? {};
+    if (Object.keys(way).length > 0)
+        dialog.print(`${Object.keys(way).join(' and ')}: as in ~/.ssh/config.`);
+    const given = {
+        ...flagged,
+        hosts,
+        ...way,
+        'ssh-user': user,
+        'ssh-private-key': key,
+        'ssh-passphrase': passphrase,
+    };
+    (0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(around.keepSecret);
+    const [first] = parseForSurvey(forLogin(given, inherited), env).desired.members;
+    const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
+        ? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
+        : []);
+    const wave = await askWave(commandLine, existingClusters(place.configPath), dialog);
+    const jobs = await askJobSettings(commandLine, place, dialog);
+    return {
+        given,
+        inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
+        ...place,
+        wave,
+        ...jobs,
+        ...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
+    };
+};
+const askHosts = async (given, inputs, around) => {
+    const convert = (answer) => hostsOfAnswer(answer, inputs, (path) => absolutePath(path, around));
+    const answer = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+        text: 'Addresses of the hosts, with commas, or @INVENTORY',
+        kind: 'list',
+        given,
+        suggested: '',
+        check: (typed) => checkHostsAnswer(convert(typed).text),
+    });
+    const { text, warnings } = convert(answer);
+    for (const warning of warnings)
+        around.dialog.print(`Warning: ${warning}`);
+    return text;
+};
+/** Adds to the given inputs those of `defaults` that say how to log in. Host keys of both count. */
+const forLogin = (given, inherited) => ({
+    ...Object.fromEntries(Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name))),
+    ...given,
+    'ssh-known-hosts': [inherited['ssh-known-hosts'], given['ssh-known-hosts']].filter(Boolean).join('\n'),
+});
+/**
+ * Finds the repository and its etcd-clusters.yml, and asks for the name of the new cluster. It suggests the
+ * one in `--environment`, or else one that the file does not have.
+ */
+const askCluster = async ({ flags }, given, around) => {
+    const cwd = (0,git/* realPath */.Ye)(around.cwd);
+    const root = (0,git/* repositoryRoot */.Hn)(cwd) ?? cwd;
+    const configPath = given.config ? (0,external_node_path_.resolve)(cwd, given.config) : usualConfigPath(cwd, root);
+    if ((0,external_node_path_.relative)(root, configPath).startsWith('..'))
+        throw new src_failure/* Failure */.HR({
+            what: `${configPath} is outside the repository ${root}, so no workflow could read it`,
+            next: 'choose a file inside it (--config)',
+        });
+    const others = clusterNamesIn(configPath);
+    const ofEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1];
+    const cluster = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+        text: 'Name of the cluster, such as production',
+        given: given.name,
+        suggested: (0,files/* firstUnused */.Nr)(ofEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
+        check: (name) => checkNewName(name, others),
+    });
+    const inherited = inheritedInputs(configPath, cluster, around.env);
+    return { cluster, inherited, cwd, root, configPath, branches: defaultBranches(root) };
+};
+/**
+ * Returns the inputs that flags, variables and ~/.ssh/known_hosts supply, registers their secrets and prints
+ * warnings. Throws Failure if one cannot be read or does not apply to `init`.
+ */
+const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
+    const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(words/* INIT_FLAGS */.jQ, name)));
+    const source = (0,inputs_source/* collectInputTexts */.DD)({
+        env,
+        commandLine: { flags, faults: commandLine.faults },
+        plugin: false,
+        readFile: inputs_source/* readTextFile */.Gu,
+        fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
+    });
+    (0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
+    const isChanged = (name) => (source.read(name) || (table/* DEFAULT_PLACES */.zu[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
+    const unusable = [
+        ['--json', commandLine.json, 'it makes no report'],
+        ['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
+        ['--yes', commandLine.yes, 'without a terminal it asks nothing, and host keys are never accepted unseen'],
+        ['--exit-code', commandLine.exitCode, 'use plan for that'],
+        ['operation', isChanged('operation'), 'it writes a workflow for each'],
+        [
+            'ssh-host-key-checking',
+            isChanged('ssh-host-key-checking'),
+            'every host key must be known or confirmed',
+        ],
+    ];
+    const problems = [
+        ...source.problems,
+        ...unusable.flatMap(([input, isSet, why]) => isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : []),
+    ];
+    if (problems.length > 0)
+        throw (0,table/* inputFailure */.vQ)(problems);
+    for (const warning of source.warnings)
+        dialog.print(`Warning: ${warning}`);
+    const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isChanged(name));
+    const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !table/* HIDDEN_INPUTS */.pv.has(name) && !['operation', 'cluster', 'config'].includes(name);
+    for (const name of names.filter(isForOneRun))
+        dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
+    return Object.fromEntries(names.map((name) => [name, source.read(name)]));
+};
+/** Without a terminal, `init` cannot ask for the hosts, so they must be given. */
+const requireFlags = (given, env) => {
+    if (given.hosts)
+        return;
+    const missing = [
+        '--hosts ADDRESS,ADDRESS,ADDRESS',
+        ...(given['ssh-private-key'] || env['SSH_AUTH_SOCK']
+            ? []
+            : ['--ssh-private-key @FILE, or an SSH agent, unless the hosts need no key']),
+    ];
+    throw new src_failure/* Failure */.HR({
+        what: 'init cannot ask questions without a terminal',
+        next: 'add these flags',
+        each: missing,
+    });
+};
+/** The failure contains no value that may be a secret. */
+const faultsFailure = (input, faults) => new src_failure/* Failure */.HR({
+    what: faults
+        .map((fault) => (0,table/* renderProblem */.yM)({
+        ...fault,
+        input,
+        value: fault.secret || (0,looks_secret/* looksSecret */.n0)(fault.value) ? table/* SECRET */.bB : fault.value,
+    }))
+        .join('\n  '),
+});
+const checkHostsAnswer = (text) => {
+    const { values, faults } = (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2);
+    if (faults.length > 0)
+        throw faultsFailure('hosts', faults);
+    if (values.length === 0)
+        throw new src_failure/* Failure */.HR({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' });
+    const twice = values.find(({ address }, index) => values.findIndex((one) => one.address === address) < index);
+    if (twice)
+        throw new src_failure/* Failure */.HR({ what: `${twice.address} is listed more than once` });
+    if (values.some(({ leaves }) => leaves))
+        throw new src_failure/* Failure */.HR({
+            what: 'init describes a cluster as it is',
+            next: 'omit leave here, and add it to the file afterwards',
+        });
+};
+/**
+ * Makes a path that the user has typed absolute. No shell has seen it, so it may begin with `~/`, or have the
+ * quotes or backslashes that a terminal adds to a file that is dragged into it.
+ */
+const absolutePath = (path, { env, cwd }) => (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env));
+const AGENT = 'agent';
+const NO_KEY = 'none';
+/**
+ * Asks which private key logs in to the hosts today. Returns its path, or undefined for the agent or no key.
+ * `named` are the keys that ~/.ssh/config has for them.
+ */
+const askKeyFile = async (around, named = []) => {
+    const hasAgent = Boolean(around.env['SSH_AUTH_SOCK']);
+    const isPath = (answer) => answer !== NO_KEY && !(hasAgent && answer === AGENT);
+    const usual = [...named, ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`)].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, around)));
+    const answer = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+        text: 'File of the private key that you log in with, or none',
+        suggested: hasAgent ? AGENT : (usual ?? ''),
+        check: (path) => {
+            if (isPath(path))
+                checkKeyFile(absolutePath(path, around));
+        },
+    });
+    return isPath(answer) ? absolutePath(answer, around) : undefined;
+};
+const checkKeyFile = (path) => {
+    let text;
+    try {
+        text = (0,inputs_source/* readTextFile */.Gu)(path);
+    }
+    catch (error) {
+        const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
+        // The path is not repeated, because somebody may have pasted the key itself.
+        throw new src_failure/* Failure */.HR({
+            what: 'cannot read that file',
+            why: { ENOENT: 'it does not exist', EISDIR: 'it is a directory' }[code] ?? code,
+        });
+    }
+    const key = (0,private_key/* checkPrivateKey */.f)(text);
+    if (!key.ok && key.kind !== 'needs-passphrase')
+        throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
+};
+/** Asks for a key's passphrase. Returns an empty text if the key needs none, or if there is no terminal. */
+const askPassphrase = async (key, dialog) => {
+    const plain = (0,private_key/* checkPrivateKey */.f)(key);
+    if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt)
+        return '';
+    return (0,init_dialog/* askQuestion */.e$)(dialog, {
+        text: 'Passphrase of that key',
+        kind: 'secret',
+        suggested: '',
+        check: (passphrase) => {
+            if (!(0,private_key/* checkPrivateKey */.f)(key, passphrase).ok)
+                throw new src_failure/* Failure */.HR({ what: 'wrong passphrase' });
+        },
+    });
+};
+/**
+ * Asks where the keys go, and where the workflows go if their usual names are taken. The suggested folder for
+ * keys is named after `address`.
+ */
+const askPaths = async ({ flags }, { root, cluster, ci, address }, around) => {
+    const { dialog, cwd, env } = around;
+    const usual = (0,external_node_path_.join)(root, words/* INIT_FLAGS */.jQ.workflow.default.replace('NAME', cluster));
+    // GitHub runs only YAML files in its own folder, so a bare name means a file there.
+    const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(usual), `${path}.yml`) : absolutePath(path, around);
+    const inTheWay = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(files/* isTaken */.Ck);
+    const suggested = (0,external_node_path_.relative)((0,git/* realPath */.Ye)(cwd), usual);
+    const workflow = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+        text: `${(0,external_node_path_.basename)(inTheWay(usual) ?? usual)} exists. Another name for the workflow that deploys`,
+        given: flags.get('workflow')?.at(-1) ?? (inTheWay(usual) ? undefined : suggested),
+        suggested,
+        check: (path) => {
+            const taken = inTheWay(path);
+            if (taken)
+                throw new src_failure/* Failure */.HR({
+                    what: `${taken} exists, and init does not overwrite files`,
+                    next: 'choose another name (--workflow)',
+                });
+        },
+    });
+    const workflowPath = workflowAt(workflow);
+    const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around);
+    const keys = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+        text: 'Directory for keys, outside the repository',
+        given: flags.get('keys-dir')?.at(-1),
+        suggested: (0,files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
+        check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
+    });
+    return { workflowPath, keysDir: absolutePath(keys, around) };
+};
+/**
+ * Throws Failure if the folder for keys is inside a Git work tree or the workflow's project, where keys could
+ * be committed.
+ */
+const checkKeysDir = (folder, workflowPath) => {
+    const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
+    const root = (0,git/* repositoryRoot */.Hn)(folder) ?? project;
+    if (root === undefined || !(0,places/* isWithin */.UO)((0,git/* realPath */.Ye)(folder), root))
+        return;
+    throw new src_failure/* Failure */.HR({
+        what: `${folder} is inside the repository ${root}, where keys could be committed`,
+        next: 'choose a directory outside it (--keys-dir)',
+    });
+};
+
+// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
+var known_hosts = __webpack_require__(62979);
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
+;// CONCATENATED MODULE: ./src/ssh/new-key.ts
+
+
+/** Creates a key without a passphrase, as the texts of the two files that ssh-keygen writes. */
+const createSshKey = (type, comment) => {
+    const pair = type === 'ecdsa' ? (0,external_node_crypto_.generateKeyPairSync)('ec', { namedCurve: 'P-256' }) : (0,external_node_crypto_.generateKeyPairSync)('ed25519');
+    const privateKey = (0,private_key/* fromPkcs8 */.i)(pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), '') ?? '';
+    const check = (0,private_key/* checkPrivateKey */.f)(privateKey);
+    if (!check.ok)
+        throw new Error(`unreachable: a new key is unusable: ${check.problem}`);
+    return {
+        privateKey: `${privateKey.trimEnd()}\n`,
+        publicKey: `${check.key.type} ${check.key.key.getPublicSSH().toString('base64')} ${comment}\n`,
+    };
+};
+
+// EXTERNAL MODULE: ./src/ssh/shell.ts
+var shell = __webpack_require__(49000);
+;// CONCATENATED MODULE: ./src/init/results.ts
+/** The results of `init`, as texts: the key files, and the commands to run next. */
+
+
+
+
+
+
+
+
+/**
+ * Returns the files to write to `keys-dir`: known_hosts, the CA and, for a new cluster, an SSH key that is
+ * generated here. No private key that the user has given is copied.
+ */
+const keyFiles = ({ keysDir, given }, { inputs, isNewCluster }, keyType) => {
+    const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
+    return Object.entries({
+        [key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
+        [key_notes/* KEY_FILE_NAMES */._Q['ca-cert']]: inputs['ca-cert'],
+        [key_notes/* KEY_FILE_NAMES */._Q['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
+        [key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
+        [`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
+    }).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
+};
+/** Quotes a word for a shell only if it needs that, because people read these commands. */
+const shellWord = (word) => (/^[\w@=:,./-]+$/.test(word) ? word : (0,shell/* quote */.hD)(word));
+const nextSteps = (request, findings, written) => {
+    const { environment, branches, uses, ci, server } = request;
+    const isReviewed = ci === 'github-review';
+    const store = storeSecretsCommands(request, findings.inputs, written);
+    const step = (text, commands = []) => [text.join('\n   '), ...commands.map((command) => `     ${command}`)].join('\n');
+    const steps = [
+        ...(findings.isNewCluster
+            ? [step(['Authorize the new SSH key on the hosts:'], authorizeKeyCommands(request, findings))]
+            : []),
+        step([
+            'Store the secrets. This replaces existing secrets with the same names.',
+            ...(store.some((command) => command.includes(PLACEHOLDER))
+                ? [`Replace ${PLACEHOLDER}... with your own files; see docs/secrets.md.`]
+                : []),
+        ], store),
+        step([
+            'In Settings > Environments, restrict both to your default branch.',
+            ...(isReviewed
+                ? ['Protect that branch, and require an approving review for pull requests.']
+                : [
+                    `Add required reviewers to ${environment}, or deploys need no approval.`,
+                    'If your GitHub plan lacks that setting, see docs/workflows.md.',
+                ]),
+        ]),
+        ...(server === 'gitea'
+            ? []
+            : [
+                step([
+                    'Install git, gh and jq on the runner, and enable issues for alerts.',
+                    'In a public repository, allow pull_request_target in an Actions policy.',
+                ]),
+            ]),
+        ...(uses.startsWith('your-org/')
+            ? [step(['In the files to commit, replace your-org with the owner of this action.'])]
+            : []),
+        step([
+            'Commit the files, including any that .gitignore excludes.',
+            ...(isReviewed
+                ? ['Deploy from this terminal first. Later changes need an approved pull request.']
+                : [`A push to ${branches.join(' or ')} then deploys.`]),
+        ]),
+        step([
+            `When the cluster is up, run ${(0,external_node_path_.basename)(workflowPaths(request.workflowPath).backup)} once.`,
+            'The health check fails until there is a backup.',
+        ]),
+    ];
+    return steps.map((text, index) => `${index + 1}. ${text}`).join('\n');
+};
+/**
+ * Returns the CLI commands to run next, and the advice on where to keep any newly made keys. `clusters` is
+ * the number of clusters in the file.
+ */
+const terminalSteps = (request, findings, clusters) => {
+    const { cluster, configPath, cwd, keysDir } = request;
+    const isFound = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
+    const commands = clusters_file/* RUN_BESIDE_SECRETS */.$C.filter((name) => request.given[name]);
+    const words = [
+        ...(clusters > 1 ? [cluster] : []),
+        ...(isFound ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
+        ...commands.map((name) => `--${name}=${request.given[name]}`),
+    ];
+    const command = (operation) => `  ${['etcd-deploy', operation, ...words].map(shellWord).join(' ')}`;
+    const forSudo = request.given['sudo-password'] && !request.inputFiles['sudo-password']
+        ? [
+            `The sudo password was not stored. Set ${(0,table/* variableOf */.Qn)('sudo-password')}, or add --sudo-password @FILE.`,
+        ]
+        : [];
+    if (!findings.isNewCluster)
+        return ['To check the cluster:', command('status'), ...forSudo].join('\n');
+    return [
+        'To create the cluster from this terminal and check it:',
+        command('deploy'),
+        command('status'),
+        ...forSudo,
+        '',
+        `Copy ${keysDir} to your password manager or vault.`,
+        'The CLI reads its keys from there. If you move them, pass them with flags.',
+    ].join('\n');
+};
+const PLACEHOLDER = 'PATH/TO/';
+const storeSecretsCommands = ({ environment, keysDir, inputFiles }, inputs, written) => {
+    const fileNames = key_notes/* KEY_FILE_NAMES */._Q;
+    const sourceFile = (input) => written.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
+        (input === 'ssh-private-key' ? undefined : inputFiles[input]) ??
+        `${PLACEHOLDER}${input}`;
+    const fill = (name, secrets) => [
+        `gh api --silent --method PUT 'repos/{owner}/{repo}/environments/${name}'`,
+        ...secrets.map((input) => `gh secret set ${(0,table/* variableOf */.Qn)(input, '')} --env ${name} <${shellWord(sourceFile(input))}`),
+    ];
+    return [
+        ...fill(environment, secretInputs(inputs, 'changes')),
+        ...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+    ];
+};
+/** Writes a path as the value of an option of ssh, which expands `%` and splits at blanks outside quotes. */
+const sshOptionPath = (path) => {
+    const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
+    return /[\s']/.test(path) ? `"${escaped}"` : escaped;
+};
+/**
+ * Returns the commands that let the new SSH key log in: an `ssh-copy-id` for each jump host and host, which
+ * uses the confirmed host keys.
+ */
+const authorizeKeyCommands = ({ keysDir, inputFiles }, { desired, inputs }) => {
+    const { jumps } = desired.ssh;
+    const ownKey = inputFiles['ssh-private-key'];
+    const proxy = inputs['ssh-proxy-command'];
+    // ssh-copy-id passes the path of its key through `eval`, where nothing can protect these characters.
+    const isAwkward = /[$`"\\]/.test(keysDir);
+    const keyFile = (name) => (isAwkward ? name : (0,external_node_path_.join)(keysDir, name));
+    const command = ({ user, host, port }, through) => {
+        const route = through.length > 0
+            ? `ProxyJump=${through.map(known_hosts/* formatTarget */.P4).join(',')}`
+            : proxy && `ProxyCommand=${proxy}`;
+        const options = [
+            `UserKnownHostsFile=${sshOptionPath(keyFile(key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
+            ownKey && `IdentityFile=${sshOptionPath((0,external_node_path_.resolve)(ownKey))}`,
+            port !== 22 && `Port=${port}`,
+            route,
+        ].flatMap((option) => (option ? ['-o', option] : []));
+        const publicKey = keyFile(`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
+        // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
+        const line = ['ssh-copy-id', '-f', '-i', publicKey, ...options, `${user}@${host}`]
+            .map(shellWord)
+            .join(' ');
+        return isAwkward ? `(cd ${(0,shell/* quote */.hD)(keysDir)} && ${line})` : line;
+    };
+    return [
+        'mkdir -p ~/.ssh',
+        ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
+        ...desired.members.map(({ ssh }) => command(ssh, jumps)),
+    ];
+};
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/host/facts.ts
+var facts = __webpack_require__(38001);
+// EXTERNAL MODULE: ./src/inputs/parse-release.ts
+var parse_release = __webpack_require__(88982);
+// EXTERNAL MODULE: ./src/pki/new-ca.ts
+var new_ca = __webpack_require__(9731);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
+var make_plan = __webpack_require__(6728);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
+var for_changes = __webpack_require__(38470);
+// EXTERNAL MODULE: ./src/run/locate/sites.ts
+var locate_sites = __webpack_require__(33680);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+;// CONCATENATED MODULE: ./src/init/aliases.ts
+/** An alias in ~/.ssh/config exists only on this machine, so a member cannot advertise it. */
+
+
+/**
+ * If a new member's address is an SSH alias, returns the member with the alias's `HostName` as its address,
+ * and the alias as its default name. Otherwise returns it unchanged. `all` is every member of the cluster.
+ */
+const withoutSshAlias = async (member, all, { findRoute, dialog }) => {
+    const { address: alias, ssh } = member;
+    // A HostName on loopback, or one that several hosts share, is a forwarded port instead of the host itself.
+    const isForwarded = (0,addresses/* isLoopbackAddress */.Ow)(ssh.host) || all.filter((one) => one.ssh.host === ssh.host).length > 1;
+    if ((0,cluster_member/* isIpAddress */.oX)(alias) || alias === ssh.host || isForwarded)
+        return member;
+    // With a proxy command, the lookup skips the jump hosts, which do not matter here.
+    const texts = { hosts: alias, 'ssh-proxy-command': 'unused' };
+    const route = await findRoute?.((input) => texts[input] ?? '');
+    if (route?.stops.at(-1)?.target.host !== ssh.host)
+        return member;
+    dialog.print(`${alias} is an SSH alias, so its member will advertise ${ssh.host}.`);
+    return {
+        ...member,
+        address: ssh.host,
+        name: member.name === (0,cluster_member/* defaultMemberName */.f6)(alias) ? alias : member.name,
+    };
+};
+
+// EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
+var check_flag = __webpack_require__(78766);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags_flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
+var settings_hidden = __webpack_require__(45084);
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
+var found_start = __webpack_require__(59164);
+// EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
+var read_unit = __webpack_require__(39876);
+// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
+var unit_unit = __webpack_require__(25427);
+// EXTERNAL MODULE: ./src/pki/certificate.ts
+var pki_certificate = __webpack_require__(14839);
+// EXTERNAL MODULE: ./src/pki/issue.ts
+var issue = __webpack_require__(79863);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
+;// CONCATENATED MODULE: ./src/init/describe.ts
+/**
+ * Describes a cluster by the inputs that it does not keep by itself when they are left out. Nothing here
+ * decides that the inputs are right. `init` asks the planner for that.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns the sorted names of the systemd services on these hosts, other than the one in the inputs, that run
+ * an etcd or have its data.
+ */
+const otherEtcdServices = (hosts) => {
+    const units = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
+        ...foreignEtcd
+            .filter(({ container, byHand }) => container === undefined && !byHand)
+            .map(({ unit }) => unit),
+        ...dormantEtcd
+            .filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && (0,found_start/* findPlaces */.Ch)(etcd))
+            .map(({ name }) => name),
+    ]);
+    return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort();
+};
+/**
+ * Returns the inputs that describe the existing members, and in `gaps` what no input can express. If members
+ * differ, the most common value counts. `hosts` is in the order of `desired.members`. Certificates are only
+ * read from the `ca-dir` in `desired`. `login` is the default SSH user and port.
+ */
+const inputsForMembers = (desired, hosts, login) => {
+    const found = desired.members.flatMap((member, index) => {
+        const host = hosts[index];
+        const settings = host && (0,settings_settings/* serviceSettings */.xw)(host);
+        return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : [];
+    });
+    const gaps = [...new Set(found.flatMap((member) => member.gaps))].map((gap) => {
+        const names = found.filter((member) => member.gaps.includes(gap)).map(({ name }) => name);
+        return `${names.join(', ')}: ${gap}`;
+    });
+    const inputs = {
+        hosts: desired.members.map((member, index) => hostLine(member, hosts[index], login)).join('\n'),
+        'allow-even-members': String(desired.members.length % 2 === 0),
+    };
+    for (const input of table/* INPUT_NAMES */.Qh) {
+        const values = found.flatMap((member) => member.inputs[input] ?? []);
+        const frequency = (value) => values.filter((other) => other === value).length;
+        const [common] = values.toSorted((a, b) => frequency(b) - frequency(a));
+        if (common === undefined)
+            continue;
+        inputs[input] = common;
+        const others = found
+            .filter((member) => (member.inputs[input] ?? common) !== common)
+            .map(({ name }) => name);
+        if (others.length > 0)
+            gaps.push(`${others.join(', ')}: ${input} differs from that of the other members`);
+    }
+    return { inputs, gaps };
+};
+/**
+ * Returns a member's line for the input `hosts`, with the addresses and name of its etcd, if it has one. A
+ * name that the user has chosen wins. Words are left out where they equal the default.
+ */
+const hostLine = (member, host, login) => {
+    const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
+    const found = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
+    const { address } = found;
+    const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0];
+    const name = member.name === (0,cluster_member/* defaultMemberName */.f6)(member.address) ? (foundName ?? member.name) : member.name;
+    const target = (0,known_hosts/* formatTarget */.P4)(member.ssh);
+    return [
+        address,
+        ...(name === (0,cluster_member/* defaultMemberName */.f6)(address) ? [] : [`name=${name}`]),
+        ...(target === (0,known_hosts/* formatTarget */.P4)({ ...login, host: address }) ? [] : [`ssh=${target}`]),
+        ...((0,addresses/* addressWords */.SW)(found) === '' ? [] : [(0,addresses/* addressWords */.SW)(found)]),
+    ].join(' ');
+};
+/** Returns the addresses that a member's etcd has, or without one those of its line. */
+const addressingOf = (member, unit, settings) => {
+    const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map((flag) => (0,read_unit/* mainUrl */.FI)(flag, settings)?.address);
+    if ((0,unit_unit/* isOurUnit */.ru)(unit))
+        return { address: client ?? member.address, ...(0,read_unit/* inputsFromUnit */.Ae)(unit).words };
+    if (peer === undefined)
+        return member;
+    const isApart = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
+    return { address: isApart ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
+};
+/**
+ * Returns the inputs that describe one member, and in `gaps` what no input can express. Another tool's member
+ * yields only `ca-cert`.
+ */
+const inputsForMember = (desired, member, host, settings) => {
+    const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
+    const unit = (0,current_member/* unitTextOf */.X7)(host);
+    // Another tool's member keeps all its settings.
+    if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
+        return { inputs: ca, gaps: [] };
+    const { inputs, gaps } = etcdArgsInput(desired, member, settings);
+    return {
+        inputs: {
+            ...inputs,
+            ...ca,
+            ...certificateLifetimeInputs(desired, host),
+            'keep-proxy': String((0,read_unit/* inputsFromUnit */.Ae)(unit).keepProxy),
+        },
+        gaps,
+    };
+};
+/**
+ * Returns a member's `etcd-args`: only `--config-file` if it has one, else the flags that no other input
+ * sets, and changed tuning values. Flags that may hold a secret or are rejected go to `gaps`.
+ */
+const etcdArgsInput = (desired, member, settings) => {
+    const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
+    const standard = new Set([flags_flags/* TOKEN */.CV, ...(0,flags_flags/* memberFlags */.mR)(plain, member).map(({ name }) => name)]);
+    const flags = settings.configFile
+        ? [{ name: 'config-file', value: settings.configFile.path }]
+        : settings.known.filter(({ name }) => settings.get(name).from === 'flag');
+    const extra = flags.filter(({ name, value }) => !standard.has(name) ||
+        (!desired.etcd.inherited && flags_flags/* TUNING */.oT.some((flag) => flag.name === name && flag.value !== value)));
+    const lines = [];
+    const gaps = [];
+    for (const flag of extra) {
+        const name = `--${flag.name}`;
+        const line = `${name}=${flag.value}`;
+        if ((0,settings_hidden/* redactValue */.FI)(name, flag.value) !== flag.value)
+            gaps.push(`${name} may contain a secret`);
+        else if (/\p{Cc}/u.test(line) || (0,check_flag/* judgeFlag */.GV)('', flag, extra)?.verdict === 'refused')
+            gaps.push(`etcd-args does not accept ${name}`);
+        else
+            lines.push(line);
+    }
+    return { inputs: { 'etcd-args': lines.join('\n') }, gaps };
+};
+/**
+ * Returns `certificate-days` from the lifetime of a member's certificate, and a shorter `renew-before` if the
+ * current value is not below that lifetime. Returns neither if the certificate or its CA is missing, or if
+ * the CA expires no later.
+ */
+const certificateLifetimeInputs = ({ certificates }, { files }) => {
+    const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
+    const certificate = (0,pki_certificate/* readCertificate */.w$)(files.serverCertificate?.text ?? '');
+    // A certificate that ends with its CA was cut short, and does not show how many days were asked for.
+    if (!ca || !certificate || certificate.notAfter >= ca.notAfter)
+        return {};
+    const days = Math.max(1, Math.round((certificate.notAfter.getTime() - certificate.notBefore.getTime()) / issue/* DAY_MS */.sO));
+    return {
+        'certificate-days': String(days),
+        // Short-lived certificates are renewed in the last third of their life.
+        ...(days * issue/* DAY_MS */.sO <= certificates.renewBeforeMs && { 'renew-before': `${(days * 24) / 3}h` }),
+    };
+};
+
+;// CONCATENATED MODULE: ./src/init/survey.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** A new cluster gets these, as in README.md and docs/examples. The defaults of action.yml are kubeasz's. */
+const NEW_CLUSTER = {
+    'bin-dir': '/usr/local/bin',
+    'ca-dir': '/etc/etcd/pki',
+    'certificate-subject': 'CN=etcd',
+};
+/**
+ * Returns the directories of NEW_CLUSTER to omit because another cluster on the hosts uses them, so that the
+ * planner chooses free ones. A directory that the user has set is never omitted.
+ */
+const directoriesToOmit = (plan, wanted) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
+    ? ['bin-dir', 'ca-dir'].filter((name) => wanted[name] === undefined)
+    : [];
+/** The inputs with which `defaults` could change a running cluster, and without which it stays as it is. */
+const SHAPING = [...desired/* KEPT_INPUTS */.fe, 'etcd-args', 'layout'];
+/**
+ * Returns the cluster's inputs and the plan of a deploy with them. Prints warnings, and may ask which
+ * service is meant. Given inputs win, except `hosts`. Creates a CA if there is no cluster or given CA.
+ * Changes no host. Throws Failure if a deploy would be refused.
+ */
+const surveyHosts = async ({ given, inherited }, sessions, around) => {
+    const { env, dialog } = around;
+    const planWith = async (inputs) => {
+        const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env));
+        const { desired, observed } = await observeAsDeploy(parsed, sessions, around);
+        const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
+        return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
+    };
+    const found = await detectClusterInputs({ ...forLogin(given, inherited), ...given }, sessions, around);
+    const wanted = { ...inherited, ...given };
+    const preferred = found.isRunning
+        ? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
+        : { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, around)), ...found.inputs };
+    let result = await planWith(preferred);
+    const planWithout = (names) => planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) });
+    const taken = found.isRunning ? [] : directoriesToOmit(result.plan, wanted);
+    if (taken.length > 0)
+        result = await planWithout(taken);
+    // Neither `defaults` nor the version, which may be that of a distribution's build, may cause a change.
+    for (const names of found.isRunning ? [SHAPING, ['version']] : []) {
+        const unasked = names.filter((name) => preferred[name] && !(name in found.inputs));
+        const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
+        if (!isEmpty && unasked.length > 0)
+            result = await planWithout(unasked);
+    }
+    const { inputs, desired, plan, warnings, clusterId } = result;
+    if (plan.kind === 'blocked')
+        throw (0,blocked/* blockedFailure */.Lg)(plan, 'a deploy would be refused');
+    for (const warning of new Set([...warnings, ...(plan.warnings ?? [])]))
+        dialog.print(`Warning: ${warning}`);
+    return {
+        isNewCluster: !found.isRunning,
+        inputs: { 'expect-cluster-id': clusterId, ...(!found.isRunning && { version: release/* RECOMMENDED */.Q$ }), ...inputs },
+        desired,
+        plan,
+    };
+};
+/** Finds and observes the members as `plan` and `deploy` do. */
+const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* newMemberFinder */.P)({ inputs, ci: { warning: (text) => dialog.print(`Warning: ${text}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
+/**
+ * Creates a CA, registers its key as a secret, and returns it as `ca-cert` and `ca-key`. Returns no inputs if
+ * the user has given any input for a CA.
+ */
+const caForNewCluster = async (given, { keepSecret }) => {
+    if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
+        return {};
+    const { certificatePem, privateKeyPem } = await (0,new_ca/* createCa */.x)(new Date());
+    keepSecret(privateKeyPem());
+    return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() };
+};
+/**
+ * Returns the inputs that describe the hosts' cluster, merged with `given`, and the version if all members
+ * run the same; only `hosts` if no host has an etcd. Asks which of several services is meant. Prints what it
+ * found, and what no input can describe. Throws Failure if the cluster has a CA whose certificate is neither
+ * found nor given.
+ */
+const detectClusterInputs = async (given, sessions, around) => {
+    const { env, dialog } = around;
+    const login = {
+        user: given['ssh-user'] ?? (0,table/* defaultOf */.HA)('ssh-user'),
+        port: Number(given['ssh-port'] ?? (0,table/* defaultOf */.HA)('ssh-port')),
+    };
+    const asked = parseAfterLogin(() => parseForSurvey(given, env)).desired;
+    const request = { ports: [asked.etcd.clientPort, asked.etcd.peerPort] };
+    const observe = (serviceOn) => Promise.all(sessions.map(async (session, index) => {
+        const layout = { ...asked.layout, serviceName: serviceOn(index) ?? asked.layout.serviceName };
+        return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...asked, layout }), request)).host;
+    }));
+    const first = await observe(() => undefined);
+    const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))];
+    // Some tools name the service after its member. With one on each host, there is nothing to choose.
+    const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1);
+    const service = given['service-name'] ?? (isNamedByHost ? undefined : await chooseService(services, dialog));
+    const atService = { ...given, ...(service && { 'service-name': service }) };
+    const running = await observe((index) => service ?? byHost[index]?.[0]);
+    const hostsInput = (members) => inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? '';
+    const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...atService, hosts: hostsInput(asked.members) }, env)), sessions, around);
+    const hasEtcd = (host) => host && (host.runBy ?? (0,settings_settings/* serviceSettings */.xw)(host));
+    const advertised = asked.members.map(async (one, index) => hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, asked.members, around));
+    const hosts = hostsInput(await Promise.all(advertised));
+    const member = observed.hosts.find(hasEtcd);
+    if (member === undefined)
+        return { isRunning: false, inputs: { hosts } };
+    const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login);
+    dialog.print(`Found etcd as ${member.runBy ?? (0,places/* unitName */.Cq)(sites[observed.hosts.indexOf(member)].layout)}.`);
+    if (gaps.length > 0)
+        dialog.print(['No input can describe this:', ...gaps].join('\n  - '));
+    const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts };
+    const [version = '', ...others] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.a)(host, observed.cluster)));
+    const isOneVersion = others.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
+    if (needed['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
+        return { isRunning: true, inputs: needed, ...(isOneVersion && { version }) };
+    throw new src_failure/* Failure */.HR({
+        what: 'the inputs cannot describe this cluster',
+        why: 'no member has a CA certificate',
+        next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
+    });
+};
+const servicesOn = (hosts) => [
+    ...new Set([
+        ...(hosts.some(settings_settings/* serviceSettings */.xw) ? [(0,table/* defaultOf */.HA)('service-name')] : []),
+        ...otherEtcdServices(hosts),
+    ]),
+];
+/**
+ * Returns the only service name, or undefined if there is none. Asks the user if there are several, and
+ * throws Failure if there is no terminal for that.
+ */
+const chooseService = async (names, dialog) => {
+    if (names.length < 2)
+        return names[0];
+    return (0,init_dialog/* askQuestion */.e$)(dialog, {
+        text: `Which service is the cluster? (${names.join(', ')})`,
+        suggested: '',
+        check: (name) => {
+            if (!names.includes(name))
+                throw new src_failure/* Failure */.HR({
+                    what: `the hosts have several etcd services: ${names.join(', ')}`,
+                    next: 'choose one (--service-name)',
+                });
+        },
+    });
+};
+/** The parser's usual headline says that no host was contacted, which is no longer true after the login. */
+const parseAfterLogin = (parse) => {
+    try {
+        return parse();
+    }
+    catch (cause) {
+        if (!(cause instanceof src_failure/* Failure */.HR))
+            throw cause;
+        const [, ...each] = (0,src_failure/* withoutStop */.f6)(cause.message).split('\n- ');
+        throw new src_failure/* Failure */.HR({
+            what: 'a deploy would reject the inputs for these hosts',
+            next: 'set other values with flags',
+            each,
+            cause,
+        });
+    }
+};
+
+;// CONCATENATED MODULE: ./src/init/init.ts
+/**
+ * `etcd-deploy init`: asks questions, logs in, inspects the hosts, writes the files, and prints the remaining
+ * steps.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 };
+/** Runs `init` on the streams of this process, and returns the exit status. */
+const init = async (commandLine, findRoute) => {
+    const { stdin, stdout, stderr, env } = process;
+    const keeper = (0,redact/* makeSecretRegistry */.yK)();
+    for (const stream of [stdout, stderr])
+        stream.on('error', () => undefined);
+    const [wrapOut, wrapErr] = await Promise.all([(0,wrap/* wrapperFor */.f)(stdout, env), (0,wrap/* wrapperFor */.f)(stderr, env)]);
+    const printTo = (stream, wrap) => (text) => void stream.write(`${wrap((0,src_text/* inert */.tJ)(keeper.redact(text)))}\n`);
+    const isInteractive = stdin.isTTY && stderr.isTTY;
+    // The conversation is on standard error, so that it stays visible if the result is redirected to a file.
+    const dialog = {
+        print: printTo(stderr, wrapErr),
+        prompt: isInteractive ? (0,init_dialog/* terminalPrompt */.l7)(stdin, stderr) : undefined,
+    };
+    const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, findRoute };
+    let request;
+    try {
+        request = await readInitRequest(commandLine, around);
+        printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, around));
+        return EXIT.done;
+    }
+    catch (error) {
+        if (!(error instanceof src_failure/* Failure */.HR))
+            throw error;
+        const failure = request ? error.withState('no file was written and no host was changed') : error;
+        printTo(stderr, wrapErr)(`Error: ${(0,error_layout/* layOutError */.B)(failure, keeper.redact)}`);
+        if (error instanceof init_dialog/* Cancelled */.cJ)
+            return EXIT.cancelled;
+        return request ? EXIT.failed : EXIT.badInput;
+    }
+};
+/**
+ * Logs in to the hosts, inspects them, and writes all files. Returns the text that sums this up and
+ * lists the next steps. Throws Failure.
+ */
+const surveyAndWriteFiles = async (answers, around) => {
+    const { env, dialog } = around;
+    const inputs = parseForSurvey(forLogin(answers.given, answers.inherited), env);
+    dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
+    const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, around);
+    const request = {
+        ...answers,
+        given: { ...answers.given, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
+    };
+    let survey;
+    try {
+        survey = await surveyHosts({ ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } }, sessions, around);
+    }
+    finally {
+        await Promise.all(sessions.map((session) => session.close()));
+    }
+    const { config, files: publicFiles } = describeInRepository(request, survey.inputs);
+    const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)];
+    const keys = keyFiles(request, survey, keyType);
+    (0,files/* writeNewFiles */.zn)([...toCommit, ...keys], config);
+    const hosts = survey.desired.members.map(({ address }) => address);
+    (0,key_notes/* writeKeyNote */.pR)({ hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles }, env, dialog.print);
+    return [
+        '',
+        ...firstRunLines(survey),
+        '',
+        'Files to commit:',
+        ...[config, ...toCommit].map(({ path }) => `  ${(0,external_node_path_.relative)(request.cwd, path)}`),
+        'Files that stay on this machine:',
+        ...keys.map(({ path }) => `  ${path}`),
+        '',
+        terminalSteps(request, survey, clusterNamesIn(config.path).length),
+        ...(request.ci === 'none' ? [] : ['', 'To set up the workflows:', nextSteps(request, survey, keys)]),
+    ].join('\n');
+};
+const firstRunLines = ({ isNewCluster, plan }) => {
+    if (isNewCluster)
+        return [`The hosts are ready for a new cluster. The first deploy's plan: ${plan.summary}.`];
+    if (plan.stages.length === 0)
+        return ['The file describes the cluster as it runs: its plan is empty.'];
+    return [
+        'The file does not describe the cluster exactly. The first deploy would CHANGE the cluster:',
+        ...(0,lines/* planLines */.HN)(plan),
+    ];
+};
+
+
+/***/ }),
+
+/***/ 61729:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   TP: function() { return /* binding */ keyNotesFolder; },
+/* harmony export */   _Q: function() { return /* binding */ KEY_FILE_NAMES; },
+/* harmony export */   nL: function() { return /* binding */ NOTED_INPUTS; },
+/* harmony export */   pR: function() { return /* binding */ writeKeyNote; }
+/* harmony export */ });
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(73024);
+/* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
+/* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39039);
+/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(73649);
+/**
+ * The notes in which `init` keeps the places of a cluster's keys, so that later commands on this machine need
+ * no flag for them. A note has addresses and paths, and no secret.
+ */
+
+
+
+
+
+/** The names of the files in a folder of keys, as docs/secrets.md has them. */
+const KEY_FILE_NAMES = {
+    'ssh-private-key': 'etcd-deploy',
+    'ssh-certificate': 'etcd-deploy-cert.pub',
+    'ssh-known-hosts': 'known_hosts',
+    'sudo-password': 'sudo-password',
+    'ca-cert': 'ca.pem',
+    'ca-key': 'ca-key.pem',
+    'client-cert': 'client.pem',
+    'client-key': 'client-key.pem',
+    'etcd-password': 'etcd-password',
+    'user-passwords': 'user-passwords',
+};
+/** The inputs whose files a note names, if `init` was given them as files. */
+const NOTED_INPUTS = [
+    'ssh-private-key',
+    'ssh-certificate',
+    'sudo-password',
+    'ca-key',
+    'client-cert',
+    'client-key',
+    'etcd-password',
+];
+/** Returns the folder of the notes, which also has the folders of keys unless `--keys-dir` named others. */
+const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_3__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
+/**
+ * Writes a note as `FIRST-ADDRESS.json`, with a number if that name is taken. Only warns if it cannot,
+ * because workflows do not need it.
+ */
+const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
+    const notes = keyNotesFolder(env);
+    let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
+    for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_4__/* .isTaken */ .Ck)(path); number++)
+        path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}-${number}.json`);
+    const note = {
+        hosts,
+        user,
+        folder,
+        files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+    };
+    try {
+        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
+        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
+    }
+    catch (error) {
+        print(`Warning: later commands will not find the keys in ${folder} by themselves: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(error)}`);
+    }
+};
+
+
+/***/ }),
+
+/***/ 17538:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   M: function() { return /* binding */ knownHostsFor; },
+/* harmony export */   g: function() { return /* binding */ logInConfirmingHostKeys; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40924);
+/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52335);
+/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62979);
+/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(21733);
+/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52354);
+/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(96451);
+/* harmony import */ var _ssh_trouble_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14537);
+/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(67024);
+
+
+
+
+
+
+
+
+
+/**
+ * Logs in to every host, and returns the sessions and their known_hosts lines. At an unknown host key it
+ * disconnects before the login, asks the user to confirm the fingerprint, and tries again. A changed or
+ * revoked key cannot be confirmed. If sudo needs a password, it asks for one. Throws Failure.
+ */
+const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, dialog, keepSecret }) => {
+    const { members, ssh } = desired;
+    const auth = {
+        privateKey: secrets.sshPrivateKey,
+        passphrase: secrets.sshPassphrase,
+        certificate: secrets.sshCertificate,
+        agentSocket: env['SSH_AUTH_SOCK'],
+    };
+    const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_1__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_1__/* .environmentWithCredentials */ .O8)(env) });
+    const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
+    let { sudoPassword } = secrets;
+    // Created outside the loop, so that no host gets a wrong password twice.
+    let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__/* .createSudoLogins */ .o)(sudoPassword);
+    let { knownHosts } = ssh;
+    let keyType = 'ed25519';
+    for (;;) {
+        try {
+            const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_4__/* .openAll */ .kr)(members, {
+                auth,
+                sudoLogins,
+                proxy,
+                knownHosts,
+                hostKeyChecking: 'strict',
+                jumps: ssh.jumps,
+                onGreeting: (greeting) => {
+                    if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .lacksEd25519 */ .GZ)(greeting))
+                        keyType = 'ecdsa';
+                },
+            });
+            return {
+                sessions,
+                keyType,
+                sudoPassword,
+                knownHosts: knownHostsFor([...ssh.jumps, ...members.map((member) => member.ssh)], knownHosts),
+            };
+        }
+        catch (error) {
+            const keys = unknownKeysIn(error);
+            if (keys.length > 0) {
+                await confirmKeys(keys, dialog);
+                knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n');
+                continue;
+            }
+            if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_5__/* .isSudoPasswordRequired */ .ek)(error))
+                throw error;
+            sudoPassword = await askSudoPassword(dialog);
+            if (sudoPassword === '')
+                throw error;
+            keepSecret(sudoPassword);
+            sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__/* .createSudoLogins */ .o)(sudoPassword);
+        }
+    }
+};
+/** Returns an empty password if there is no terminal. */
+const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_8__/* .askQuestion */ .e$)(dialog, {
+    text: 'Password for sudo on the hosts (it is not stored)',
+    kind: 'secret',
+    suggested: '',
+    check: () => undefined,
+});
+const unknownKeysIn = (error) => (0,_ssh_trouble_js__WEBPACK_IMPORTED_MODULE_7__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const SHOW_FINGERPRINTS = 'cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -';
+const confirmKeys = async (keys, dialog) => {
+    dialog.print('These host keys are not known yet:');
+    for (const { line, key } of keys)
+        dialog.print(`  ${line.split(' ')[0]}  ${key.type}  ${key.fingerprint}`);
+    dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`);
+    if (dialog.prompt === undefined) {
+        dialog.print(['Their lines for known_hosts:', ...keys.map(({ line }) => line)].join('\n'));
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+            what: 'host keys cannot be confirmed without a terminal',
+            next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
+        });
+    }
+    const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_8__/* .askQuestion */ .e$)(dialog, {
+        text: 'Do all of them match? (yes/no)',
+        suggested: '',
+        check: (text) => {
+            if (!/^(?:yes|no?)$/i.test(text))
+                throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({ what: 'type yes or no' });
+        },
+    });
+    if (answer.toLowerCase() !== 'yes')
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+            what: 'the host keys were not confirmed',
+            next: 'check the addresses, and find out who answers there',
+        });
+};
+/**
+ * Returns known_hosts text with one unhashed line for each key that `knownHosts` trusts for one of the
+ * targets.
+ */
+const knownHostsFor = (targets, knownHosts) => {
+    const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .parseKnownHosts */ .uJ)(knownHosts);
+    const lines = targets.flatMap(({ host, port }) => {
+        const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsName */ .on)(host, 22)));
+        return listed
+            .filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
+            .map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
+    });
+    return [...new Set(lines)].join('');
+};
+
+
+/***/ }),
+
+/***/ 9731:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   x: function() { return /* binding */ createCa; }
+/* harmony export */ });
+/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _authority_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3133);
+/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
+/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+/* harmony import */ var _issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
+
+
+
+
+
+const VALID_DAYS = 3650;
+/** keyCertSign and cRLSign are bits 5 and 6 (RFC 5280 4.2.1.3). */
+const CA_KEY_USAGE = 0b0000_0110;
+/**
+ * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/secrets.md creates with
+ * openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
+ * machine's.
+ */
+const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
+    const { publicKey, privateKeyPem } = await (0,_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .generateKey */ .rh)(keyType);
+    const key = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createPrivateKey)(privateKeyPem());
+    const { digest, algorithm } = (0,_authority_js__WEBPACK_IMPORTED_MODULE_1__/* .signatureScheme */ .E)(key);
+    const name = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeName */ .aA)([['CN', commonName]]);
+    const inDays = (days) => (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .time */ .kB)(new Date(now.getTime() + days * _issue_js__WEBPACK_IMPORTED_MODULE_4__/* .DAY_MS */ .sO));
+    const extensions = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.basicConstraints), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true))))), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.keyUsage), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .bits */ .Lz)(Buffer.from([CA_KEY_USAGE]), 1)))), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.subjectKeyIdentifier), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .keyIdentifierOf */ .om)(publicKey))))));
+    const toBeSigned = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .explicit */ .pc)(0, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .derInteger */ .i5)(Buffer.from([2]))), 
+    // The fixed first octet keeps the serial number positive.
+    (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .derInteger */ .i5)(Buffer.concat([Buffer.from([1]), (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(15)])), algorithm(), name, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)(inDays(-1), inDays(VALID_DAYS)), name, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .decodeDer */ .IY)(publicKey.export({ type: 'spki', format: 'der' })), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .explicit */ .pc)(3, extensions));
+    const signed = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)(toBeSigned, algorithm(), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .bits */ .Lz)((0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.sign)(digest, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)(toBeSigned), key)));
+    return { certificatePem: (0,_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .writePem */ .I6)('CERTIFICATE', (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)(signed)), privateKeyPem };
+};
+
+
+/***/ })
+
+};
+;
+if (globalThis.etcdDeployBuild !== '2e73b31f617cac7f8c650e0210eb8295b0e0cd50b6214eea0e68e82acb6dbf7a') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,0 +1,704 @@
+"use strict";
+exports.id = 537;
+exports.ids = [537];
+exports.modules = {
+
+/***/ 30050:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  replayFile: function() { return /* binding */ replayFile; }
+});
+
+// EXTERNAL MODULE: external "node:fs"
+var external_node_fs_ = __webpack_require__(73024);
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
+var source = __webpack_require__(70756);
+// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
+var error_layout = __webpack_require__(96216);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
+var make_plan = __webpack_require__(6728);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/record.ts
+var record = __webpack_require__(75406);
+// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
+var steps_digest = __webpack_require__(29453);
+// EXTERNAL MODULE: ./src/plan/warnings/host-notices.ts
+var host_notices = __webpack_require__(50479);
+;// CONCATENATED MODULE: ./src/report/compare-plans.ts
+/** Compares two plans in their JSON form by what they do. */
+/** Text for people, which any release may reword. */
+const WORDING = [
+    'summary',
+    'reason',
+    'note',
+    'notes',
+    'warnings',
+    'clientEffects',
+    'openEnd',
+    'problem',
+    'next',
+    'what',
+    'detail',
+];
+/** These repeat the file hashes and the stages, in a form that differs between releases. */
+const DERIVED = ['diff', 'anew', 'restartsNext'];
+/** Every release reports these fields, and omits them only when they are empty. */
+const EMPTY_FIELDS = { files: [], later: [] };
+/** Compares the plan of a report with the one that was made again from its recorded facts. */
+const comparePlans = (reported, replayed) => {
+    const differences = [];
+    const unreported = new Set();
+    const compare = (was, is, path) => {
+        if (!isObjectOrArray(was) || !isObjectOrArray(is) || Array.isArray(was) !== Array.isArray(is)) {
+            if (was !== is)
+                differences.push(`${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`);
+            return;
+        }
+        for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
+            if (Array.isArray(was) || name in was)
+                compare(was[name], is[name], `${path}.${name}`);
+            else
+                unreported.add(`${path.replace(/\.\d{1,9}/g, '[]')}.${name}`);
+        }
+    };
+    compare(substanceOf({ ...EMPTY_FIELDS, ...reported }), substanceOf({ ...EMPTY_FIELDS, ...replayed }), 'plan');
+    return { differences, unreported: [...unreported] };
+};
+const substanceOf = (value) => {
+    if (!isObjectOrArray(value))
+        return value;
+    if (Array.isArray(value))
+        return value.map(substanceOf);
+    return Object.fromEntries(Object.entries(value)
+        .filter(([name, inner]) => inner !== undefined && !WORDING.includes(name) && !DERIVED.includes(name))
+        .map(([name, inner]) => [name, substanceOf(inner)]));
+};
+const isObjectOrArray = (value) => typeof value === 'object' && value !== null;
+const jsonOrMissing = (value) => (value === undefined ? 'missing' : JSON.stringify(value));
+
+// EXTERNAL MODULE: ./src/report/json.ts
+var json = __webpack_require__(32794);
+// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
+var lines = __webpack_require__(98774);
+;// CONCATENATED MODULE: ./src/report/replay.ts
+
+
+
+
+
+
+
+
+
+/**
+ * Plans again from a report's recorded facts, without any connection. Returns lines with the plan and its
+ * differences from the reported one. Throws Failure if no plan can be made from the text.
+ */
+const replay = (text) => {
+    const report = parseReport(text);
+    try {
+        return replanAndCompare(report);
+    }
+    catch (cause) {
+        const what = 'no plan can be made from this report';
+        throw new failure/* Failure */.HR({ what, why: (0,failure/* errorClause */.Y7)(cause), cause });
+    }
+};
+const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
+    const { now, hides } = recorded;
+    const [asked, observed] = [(0,record/* recordedInputs */.KQ)(recorded), (0,record/* fromRecordedObservation */.B_)(recorded.observed)];
+    const made = (0,make_plan/* planRun */.nY)(asked, observed, { now: new Date(now) });
+    const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(made.plan, observed.hosts));
+    const again = (0,steps_digest/* planDigest */.Gb)(made.plan, made.target, { asked, hosts: observed.hosts });
+    const { differences, unreported } = comparePlans(plan, (0,json/* planJson */.iY)(shown));
+    const same = differences.length === 0;
+    return {
+        same,
+        lines: [
+            ...(0,lines/* planLines */.HN)(shown),
+            ...(same
+                ? ['The plan is the same as in the report.']
+                : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
+            ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
+            ...(again === (digest ?? '')
+                ? []
+                : [
+                    `The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
+                ]),
+            ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
+        ],
+    };
+};
+const parseReport = (text) => {
+    let report;
+    try {
+        report = (JSON.parse(text.trim()) ?? {});
+    }
+    catch (cause) {
+        throw new failure/* Failure */.HR({ what: 'this is not a report', why: 'it is not JSON', next: GIVE_A_REPORT, cause });
+    }
+    if (report.schema !== json/* REPORT_SCHEMA */.DC) {
+        const why = report.schema === undefined ? 'it has no schema field' : `its schema is ${String(report.schema)}`;
+        throw new failure/* Failure */.HR({ what: 'this report cannot be replayed', why, next: GIVE_A_REPORT });
+    }
+    if (!report.recorded || !report.plan) {
+        throw new failure/* Failure */.HR({
+            what: 'there is nothing to replay',
+            why: 'the run of this report made no plan, or an older release wrote it',
+            next: GIVE_A_REPORT,
+        });
+    }
+    return report;
+};
+const GIVE_A_REPORT = 'give the JSON report of a deploy or plan (output report)';
+
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+;// CONCATENATED MODULE: ./src/replay.ts
+
+
+
+
+
+
+/** Exit statuses. 0 means that the plan is the same. */
+const DIFFERS = 1;
+const NO_REPORT = 2;
+/**
+ * Runs `etcd-deploy replay REPORT`: plans again from the report's record, and prints the plan and any
+ * differences. Returns the exit status.
+ */
+const replayFile = (path) => {
+    try {
+        const { lines, same } = replay(readReport(path));
+        for (const line of lines)
+            process.stdout.write(`${(0,src_text/* visible */.RK)(line)}\n`);
+        return same ? 0 : DIFFERS;
+    }
+    catch (error) {
+        process.stderr.write(`Error: ${(0,src_text/* inert */.tJ)((0,error_layout/* layOutError */.B)(error, (text) => text))}\n`);
+        return NO_REPORT;
+    }
+};
+const readReport = (path) => {
+    if (path === undefined) {
+        throw new failure/* Failure */.HR({
+            what: 'there is no report to replay',
+            next: 'run etcd-deploy replay REPORT, with the JSON report of a run',
+        });
+    }
+    try {
+        return (0,source/* decodeUtf8OrUtf16 */.jt)((0,external_node_fs_.readFileSync)(path));
+    }
+    catch (cause) {
+        throw new failure/* Failure */.HR({
+            what: `cannot read ${path}`,
+            why: cause instanceof Error ? cause.message : undefined,
+            cause,
+        });
+    }
+};
+
+
+/***/ }),
+
+/***/ 67054:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+// ESM COMPAT FLAG
+__webpack_require__.r(__webpack_exports__);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  deploy: function() { return /* binding */ deploy; },
+  mustBeWithoutAlarms: function() { return /* binding */ mustBeWithoutAlarms; },
+  planOrFinishDeploy: function() { return /* binding */ planOrFinishDeploy; },
+  progressGuard: function() { return /* binding */ progressGuard; },
+  retryWhileBlocked: function() { return /* binding */ retryWhileBlocked; },
+  showDeployPlan: function() { return /* binding */ showDeployPlan; }
+});
+
+// EXTERNAL MODULE: ./src/apply/context.ts
+var context = __webpack_require__(98655);
+// EXTERNAL MODULE: ./src/cluster/observed-host.ts
+var observed_host = __webpack_require__(49427);
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/inputs/table.ts
+var table = __webpack_require__(85541);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
+var alarms = __webpack_require__(86439);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
+var make_plan = __webpack_require__(6728);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
+var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
+var digest = __webpack_require__(29453);
+// EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
+var steps = __webpack_require__(14780);
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
+// EXTERNAL MODULE: ./src/run/backup/snapshots.ts
+var snapshots = __webpack_require__(38941);
+// EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
+var client_files = __webpack_require__(85904);
+// EXTERNAL MODULE: ./src/run/ending/why-it-failed.ts
+var why_it_failed = __webpack_require__(67443);
+// EXTERNAL MODULE: ./src/run/lazy.ts
+var lazy = __webpack_require__(33543);
+// EXTERNAL MODULE: ./src/run/locate/sites.ts
+var locate_sites = __webpack_require__(33680);
+// EXTERNAL MODULE: ./src/run/observation.ts
+var observation = __webpack_require__(14975);
+// EXTERNAL MODULE: ./src/run/run.ts
+var run_run = __webpack_require__(19240);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var cluster_addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/host/network.ts
+var network = __webpack_require__(26256);
+// EXTERNAL MODULE: ./src/observe/gateway.ts
+var gateway = __webpack_require__(59594);
+;// CONCATENATED MODULE: ./src/run/deploy/connected-clients.ts
+
+
+
+
+
+
+/**
+ * Logs the clients that are connected now, to help find all of them before a change that may lock some out.
+ * `unknown` is a clause on what the list cannot show. Never rejects.
+ */
+const logConnectedClients = async (run, sites, unknown) => {
+    const { desired } = run.inputs;
+    const { members } = desired;
+    const replies = await Promise.all((0,gateway/* memberSites */.$f)({ members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired) }, sites).map(({ member, site }) => (0,network/* readConnectedClients */.Oo)(site, (0,cluster_member/* portOf */.HM)(member.clientUrl)).then((seen) => ({ member: site.member, seen, why: 'ss is not installed' }), (error) => ({ member: site.member, seen: undefined, why: (0,failure/* errorClause */.Y7)(error) }))));
+    run.ci.info(`Clients connected now (${unknown}):`);
+    for (const { member, seen, why } of replies) {
+        run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`);
+    }
+};
+/** Lists a member's clients other than members: remote ones by address, local ones by program name. */
+const describeClients = ({ addresses, programs }, members) => {
+    const own = [...members.flatMap(cluster_addresses/* allAddressesOf */.dG), '127.0.0.1', '::1'];
+    const others = addresses.filter((address) => !own.includes(address));
+    const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`);
+    return [...others, ...here].join(', ') || 'only members';
+};
+
+// EXTERNAL MODULE: ./src/run/deploy/credentials.ts
+var credentials = __webpack_require__(82759);
+// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 1 modules
+var decide = __webpack_require__(32384);
+// EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
+var final_checks = __webpack_require__(85532);
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/host/as-member.ts
+var as_member = __webpack_require__(2831);
+// EXTERNAL MODULE: ./src/host/connections.ts
+var connections = __webpack_require__(29403);
+// EXTERNAL MODULE: ./src/host/etcdctl.ts
+var etcdctl = __webpack_require__(63869);
+// EXTERNAL MODULE: ./src/observe/ask.ts
+var ask = __webpack_require__(33309);
+// EXTERNAL MODULE: ./src/report/steps.ts
+var report_steps = __webpack_require__(70021);
+;// CONCATENATED MODULE: ./src/run/deploy/verify-tls.ts
+/**
+ * Inspects the members at the end of a deploy with `tls`, to check that they serve what that input asks for.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+/** Returns the sockets of a member's client and peer ports, except one on loopback that is to stay plain. */
+const socketsThatNeedTls = ({ etcd }, member, host) => {
+    const settings = (0,settings_settings/* knownSettings */.Xd)(host) ?? [];
+    const forClients = (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls');
+    const isLocal = ({ address }) => (0,cluster_addresses/* isLoopbackAddress */.Ow)(address);
+    const keepsLocal = etcd.localHttpListener || forClients.some((socket) => socket.isPlain && isLocal(socket));
+    const all = [
+        ...(0,in_force/* socketsIn */.GJ)(`${member.clientUrl},${member.peerUrl}`),
+        ...(0,in_force/* socketsOf */.mg)(settings, 'listen-peer-urls'),
+        ...forClients,
+    ].filter((socket) => !(keepsLocal && isLocal(socket) && forClients.some(({ port }) => port === socket.port)));
+    const reachable = all.map(({ address, port }) => ({
+        address: (0,in_force/* isEveryAddress */.SW)(address) ? '127.0.0.1' : address,
+        port,
+    }));
+    return [...new Map(reachable.map((socket) => [`${socket.address} ${socket.port}`, socket])).values()];
+};
+/** Tries plain HTTP at each of the sockets, from the member's own host. */
+const seePlainHttpEnded = async (site, sockets) => {
+    const ways = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* throughDetours */.O4)(site.detours, address), port }));
+    const answers = await (0,connections/* askWithoutTls */.r)(site, ways);
+    const where = (answer) => sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`);
+    return {
+        faults: where('answers').map((place) => `it answers plain HTTP at ${place}`),
+        unchecked: where('unknown').map((place) => `whether plain HTTP is disabled at ${place}`),
+    };
+};
+/** Asks a member with TLS at its client port, unless the health check has done that. */
+const seeTlsServed = async (site, { clientUrl }) => {
+    if (!(0,cluster_member/* isPlainUrl */.Aj)(clientUrl))
+        return { faults: [], unchecked: [] };
+    const endpoint = (0,cluster_member/* withScheme */.GV)(clientUrl, 'https');
+    if (!(0,as_member/* canQuery */.Nt)(site))
+        return { faults: [], unchecked: [`whether it serves at ${endpoint}`] };
+    const status = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, ask/* STATUS */.XQ);
+    return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
+};
+/**
+ * Throws Failure unless every member serves clients with TLS and, for `tls: only`, answers no plain HTTP.
+ * Adds to the verdict what could not be checked. Asks nothing if `tls` is not set.
+ */
+const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, observed) => {
+    const { tls } = desired;
+    if (tls === undefined)
+        return;
+    const seen = await Promise.all((0,gateway/* memberSites */.$f)(desired, sites).map(async ({ member, site }) => ({
+        name: member.name,
+        ...(await (tls === 'only'
+            ? seePlainHttpEnded(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w)(observed, member)))
+            : seeTlsServed(site, member))),
+    })));
+    const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`));
+    if (faults.length > 0) {
+        throw new failure/* Failure */.HR({
+            what: `tls: ${tls} is not in effect`,
+            why: faults.join('; '),
+            state: 'every endpoint is healthy',
+            next: 'compare its URLs and TLS files with systemctl cat of the service and the first lines that etcd logs',
+            kinds: ['tls-not-in-force'],
+        });
+    }
+    const notes = (0,report_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => `${name}: could not check ${what}`)));
+    for (const note of notes)
+        ci.info(note);
+    if (notes.length === 0)
+        ci.info(`every member serves TLS${tls === 'only' ? ', and refuses plain HTTP from the network' : ''}`);
+    else if (progress.verdict)
+        progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
+};
+
+;// CONCATENATED MODULE: ./src/run/deploy/deploy.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
+const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
+/**
+ * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
+ * ahead and end with an unhealthy cluster, so `plan` must fail too. A plan that starts stopped members or
+ * unblocks `defrag` passes with a warning, because the alarm cannot be cleared before that.
+ */
+const mustBeWithoutAlarms = ({ cluster }, { stages }) => {
+    if ((0,stage/* membersIn */.Jp)(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0)
+        return;
+    const findings = (0,alarms/* alarmFindings */.u)(cluster);
+    if (findings.length === 0)
+        return;
+    throw new failure/* Failure */.HR({
+        what: 'the cluster is not healthy, and would not be after a deploy',
+        state: 'nothing was changed on any host',
+        next: failure/* FIX_LISTED_PROBLEMS */.LR,
+        each: findings.map(blocked/* describeFinding */.jb),
+        problems: (0,blocked/* findingsAsProblems */.bG)(findings),
+        kinds: (0,failure/* kindsOf */.tG)(findings),
+    });
+};
+/**
+ * Fetches and checks, on the runner, the releases that any step of a plan needs. Leaves out those that the
+ * stages in `next` fetch anyway. Throws Failure, with `state` as the state of the hosts.
+ */
+const checkReleases = async (run, plan, { observed, next, state }) => {
+    const archivesIn = (stages) => stages
+        .flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
+        .map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w)(observed, { name: member }).machine }));
+    const fetched = archivesIn(next);
+    const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
+    if (archives.length === 0)
+        return;
+    const materials = (await (0,lazy/* loadExecutors */.P)()).makeMaterials(run);
+    await run.part('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
+        throw (0,context/* withState */.Q2)(error, state);
+    }));
+};
+const MAX_OBSERVATIONS = 4;
+const RETRY_MS = 2000;
+const observeUntilSettled = async (observe) => {
+    let last = await observe();
+    const { ci, signal, startedAt: now } = last.run;
+    await retryWhileBlocked(last.observed, (seen) => (0,make_plan/* planRun */.nY)(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked', async () => {
+        ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again');
+        await (0,abort/* pause */.v7)(RETRY_MS, signal);
+        last = await observe();
+        return last.observed;
+    });
+    return last;
+};
+/**
+ * Repeats an observation a few times while it is blocked and an earlier run's change is unconfirmed. A member
+ * that is restarting, or being rolled back, appears broken for a moment. Returns the last observation.
+ */
+const retryWhileBlocked = async (seen, isBlocked, again) => {
+    let observed = seen;
+    for (let attempts = 1; attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed); attempts++) {
+        observed = await again();
+    }
+    return observed;
+};
+const anyHostHasUnconfirmedChange = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
+/** Checks whether a dead run has left files, which a deploy removes without a stage. */
+const hasAbandonedFiles = ({ hosts }) => hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData);
+/** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */
+const MAX_ATTEMPTS = 3;
+/**
+ * Returns a check that is called with the stages of each step, and throws Failure when it gets the same ones
+ * for the fourth time.
+ */
+const progressGuard = () => {
+    const done = new Map();
+    return (stages) => {
+        const essence = (0,digest/* workFingerprint */.Y3)(stages);
+        const times = done.get(essence) ?? 0;
+        if (times === MAX_ATTEMPTS) {
+            throw new failure/* Failure */.HR({
+                what: 'the planned changes were made, but the same changes are still needed',
+                ...(0,failure/* retryAfter */.P9)('check the journals of all members'),
+            });
+        }
+        done.set(essence, times + 1);
+    };
+};
+/**
+ * Shows what `deploy` or `defrag` would do, with the digest for `expect-plan`, and fetches the releases that
+ * it needs. Changes no host and holds no lock: changes of another run show in the digest. Throws Failure if
+ * the operation would refuse, or end with an unhealthy cluster.
+ */
+const showDeployPlan = (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => void (await showPlanOf(await observe())));
+const showPlanOf = async ({ run, sites, observed }) => {
+    requireCaInputs(run, observed);
+    const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed));
+    requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(decided.plan));
+    const { missingKeyWarning } = run.inputs;
+    if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, (0,plan_plan/* allStages */.Dk)(decided.plan)))
+        run.ci.warning(missingKeyWarning);
+    mustBeWithoutAlarms(observed, decided.plan);
+    if ((0,stage/* membersIn */.Jp)(decided.plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
+        for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
+            run.ci.warning(warning);
+    await checkReleases(run, decided.plan, { observed, next: [], state: (0,blocked/* describeStateBeforeStep */.OE)() });
+    return decided;
+};
+/**
+ * Shows the plan of a deploy. If the plan leaves nothing to do on any host, so that no lock is needed,
+ * finishes the deploy from the same observation, as the run that `begin` returns. Returns whether it finished
+ * the deploy. Throws Failure.
+ */
+const planOrFinishDeploy = async (planning, begin) => {
+    let isFinished = false;
+    await (0,observation/* withCluster */.Bq)(planning, async (observe) => {
+        const seen = await observe();
+        const { plan, target } = await showPlanOf(seen);
+        if (plan.stages.length > 0 || !target.isFinal || hasAbandonedFiles(seen.observed))
+            return;
+        const run = (0,run_run/* runFor */.PJ)(begin(), { ...seen.run.inputs.desired, mode: 'do' });
+        run.progress.before = planning.progress.before;
+        const sameObservation = () => Promise.resolve({ ...seen, run });
+        await (0,why_it_failed/* withFailureExplained */.jz)(run, seen.sites, () => deploy(run, (_, work) => work(sameObservation)));
+        isFinished = true;
+    });
+    return isFinished;
+};
+/**
+ * Brings the hosts to the state that the inputs describe, for `deploy` and `defrag`, and ends with the health
+ * check and any client certificates. Each round observes the hosts, plans the next step, compares it with the
+ * plan that was shown, and carries it out. Throws Failure.
+ */
+const deploy = (asked, withObserver = observation/* withCluster */.Bq) => withObserver(asked, async (observe) => {
+    const mustProgress = progressGuard();
+    const undone = [];
+    for (let done;;) {
+        const { run, observed, timeReads, ...seen } = await observeUntilSettled(observe);
+        requireCaInputs(run, observed);
+        const earlyProbe = await (0,final_checks/* readWhilePlanning */.h)(run, seen.sites, observed, seen.recentReads);
+        const title = done === undefined ? 'Plan' : 'Plan the rest';
+        const decided = await run.part(title, () => decideAndLogClients(run, seen.sites, observed, done));
+        const stages = (0,stage/* stagesBeforeReplan */.tX)(decided.plan.stages);
+        const step = { target: decided.target, stages, observed };
+        const [sites, cleanupSites] = [(0,locate_sites/* sitesForStep */.wp)(seen.sites, step), (0,locate_sites/* sitesForStep */.wp)(seen.cleanupSites, step)];
+        const onlyLeftovers = stages.length < decided.plan.stages.length;
+        mustProgress(stages);
+        const untouched = (0,blocked/* describeStateBeforeStep */.OE)(done?.plan);
+        requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(decided.plan));
+        if (decided.isPublished)
+            await checkReleases(run, decided.plan, { observed, next: stages, state: untouched });
+        const stepRun = (0,run_run/* runFor */.PJ)(run, decided.target);
+        const end = (0,final_checks/* finalChecks */.e)(stepRun, { plan: decided.plan, observed, sites, earlyProbe, timeReads });
+        if (stages.length > 0 || hasAbandonedFiles(observed)) {
+            const { applyStep } = await (0,lazy/* loadExecutors */.P)();
+            const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched };
+            await applyStep(stepRun, { ...hosts, plan: decided.plan, stages, verify: end.verify });
+        }
+        run.progress.applied = [...(run.progress.applied ?? []), ...stages];
+        if (onlyLeftovers)
+            continue;
+        if (decided.target.isFinal) {
+            await end.close();
+            await requireTlsAsAsked(stepRun, sites, observed);
+            return (0,client_files/* issueClientCertificates */.d)(stepRun, sites);
+        }
+        done = decided;
+    }
+});
+/**
+ * Throws Failure if a run lacks `ca-cert`, or a deploy has nothing to sign certificates with. This action's
+ * own clusters always need both, so that a lost secret shows long before a certificate is due. Other tools'
+ * clusters need `ca-cert` only if they have a CA, and a signer only if `stages` issue a certificate.
+ */
+const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
+    const problems = [
+        (0,adopted/* runsWithoutCa */.PZ)(hosts) ? undefined : inputs.missingCa,
+        needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
+    ].filter((problem) => problem !== undefined);
+    if (problems.length === 0)
+        return;
+    if (!progress.changed)
+        progress.hasInvalidInput = true;
+    const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host';
+    throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, state));
+};
+const needsSigner = (inputs, hosts, stages) => {
+    const isTheirs = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
+    return !isTheirs || (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,credentials/* triesCertificates */.i)({ inputs }, stages);
+};
+/**
+ * Decides the first step of a run. If it takes a snapshot, plans again with the stored snapshots, so that the
+ * plan can name the older ones to delete. Later steps delete none, because the host of their snapshot is not
+ * known yet.
+ */
+const decideFirstStep = async (run, sites, observed) => {
+    const planned = (0,decide/* planFrom */.MI)(run, observed);
+    return planned.plan.kind === 'ready' && (0,stage/* membersIn */.Jp)(planned.plan.stages, 'snapshot').length > 0
+        ? (0,decide/* decideNextStep */.Ay)(run, { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) })
+        : (0,decide/* decideNextStep */.Ay)(run, observed, undefined, planned);
+};
+const decideAndLogClients = async (run, sites, observed, done) => {
+    const decided = done ? (0,decide/* decideNextStep */.Ay)(run, observed, done) : await decideFirstStep(run, sites, observed);
+    const unknown = done ? undefined : unknownAboutClients(run, observed, decided.plan);
+    if (unknown !== undefined)
+        await logConnectedClients(run, sites, unknown);
+    return decided;
+};
+/** Returns what cannot be known about the clients that a plan may lock out; undefined if there are none. */
+const unknownAboutClients = ({ inputs }, observed, plan) => {
+    if ((0,plan_plan/* stepsIn */.FZ)(plan).some(({ caStep }) => caStep !== undefined))
+        return 'etcd does not report which CA they use';
+    if ((0,steps/* openTlsSteps */.rD)(inputs.desired, observed).includes('close'))
+        return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing';
+    const switchesOn = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
+    return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined;
+};
+
+
+/***/ }),
+
+/***/ 39998:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   lostQuorumAdvice: function() { return /* binding */ lostQuorumAdvice; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(8174);
+/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+/* harmony import */ var _plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39679);
+/* harmony import */ var _plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1666);
+
+
+
+
+
+/** Observes the members' data, and returns the ways to regain the quorum as facts for a failure. */
+const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { each = [], kinds = [] }) => {
+    const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
+    const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_1__/* .observe */ .lB)({ ...desired, members }, sites);
+    const started = (0,_plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__/* .startedByDeploy */ .EP)(desired, observed, startedAt);
+    if (started.length > 0) {
+        return {
+            next: `operation deploy starts ${started.join(', ')} with the data that is there`,
+            nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy'),
+        };
+    }
+    const options = (0,_plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__/* .recoveryOptions */ .u_)(desired, observed);
+    if (options.length === 0)
+        return {};
+    return {
+        each: [...each, ...options.map(_plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFinding */ .jb)],
+        problems: (0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .findingsAsProblems */ .bG)(options),
+        kinds: [...kinds, ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .kindsOf */ .tG)(options)],
+    };
+};
+
+
+/***/ })
+
+};
+;
+if (globalThis.etcdDeployBuild !== '2e73b31f617cac7f8c650e0210eb8295b0e0cd50b6214eea0e68e82acb6dbf7a') throw new Error('etcd-deploy was updated during this run; run it again');

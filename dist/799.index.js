@@ -1,0 +1,1060 @@
+"use strict";
+exports.id = 799;
+exports.ids = [799];
+exports.modules = {
+
+/***/ 98655:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AV: function() { return /* binding */ awaitAll; },
+/* harmony export */   DP: function() { return /* binding */ awaitAllThenThrowFirst; },
+/* harmony export */   NQ: function() { return /* binding */ logDuration; },
+/* harmony export */   Q2: function() { return /* binding */ withState; },
+/* harmony export */   Z2: function() { return /* binding */ namesOfHosts; },
+/* harmony export */   _n: function() { return /* binding */ itemsWithHosts; },
+/* harmony export */   hP: function() { return /* binding */ hostsOfItems; },
+/* harmony export */   ko: function() { return /* binding */ onAllHosts; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
+
+
+/**
+ * Returns each item of a stage with the host of its member, in the order of the items. Throws Error if a
+ * member has no host.
+ */
+const itemsWithHosts = ({ hosts }, items) => items.map((item) => {
+    const host = hosts.find(({ member }) => member.name === item.member);
+    if (!host)
+        throw new Error(`there is no host for ${item.member}`);
+    return { item, host };
+});
+const hostsOfItems = (context, items) => itemsWithHosts(context, items).map(({ host }) => host);
+const namesOfHosts = (hosts) => hosts.map(({ member }) => member.name).join(', ');
+/** Adds a clause about the state of the hosts to a Failure. Returns any other error unchanged. */
+const withState = (error, state) => error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.withState(state) : error;
+/** Runs work on all hosts at once and waits for all. Throws every failure together, with `state` added. */
+const onAllHosts = async (hosts, state, work, signal) => {
+    try {
+        await awaitAll(hosts.map(work), { signal });
+    }
+    catch (error) {
+        throw withState(error, state);
+    }
+};
+/**
+ * Waits for all promises, even if one fails. Rethrows a single error. Combines several into one Failure, as
+ * failed hosts or, with `where`, as failed steps there. A cancel counts only if nothing else failed.
+ */
+const awaitAll = async (works, { where, signal }) => {
+    const outcomes = await Promise.allSettled(works);
+    const reasons = outcomes.flatMap((outcome) => outcome.status === 'rejected' ? [outcome.reason] : []);
+    // Work that a cancel prevented is not listed next to real failures.
+    const stopped = reasons.filter((reason) => signal.aborted && reason === signal.reason);
+    const failed = stopped.length < reasons.length
+        ? reasons.filter((reason) => !stopped.includes(reason))
+        : stopped.slice(0, 1);
+    if (failed.length <= 1) {
+        if (failed.length === 1)
+            throw failed[0];
+        return;
+    }
+    throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+        what: `${failed.length} ${where === undefined ? 'hosts' : 'steps'} failed`,
+        where,
+        each: failed.map(_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorSentence */ .O8),
+        cause: new AggregateError(failed),
+    });
+};
+/** Waits for all promises, even if one fails, then throws the first failure or returns their results. */
+const awaitAllThenThrowFirst = async (works) => {
+    await Promise.allSettled(works);
+    return Promise.all(works);
+};
+/** Runs work on a host, then logs `what` ("new files staged") with the time that it took. */
+const logDuration = async ({ say }, { member }, what, work) => {
+    const start = performance.now();
+    await work();
+    say(`${member.name}: ${what} in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(performance.now() - start)}`);
+};
+
+
+/***/ }),
+
+/***/ 29403:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   k: function() { return /* binding */ countLastingSources; },
+/* harmony export */   r: function() { return /* binding */ askWithoutTls; }
+/* harmony export */ });
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
+/* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
+/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(4978);
+/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
+/** What a host sees of the connections to its member's ports. */
+
+
+
+
+/** A connection whose TLS handshake is rejected has ended long before this time is over. */
+const LASTING_MS = 500;
+/** Counts the addresses from which a connection to a port of the host stays open. Throws Failure. */
+const countLastingSources = async (session, port) => {
+    const read = async () => {
+        const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+            label: `list the connections to port ${port}`,
+            script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['accepted-connections'],
+            args: [String(port)],
+            timeoutMs: 5000,
+        });
+        return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .linesIn */ .hl)(stdout);
+    };
+    const before = new Set(await read());
+    await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(LASTING_MS);
+    const lasting = (await read()).filter((end) => before.has(end));
+    return new Set(lasting.map((end) => end.split(':')[0])).size;
+};
+/** Tells for each socket whether it answers its own host without TLS. Throws Failure if the host does not. */
+const askWithoutTls = async (session, sockets) => {
+    const { stdout } = await session.run({
+        label: 'ask without TLS',
+        script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['plain-answers'],
+        args: sockets.flatMap(({ address, port }) => [address, String(port)]),
+        timeoutMs: 10_000 + 5000 * sockets.length,
+    });
+    const lines = stdout.split('\n');
+    return sockets.map((_, at) => ['answers', 'closed'].find((one) => one === lines[at]) ?? 'unknown');
+};
+
+
+/***/ }),
+
+/***/ 75406:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B_: function() { return /* binding */ fromRecordedObservation; },
+/* harmony export */   KQ: function() { return /* binding */ recordedInputs; },
+/* harmony export */   rO: function() { return /* binding */ recordFacts; }
+/* harmony export */ });
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(45084);
+
+
+/**
+ * Returns the inputs and the observed facts for the report, so that the plan can be made again. Hides the
+ * hooks' commands, and possible secrets in units, arguments and variables. Private keys are never read.
+ */
+const recordFacts = (desired, observed, now) => {
+    const { roll, operation, mode, ...others } = desired;
+    const shown = {
+        desired: {
+            ...withoutSecrets(others),
+            operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationWord */ .MW)({ operation, mode }),
+            roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
+        },
+        observed: withoutSecrets(observed),
+    };
+    // Hooks are in no plan, so hiding them changes none.
+    const hides = JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd]);
+    return { now: now.toISOString(), ...shown, observed: toRecordedObservation(shown.observed), hides };
+};
+/** Turns the inputs in a report's record back into a `Desired`, so that its plan can be made again. */
+const recordedInputs = ({ desired }) => ({
+    ...desired,
+    ...(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationAndMode */ .SQ)(desired.operation, Boolean(desired.restore?.keys.length)),
+});
+/** Renames `handshake` to `wire` and `offlineData` to `remains`, as reports have them. */
+const toRecordedObservation = ({ hosts, offlineData, ...others }) => ({
+    ...others,
+    hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
+    ...(offlineData && { remains: offlineData }),
+});
+const fromRecordedObservation = ({ hosts, remains, ...others }) => ({
+    ...others,
+    hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
+    ...(remains && { offlineData: remains }),
+});
+/** A hook's command may hold secrets. */
+const hideHook = (command) => (command === '' ? '' : _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6);
+const withoutSecrets = (value) => hideSecretsIn(value, []);
+/** `path` holds the keys that lead to the value, which show what kind of text it is. */
+const hideSecretsIn = (value, path) => {
+    if (typeof value === 'string')
+        return hideSecretsInText(value, path);
+    if (Array.isArray(value)) {
+        const all = value;
+        return path.at(-1) === 'argv'
+            ? hideSecretsInArguments(all)
+            : all.map((one) => hideSecretsIn(one, path));
+    }
+    if (typeof value !== 'object' || value === null)
+        return value;
+    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, hideSecretsIn(inner, [...path, name])]));
+};
+const hideSecretsInText = (text, path) => {
+    if (text.startsWith('-----BEGIN CERTIFICATE-----'))
+        return text;
+    if (path.at(-1) === 'lines' && path.at(-2) === 'config')
+        return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactConfigLines */ .Lt)(text);
+    const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit');
+    return isUnit ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(text);
+};
+/**
+ * Hides possible secrets in a command line. After the program, a word that is neither a flag nor its value is
+ * always hidden.
+ */
+const hideSecretsInArguments = (words) => words.map((word, at) => {
+    if (at === 0 || word.startsWith('-'))
+        return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(word);
+    const before = words[at - 1] ?? '';
+    return before.startsWith('-') && !before.includes('=') ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(before, word) : _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6;
+});
+
+
+/***/ }),
+
+/***/ 50479:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   m: function() { return /* binding */ withHostNotices; }
+/* harmony export */ });
+/* unused harmony export healthBaselineWarnings */
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
+/* harmony import */ var _dependents_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13817);
+
+
+
+
+/** Warns of each marker file that can stop these stages. Only the run compares the health with that file. */
+const healthBaselineWarnings = (stages, hosts) => {
+    const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
+    if (firstGate < 0)
+        return [];
+    const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
+    return hosts.flatMap(({ member, service: { healthBaselineFile } }) => healthBaselineFile && !discarded.includes(member)
+        ? `${member}: an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: rm ${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .visibleLine */ .P8)(healthBaselineFile, 1000)}`
+        : []);
+};
+const withBaselineWarnings = (plan, hosts) => {
+    if (plan.kind === 'blocked')
+        return plan;
+    const warnings = healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), hosts);
+    if (warnings.length === 0)
+        return plan;
+    const warnInFirst = (step, index = 0) => index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step;
+    return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) };
+};
+const withHostNotices = (plan, hosts) => withBaselineWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_3__/* .withDependentEffects */ .QI)(plan, hosts), hosts);
+
+
+/***/ }),
+
+/***/ 82759:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   O: function() { return /* binding */ credentialsFor; },
+/* harmony export */   i: function() { return /* binding */ triesCertificates; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79863);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74445);
+/* harmony import */ var _certificates_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(89201);
+
+
+
+
+/** Checks whether these stages try the login of a user that a certificate names, which must be signed. */
+const triesCertificates = ({ inputs }, stages) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 && (inputs.desired.users ?? []).some((user) => !user.usesPassword);
+/** Issues a certificate that serves only to try a user's login; undefined if the run cannot sign. */
+const trialPairFor = async (run, { name, usesPassword }) => {
+    const { authority, issuer, desired } = run.inputs;
+    if (issuer) {
+        const request = {
+            subject: (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .clientSubject */ .i1)(name, usesPassword),
+            sans: { dns: [], ips: [] },
+            key: desired.certificates.key,
+            usages: ['clientAuth'],
+        };
+        return (0,_certificates_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .issuePair */ .w)(run, { holder: { client: name }, request });
+    }
+    const pair = authority && (await (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .issueClientCertificate */ .wU)(authority, { hours: 1, now: new Date(), name, usesPassword }));
+    if (pair)
+        run.keepSecret(pair.privateKeyPem());
+    return pair;
+};
+/**
+ * Returns the password of each declared user, and a certificate if these stages try the logins over TLS. They
+ * are made before the first stage, because signing can fail. Throws Failure, with `state`.
+ */
+const credentialsFor = async (run, stages, state) => {
+    const { desired, secrets } = run.inputs;
+    const needsPairs = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 &&
+        desired.members.some(({ clientUrl }) => clientUrl.startsWith('https:'));
+    const credentials = [];
+    for (const user of desired.users ?? []) {
+        const password = () => user.name === desired.etcdUser ? secrets.etcdPassword : (secrets.userPasswords.get(user.name) ?? '');
+        const pair = await (needsPairs ? trialPairFor(run, user) : undefined)?.catch((error) => {
+            throw error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.withState(state) : error;
+        });
+        credentials.push({ user, ...(user.usesPassword && { password }), ...(pair && { pair }) });
+    }
+    return credentials;
+};
+
+
+/***/ }),
+
+/***/ 32384:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  Ay: function() { return /* binding */ decideNextStep; },
+  MI: function() { return /* binding */ planFrom; },
+  JL: function() { return /* binding */ publishPlan; }
+});
+
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
+// EXTERNAL MODULE: ./src/inputs/etcd.ts
+var etcd = __webpack_require__(16911);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
+var make_plan = __webpack_require__(6728);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/record.ts
+var record = __webpack_require__(75406);
+// EXTERNAL MODULE: ./src/plan/release/upgrade.ts
+var upgrade = __webpack_require__(77449);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/steps/compare.ts
+var compare = __webpack_require__(41744);
+// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
+var steps_digest = __webpack_require__(29453);
+// EXTERNAL MODULE: ./src/plan/users/plan-users.ts + 2 modules
+var plan_users = __webpack_require__(28112);
+// EXTERNAL MODULE: ./src/plan/warnings/host-notices.ts
+var host_notices = __webpack_require__(50479);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/observed-host.ts
+var observed_host = __webpack_require__(49427);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/pki/trust.ts
+var trust = __webpack_require__(69818);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/plan-kind.ts
+var plan_kind = __webpack_require__(93095);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+// EXTERNAL MODULE: ./src/plan/state/present-members.ts
+var present_members = __webpack_require__(78332);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
+var kept_inputs = __webpack_require__(35171);
+// EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
+var dropped_flags = __webpack_require__(92369);
+;// CONCATENATED MODULE: ./src/plan/warnings/origins.ts
+/** Finds the inputs whose values make a deploy change something, and says where each was set. */
+
+
+
+
+
+
+
+
+
+
+
+/** The value of each input that a cluster keeps when it is left out. */
+const VALUE_OF = {
+    'bin-dir': ({ layout }) => layout.binDir,
+    'ca-dir': ({ layout }) => layout.caDir,
+    'data-dir': ({ layout }) => layout.dataDir,
+    'wal-dir': ({ layout }) => layout.walDir,
+    'service-name': ({ layout }) => layout.serviceName,
+    'service-user': ({ layout }) => layout.serviceUser,
+    'client-port': ({ etcd }) => etcd.clientPort,
+    'peer-port': ({ etcd }) => etcd.peerPort,
+    hardening: ({ etcd }) => etcd.hardening,
+    'local-http-listener': ({ etcd }) => etcd.localHttpListener,
+    'metrics-urls': ({ etcd }) => etcd.metricsUrls ?? [],
+    'certificate-mode': ({ certificates }) => certificates.mode,
+    'certificate-subject': ({ certificates }) => certificates.subject,
+    'certificate-sans': ({ certificates }) => certificates.sans.toSorted(),
+    'certificate-key': ({ certificates }) => certificates.key,
+};
+/** Another tool's member takes these through our drop-in, and keeps its places. */
+const SET_BY_DROP_IN = ['local-http-listener', 'metrics-urls'];
+/** Returns the kept inputs that are set to something else than the cluster would keep without them. */
+const keptInputsThatDiffer = (asked, observed) => {
+    const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...asked, leftOut: desired/* KEPT_INPUTS */.fe, ownLayout: true }, observed);
+    const isTheirs = observed.hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(asked, host));
+    return desired/* KEPT_INPUTS */.fe.filter((input) => (0,desired/* isGiven */.qR)(asked, input) &&
+        (!isTheirs || SET_BY_DROP_IN.includes(input)) &&
+        JSON.stringify(VALUE_OF[input](asked)) !== JSON.stringify(VALUE_OF[input](kept)));
+};
+/** Checks whether a member runs without one of `etcd-args`, or with a flag that they no longer have. */
+const argsDiffer = (asked, observed) => asked.members.some((member) => (0,dropped_flags/* flagsDroppedFrom */.E)(asked, observed, member).length > 0) ||
+    observed.hosts.some((host) => {
+        const running = (0,settings/* runningSettings */.t)(host);
+        return running !== undefined && asked.etcd.args.some(({ name, value }) => running.value(name) !== value);
+    });
+/** The inputs that shape a new cluster. */
+const SHAPING = ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', 'cluster-token', ...desired/* KEPT_INPUTS */.fe];
+const inputsThatDiffer = (asked, observed) => {
+    const { cluster, hosts } = observed;
+    const { caPem } = asked.certificates;
+    const { version } = asked.release;
+    const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !(0,trust/* sameCaBundle */.L6)(ca.text, caPem));
+    const isOtherProxy = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ keepProxy }) => keepProxy !== asked.etcd.keepProxy);
+    const isOtherListen = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ host, words }) => asked.members.some((one) => one.name === host.member && (0,addresses/* unusualAddresses */.Yt)(one).listen?.join() !== words.listen?.join()));
+    return [
+        ...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(asked, cluster).length > 0), 'hosts'),
+        ...(0,findings/* when */.z)(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
+        ...(0,findings/* when */.z)(isOtherCa, 'ca-cert'),
+        ...(0,findings/* when */.z)(asked.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+        ...(0,findings/* when */.z)(argsDiffer(asked, observed), 'etcd-args'),
+        ...(0,findings/* when */.z)(isOtherProxy, 'keep-proxy'),
+        ...keptInputsThatDiffer(asked, observed),
+    ];
+};
+/** Every input applies to a new cluster, so one note lists the sources, without line numbers. */
+const bootstrapOriginNotes = (origins) => {
+    const sources = new Set(SHAPING.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []));
+    return (0,findings/* when */.z)(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`);
+};
+const originNotes = (plan, asked, observed, origins) => {
+    if ((0,plan_kind/* planKind */.yM)(plan) === 'bootstrap')
+        return bootstrapOriginNotes(origins);
+    return inputsThatDiffer(asked, observed).flatMap((input) => {
+        if (origins[input] !== undefined)
+            return `${input} comes from ${origins[input]}`;
+        return (0,findings/* when */.z)(input === 'etcd-args', `${input} is not set`);
+    });
+};
+/**
+ * Adds notes to the plan of a deploy that say where each value that changes something was set. Without
+ * `origins` the run has only one place for its inputs, and the plan stays as it is.
+ */
+const withOrigins = (plan, { asked, observed, origins }) => {
+    if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || asked.operation !== 'deploy')
+        return plan;
+    const notes = originNotes(plan, asked, observed, origins);
+    if (notes.length === 0)
+        return plan;
+    const noted = (step) => ({ ...step, notes: [...notes, ...(step.notes ?? [])] });
+    const { steps } = plan;
+    return { ...noted(plan), ...(steps && { steps: steps.map((step, at) => (at === 0 ? noted(step) : step)) }) };
+};
+
+// EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
+var lines = __webpack_require__(98774);
+// EXTERNAL MODULE: ./src/report/steps.ts
+var report_steps = __webpack_require__(70021);
+;// CONCATENATED MODULE: ./src/run/deploy/decide.ts
+/** Plans the next step of a run, shows it, and checks it against what was approved. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const planFrom = ({ inputs, startedAt }, observed) => 
+// A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
+(0,make_plan/* planRun */.nY)(inputs.desired, observed, { now: startedAt, newToken: (0,external_node_crypto_.randomBytes)(16).toString('hex') });
+/**
+ * Plans the next step and prints it. Publishes the plan if it is the first, is blocked, or differs from what
+ * the previous step, `done`, showed. Throws Failure if blocked or beyond `expect-plan`. Cleanups need no
+ * approval.
+ */
+const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) => {
+    const asked = run.inputs.desired;
+    const { plan, target } = planned;
+    if (plan.kind === 'blocked') {
+        publishPlan(run, observed, planned);
+        throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(done?.plan));
+    }
+    const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] };
+    const leftovers = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
+    if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
+        // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
+        for (const { title, reason } of (0,report_steps/* stageLines */.io)(leftovers))
+            run.ci.info(`${title}: ${reason}`);
+        run.ci.info('the rest is planned after that');
+        return decision;
+    }
+    if (done === undefined) {
+        const digest = publishPlan(run, observed, planned);
+        const isApproved = () => (0,steps_digest/* isApprovedBy */.TI)(asked.expectPlan, plan, target, observed, asked) ||
+            isApprovedWithoutPasswords(run, observed);
+        if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved())
+            (0,blocked/* requireExpectedDigest */.Km)(digest, asked);
+        return { ...decision, isPublished: true };
+    }
+    const step = (0,make_plan/* firstStep */.VB)(plan, target);
+    const comparison = (0,compare/* compareWithShown */.X)(step, done.remaining);
+    if (comparison.kind === 'as-shown') {
+        printNextStep(run, step);
+        return { ...decision, remaining: comparison.remaining };
+    }
+    if (done.plan.openEnd === undefined)
+        for (const difference of comparison.differences)
+            run.ci.info(`not in the plan that was shown: ${difference}`);
+    publishPlan(run, observed, planned);
+    if (asked.expectPlan !== '')
+        throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, done.plan);
+    return { ...decision, isPublished: true };
+};
+/** Checks whether `expect-plan` names the plan made without `user-passwords`, which sets any password. */
+const isApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
+    const blind = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
+    if (blind === undefined)
+        return false;
+    const { plan, target } = (0,make_plan/* planRun */.nY)(desired, blind, { now: startedAt });
+    return plan.kind === 'ready' && (0,steps_digest/* isApprovedBy */.TI)(desired.expectPlan, plan, target, blind, desired);
+};
+const printNextStep = ({ ci }, step) => {
+    if (step.stages.length === 0)
+        return ci.info(step.summary);
+    const summary = `continuing as planned: ${step.summary}`;
+    for (const line of (0,lines/* planLines */.HN)({ ...step, kind: 'ready', summary }))
+        ci.info(line);
+    for (const warning of (0,report_steps/* mergeSentences */.r2)(step.warnings ?? []))
+        ci.warning(warning);
+};
+/**
+ * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked.
+ * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
+ * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
+ */
+const publishPlan = ({ ci, inputs, progress, startedAt }, observed, planned) => {
+    const [{ target }, { desired: asked, origins }] = [planned, inputs];
+    const plan = withOrigins((0,host_notices/* withHostNotices */.m)(planned.plan, observed.hosts), { asked, observed, origins });
+    progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
+    progress.recorded = (0,record/* recordFacts */.rO)(asked, observed, startedAt);
+    for (const line of planned.logLines)
+        ci.info(line);
+    const running = observed.cluster?.statuses?.map(({ version }) => version) ?? [];
+    if (plan.kind === 'blocked' && origins?.['version'] && (0,upgrade/* staleVersionAdvice */.Gd)(asked.release.version, running))
+        ci.info(`version comes from ${origins['version']}`);
+    const advice = asked.release.version === '' ? (0,etcd/* releaseWarning */.SN)(target.release.version) : undefined;
+    if (advice !== undefined)
+        ci.warning(advice);
+    if (plan.kind === 'blocked')
+        return '';
+    const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info;
+    for (const line of (0,lines/* planLines */.HN)(plan).slice(asked.mode === 'plan' ? 1 : 0))
+        print(line);
+    // A deploy gives the warnings of a later step when it gets there.
+    const steps = asked.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
+    for (const warning of (0,report_steps/* mergeSentences */.r2)(steps.flatMap(({ warnings = [] }) => warnings)))
+        ci.warning(warning);
+    const digest = (0,steps_digest/* planDigest */.Gb)(plan, target, { asked, hosts: observed.hosts });
+    progress.planDigest = digest;
+    print(`plan digest: ${digest}`);
+    return digest;
+};
+
+
+/***/ }),
+
+/***/ 85532:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  e: function() { return /* binding */ finalChecks; },
+  h: function() { return /* binding */ readWhilePlanning; }
+});
+
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __webpack_require__(58500);
+// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
+var etcdctl = __webpack_require__(50322);
+// EXTERNAL MODULE: ./src/observe/data.ts
+var data = __webpack_require__(61506);
+// EXTERNAL MODULE: ./src/observe/health/probe.ts
+var health_probe = __webpack_require__(34737);
+// EXTERNAL MODULE: ./src/observe/loopback.ts
+var loopback = __webpack_require__(34567);
+// EXTERNAL MODULE: ./src/plan/plan-kind.ts
+var plan_kind = __webpack_require__(93095);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
+var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/run/certificates/expiry.ts
+var expiry = __webpack_require__(26615);
+// EXTERNAL MODULE: ./src/run/health/check.ts
+var check = __webpack_require__(14816);
+// EXTERNAL MODULE: ./src/run/health/client-collector.ts
+var client_collector = __webpack_require__(19699);
+// EXTERNAL MODULE: ./src/run/health/commit-latency.ts + 1 modules
+var commit_latency = __webpack_require__(80308);
+// EXTERNAL MODULE: ./src/cluster/status/peer-links.ts
+var peer_links = __webpack_require__(67265);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/observe/links.ts
+var links = __webpack_require__(43405);
+// EXTERNAL MODULE: ./src/time/format.ts
+var format = __webpack_require__(56622);
+// EXTERNAL MODULE: ./src/time/poll.ts
+var poll = __webpack_require__(99136);
+;// CONCATENATED MODULE: ./src/run/health/peer-links.ts
+
+
+
+
+
+
+
+const METRICS_MS = 3000;
+const POLL_INTERVAL_MS = 250;
+/** Reads each member's active peer connections from its metrics. Never rejects. */
+const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ name, memberId }) => {
+    const site = sites.find(({ member }) => member === name);
+    return {
+        name,
+        memberId,
+        peers: site && (await (0,loopback/* readMemberMetrics */.o9)(site, METRICS_MS)).peers,
+    };
+}));
+/**
+ * After a change, throws Failure unless every member reaches all others within `health-timeout`. `first` is
+ * an earlier result of `readPeerLinks`.
+ */
+const requirePeerLinks = async (run, sites, first) => {
+    const { timeoutMs } = run.inputs.desired.health;
+    const endpoints = run.progress.verdict?.endpoints ?? [];
+    if (endpoints.length < 2)
+        return;
+    const siteOf = (name) => sites.find(({ member }) => member === name);
+    const unused = [first];
+    const observe = async () => (0,links/* withOpenStreams */.uR)(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf);
+    const replies = await (0,poll/* pollUntil */.g)(observe, links/* areAllLinked */.Fe, {
+        timeoutMs,
+        everyMs: POLL_INTERVAL_MS,
+        signal: run.signal,
+    });
+    const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name);
+    if (withoutMetrics.length > 0) {
+        run.ci.info(`cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port ${(0,flags/* metricsPorts */.iV)(run.inputs.desired.etcd)[0]}`);
+    }
+    const dead = (0,peer_links/* deadLinks */.GK)(replies);
+    if (dead.length === 0)
+        return;
+    throw new failure/* Failure */.HR({
+        what: `not every member can reach every other one after ${(0,format/* formatDuration */.a3)(timeoutMs)}`,
+        why: dead.map(peer_links/* describeDeadLink */.u5).join('; '),
+        state: 'every endpoint is healthy, but some will not be if another member goes down',
+        next: peer_links/* DEAD_LINK_ADVICE */.Fo,
+        member: dead[0]?.from,
+    });
+};
+
+// EXTERNAL MODULE: ./src/run/health/raft-members.ts
+var raft_members = __webpack_require__(17579);
+// EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
+var read_latency = __webpack_require__(39847);
+// EXTERNAL MODULE: ./src/cluster/operations.ts
+var operations = __webpack_require__(10682);
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/host/network.ts
+var network = __webpack_require__(26256);
+// EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
+var weak_settings = __webpack_require__(34451);
+// EXTERNAL MODULE: ./src/report/steps.ts
+var steps = __webpack_require__(70021);
+;// CONCATENATED MODULE: ./src/run/deploy/verify-settings.ts
+
+
+
+
+
+
+
+
+
+
+const verify_settings_METRICS_MS = 3000;
+/**
+ * Returns an adopted member's facts after a step, with the new config file if the step restarted it with one.
+ * Undefined if not adopted, or if that file may not be the one that the member has read.
+ */
+const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) => {
+    // The hook may have edited the file.
+    if ((0,operations/* isRestartOperation */.fp)(operation) && roll.beforeMember !== '')
+        return undefined;
+    const adopted = observed.hosts.find(({ member }) => member === name)?.adopted;
+    if ((0,stage/* membersIn */.Jp)(plan.stages, 'restart', 'reboot').includes(name))
+        return adopted;
+    const lines = plan.units.find(({ member }) => member === name)?.config;
+    if (adopted === undefined || lines === undefined || !(0,stage/* membersIn */.Jp)(plan.stages, 'roll').includes(name))
+        return adopted?.configChangedSince ? undefined : adopted;
+    return { ...adopted, override: { config: { path: (0,places/* overridePaths */.zY)(adopted.layout).config, lines } } };
+};
+/**
+ * Compares each member's settings with the sockets and the quota that it really has. Returns each member's
+ * errors, what could not be checked and, except in a deploy, warnings. Never rejects.
+ */
+const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promise.all(step.sites.map(async (site) => {
+    const { member } = site;
+    const [running, quotaBytes] = await Promise.all([
+        (0,network/* readRunningFacts */.je)(site).catch(() => undefined),
+        // Before 3.6, only the metrics have it.
+        endpoints.find(({ name }) => name === member)?.dbSizeQuota || (0,loopback/* readQuota */.$s)(site, verify_settings_METRICS_MS),
+    ]);
+    const adopted = adoptedFilesAfterStep(desired, step, member);
+    // Without its variables, a setting that one of them makes would seem to be ignored.
+    const settings = running?.environment?.process && (0,settings_settings/* knownSettings */.Xd)({ ...running, ...(adopted && { adopted }) });
+    // The plan of a deploy has warned already.
+    const warnings = desired.operation === 'deploy' ? [] : (0,weak_settings/* settingWarnings */.YI)(settings ?? []);
+    return { member, warnings, ...(0,in_force/* judgeInForce */._1)({ settings, sockets: running?.sockets, quotaBytes }) };
+}));
+/**
+ * Throws Failure if a member's setting is not in force. Logs the warnings, and adds to the verdict what could
+ * not be checked.
+ */
+const requireSettingsInForce = ({ ci, progress }, effects) => {
+    const sentences = (pick) => (0,steps/* mergeSentences */.r2)(effects.flatMap((one) => pick(one).map((text) => `${one.member}: ${text}`)));
+    const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`));
+    for (const note of notes)
+        ci.info(note);
+    if (progress.verdict && notes.length > 0)
+        progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
+    for (const warning of sentences(({ warnings }) => warnings))
+        ci.warning(warning);
+    const failed = effects.filter(({ faults }) => faults.length > 0);
+    if (failed.length === 0)
+        return;
+    throw new failure/* Failure */.HR({
+        what: 'a setting is not in effect',
+        why: sentences(({ faults }) => faults.map(({ problem }) => problem)).join('; '),
+        state: 'the changes were made, and every endpoint is healthy',
+        next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
+        kinds: (0,failure/* kindsOf */.tG)(failed.flatMap(({ faults }) => faults)),
+        member: failed[0]?.member,
+    });
+};
+
+;// CONCATENATED MODULE: ./src/run/deploy/final-checks.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
+ * the members' data, so that the final check can skip its own. Otherwise returns undefined.
+ */
+const rollComparison = ({ progress }, { stages }) => {
+    const last = progress.phases?.at(-1);
+    return (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0 &&
+        last?.phase === 'compare data' &&
+        last.ok
+        ? {}
+        : undefined;
+};
+/**
+ * Starts the reads of the final health check, so that the hosts answer while the runner plans, and returns
+ * their probe. Undefined unless this is a deploy and every member serves the requested release.
+ */
+const readWhilePlanning = async (run, sites, { cluster, hosts }, recentReads) => {
+    const { operation, members, release } = run.inputs.desired;
+    const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? [];
+    const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length);
+    if (operation !== 'deploy' || !isComplete)
+        return undefined;
+    const probe = (0,health_probe/* withReadsAhead */.Xi)((0,client_collector/* withQueryTimeout */.As)(run, (0,client_collector/* probeFromHosts */.GG)(run, sites)), recentReads);
+    // Planning blocks the event loop, so the commands must be sent first.
+    await (0,promises_.setImmediate)();
+    return probe;
+};
+const changesTlsFiles = ({ stages }) => (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,stage/* replacesCa */.AD)(stages);
+/**
+ * Returns the two functions that end a change. `verify`, a stage of the plan, checks the health and, after a
+ * change to members, their connections and settings. `close` calls `verify` if the plan is empty, then
+ * records certificate expiry and commit latency.
+ */
+const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads }) => {
+    const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
+    const sites = all.filter(isMember);
+    // These are slow and independent of the verdict, so they are read while the data is compared.
+    let replies;
+    let certificates;
+    let effects;
+    /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
+    const verify = async () => {
+        // Each member's metrics are asked for its peers and, before 3.6, for its quota.
+        const connected = (0,plan_kind/* touchesMembers */.Zt)(plan) ? sites.map((site) => (0,loopback/* connectedAhead */.hw)(site, 2)) : sites;
+        const startOtherReads = ({ endpoints }) => {
+            // A plan with nothing before its verdict may end a run whose earlier steps have started members.
+            if ((0,plan_kind/* touchesMembers */.Zt)(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
+                effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints);
+            if (plan.stages.length === 0)
+                return;
+            replies = readPeerLinks(endpoints, connected);
+            if (!changesTlsFiles(plan))
+                return;
+            certificates = (0,expiry/* readMemberPems */.Oq)(sites);
+            // `close` gets the error. If the verdict fails, nothing awaits this promise.
+            certificates.catch(() => undefined);
+        };
+        const collector = (0,client_collector/* clientCollector */.fJ)(run, (0,client_collector/* probeFromHosts */.GG)(run, sites), {
+            ...(plan.stages.length === 0
+                ? { first: earlyProbe, compared: (0,data/* observedComparison */.KQ)(observed) }
+                : { compared: rollComparison(run, plan) }),
+            details: async ({ verdict }) => {
+                startOtherReads(verdict);
+                return { atOdds: await (0,raft_members/* findRaftMismatches */.N)(verdict, sites) };
+            },
+        });
+        const earlyReads = plan.stages.length === 0 ? timeReads?.() : undefined;
+        if (earlyReads)
+            await (0,read_latency/* giveHeadStart */.YC)(earlyReads);
+        const openTimer = () => (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites);
+        await (0,check/* gateOnHealth */.zf)(run, {
+            ...collector,
+            earlyReads,
+            // After early reads, a second set of connections is needed only if the first probe fails.
+            timeReads: earlyReads ? (members) => openTimer()(members) : openTimer(),
+        });
+        // If no member was started or got a new certificate, the plan has already warned about missing links.
+        if ((0,plan_kind/* touchesMembers */.Zt)(plan))
+            await requirePeerLinks(run, sites, replies);
+        requireSettingsInForce(run, (await effects) ?? []);
+    };
+    const close = async () => {
+        if (plan.stages.length === 0)
+            await verify();
+        (0,expiry/* noteCertificateDays */.fg)(run, (await certificates) ??
+            observed.hosts
+                .filter(isMember)
+                .map((host) => (0,expiry/* observedPems */.EG)(host, sites.find(({ member }) => member === host.member)?.discovery)));
+        await (0,commit_latency/* probeCommits */.t)(run, sites, (0,etcdctl/* requestTimeoutMs */.Hl)(run.inputs.desired, observed.hosts));
+    };
+    return { verify, close };
+};
+
+
+/***/ }),
+
+/***/ 14975:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Aq: function() { return /* binding */ observeHosts; },
+/* harmony export */   Bq: function() { return /* binding */ withCluster; }
+/* harmony export */ });
+/* unused harmony export clusterLines */
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(51286);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8174);
+/* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(88512);
+/* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68763);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
+/* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(67443);
+/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38470);
+/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(33680);
+/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19240);
+/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(15648);
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Connects to the hosts, locks the cluster unless this is a plan, and runs `work` with a function that
+ * observes the cluster again on each call. Throws Failure.
+ */
+const withCluster = (asked, work) => {
+    const { operation, mode } = asked.inputs.desired;
+    // Only the service and its files show whether a member would start again.
+    if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(operation)) {
+        return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_10__/* .withLocatedMembers */ .uA)(asked, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
+    }
+    return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_10__/* .withSessions */ .sH)(asked, (sessions, cleanupSessions) => {
+        const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFinder */ .P)(asked, sessions);
+        const observeCluster = () => asked.part(TITLE, async () => {
+            const { desired, ...found } = await find();
+            const { sites, recentReads, timeReads } = found;
+            const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_3__/* .withUsersSeen */ .Y$)(desired, found, asked.inputs.secrets.userPasswords);
+            logHosts(asked, observed);
+            logCluster(asked, observed);
+            return {
+                run: (0,_run_js__WEBPACK_IMPORTED_MODULE_9__/* .runFor */ .PJ)(asked, desired),
+                sites,
+                cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_8__/* .overSessions */ .ok)(sites, cleanupSessions),
+                observed,
+                recentReads,
+                timeReads,
+            };
+        });
+        const guess = { run: asked, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_8__/* .locatedByInputs */ .r1)(asked.inputs.desired, sessions).sites };
+        return mode === 'plan' ? work(observeCluster) : workLocked(guess, observeCluster, work);
+    });
+};
+const TITLE = 'Inspect the hosts';
+const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_8__/* .locksOf */ .aZ)({ desired: run.inputs.desired, sites });
+/** The names are joined so that two sets of locks can be compared. */
+const lockNames = (lockable) => requiredLocks(lockable)
+    .map(({ serviceName }) => serviceName)
+    .join();
+/**
+ * Runs `work` under the service's locks, and explains its failure. An observation checks the guessed service
+ * name. That observation runs without locks if the locks are refused and only a port identifies the cluster.
+ * The function retries after one wrong guess, then throws Failure.
+ */
+const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
+    const state = { wasLocked: false };
+    const better = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_10__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
+        state.wasLocked = true;
+        const first = await observeCluster();
+        if (lockNames(first) !== lockNames(guess))
+            return first;
+        const unused = [first];
+        await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_6__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => unused.pop() ?? observeCluster()));
+        return undefined;
+    }).catch(async (error) => {
+        // If only a port names the cluster, the lock that was refused may be that of another one.
+        const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces;
+        if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined)
+            throw error;
+        const unlocked = await observeCluster();
+        if (lockNames(unlocked) === lockNames(guess))
+            throw error;
+        return unlocked;
+    });
+    if (better === undefined)
+        return;
+    if (isFirstGuess)
+        return workLocked(better, observeCluster, work, false);
+    throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+        what: 'the service that runs the members changed during this run',
+        state: 'this run changed nothing',
+        ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .retryWithOtherInputs */ .OC)('set service-name'),
+    });
+};
+/** Observes hosts whose members are already located, logs a summary of the observation, and returns it. */
+const observeHosts = (run, sites) => run.part(TITLE, async () => {
+    const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_2__/* .observe */ .lB)(run.inputs.desired, sites);
+    // Found members were described when they were found.
+    if (!sites.some(({ discovery }) => discovery))
+        logHosts(run, observed);
+    logCluster(run, observed);
+    return observed;
+});
+/** A smaller difference between the clocks of a host and the runner is not worth a line. */
+const NOTABLE_SKEW_MS = 1000;
+/** Logs a line for each host. It is debug output if the member runs with its data, and the clock is right. */
+const logHosts = ({ ci }, { hosts }) => {
+    for (const host of hosts) {
+        const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
+        const runs = runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
+        const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS;
+        const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
+        const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`;
+        if (runs && !isSkewed)
+            ci.debug(line);
+        else
+            ci.info(line);
+    }
+};
+/**
+ * Logs whether a cluster answers, and which members do not. Keeps the first statuses of the run for the
+ * report, as the state before any change.
+ */
+const logCluster = ({ ci, progress }, observed) => {
+    progress.before ??= observed.cluster?.statuses;
+    for (const line of clusterLines(observed))
+        ci.info(line);
+};
+/** Returns a line for each member that told nothing, and one for the cluster. A refusal is an answer. */
+const clusterLines = ({ cluster, silent = [], }) => {
+    const refusing = silent.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_11__/* .authenticationRefusal */ .dz)(reason) !== undefined);
+    const without = refusing.length > 0 ? 'the cluster denies access to this action' : 'no cluster answers';
+    return [
+        ...silent.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
+        cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : without,
+    ];
+};
+const describeMissingData = (host) => host.moving
+    ? 'its data is being moved'
+    : (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .holdsDataOfUnit */ .g8)(host)
+        ? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
+        : 'no data';
+const summarizeHost = (host) => {
+    const { machine, service, binaries, hasMemberData, adopted, runBy } = host;
+    if (runBy !== undefined)
+        return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`;
+    return [
+        machine,
+        binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
+        service.loadState === 'not-found' ? 'no service' : `service ${service.activeState}`,
+        ...(adopted ? [`started by ${adopted.units[0]?.path}`] : []),
+        hasMemberData ? 'member data' : describeMissingData(host),
+    ].join(', ');
+};
+
+
+/***/ })
+
+};
+;
+if (globalThis.etcdDeployBuild !== '2e73b31f617cac7f8c650e0210eb8295b0e0cd50b6214eea0e68e82acb6dbf7a') throw new Error('etcd-deploy was updated during this run; run it again');

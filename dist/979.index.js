@@ -1,0 +1,15775 @@
+"use strict";
+exports.id = 979;
+exports.ids = [979];
+exports.modules = {
+
+/***/ 1907:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $: function() { return /* binding */ isRestoredFrom; },
+/* harmony export */   O: function() { return /* binding */ firstDestroyedMember; }
+/* harmony export */ });
+/** Checks whether a restore has made the cluster `clusterId` in place of the cluster `oldClusterId`. */
+const isRestoredFrom = (hosts, clusterId, oldClusterId) => hosts.some(({ restored }) => restored?.clusterId === clusterId && restored.oldClusterId === oldClusterId);
+const firstDestroyedMember = (hosts) => hosts.find(({ destroyed }) => destroyed)?.destroyed;
+
+
+/***/ }),
+
+/***/ 39606:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   R: function() { return /* binding */ firstStartPaths; }
+/* harmony export */ });
+/* harmony import */ var _places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+
+/**
+ * Returns the paths of the temporary drop-in and settings file with which a new member joins a cluster under
+ * another tool's unit. The drop-in sorts after all others.
+ */
+const firstStartPaths = (layout, unitDir) => ({
+    dropIn: `${(0,_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.conf`,
+    settings: `${(0,_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.settings`,
+});
+
+
+/***/ }),
+
+/***/ 14652:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   o: function() { return /* binding */ MOST_V2_NAMES; }
+/* harmony export */ });
+/** Keys of etcd's v2 API. They live in a store beside the database, so no snapshot has them. */
+/** How many names at the top of the store are kept. */
+const MOST_V2_NAMES = 10;
+
+
+/***/ }),
+
+/***/ 66365:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A2: function() { return /* binding */ dropsAppliedEntries; },
+/* harmony export */   JF: function() { return /* binding */ missingCommitMark; },
+/* harmony export */   _b: function() { return /* binding */ appliedIndex; }
+/* harmony export */ });
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
+/* harmony import */ var _database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56555);
+/* harmony import */ var _wal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47348);
+/**
+ * Keeps `--force-new-cluster` from dropping log entries that a member has applied.
+ *
+ * etcd syncs the index up to which its log is committed only together with the next entry. So after a crash
+ * the database can be ahead of that mark. The flag drops all entries past the mark, while their effects stay
+ * in the database. Members that join replay the log, and then hold other data (etcd issues 14009 and 20009).
+ * Newer releases raise the mark themselves. For the others it is appended to the log, as etcd would have.
+ */
+
+
+
+/**
+ * Checks whether a release (X.Y.Z) drops applied entries with `--force-new-cluster`. etcd pull requests 20339
+ * and 20071 fix that bug.
+ */
+const dropsAppliedEntries = (release) => {
+    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseVersion */ .ot)(release);
+    if (version === undefined)
+        return false;
+    return release === '3.6.0' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .compareVersions */ .Zy)(version, { major: 3, minor: 5, patch: 22 }) < 0;
+};
+/** Returns the index of the last log entry that a database has applied; 0 if it cannot be read. */
+const appliedIndex = (pages) => {
+    const value = (0,_database_js__WEBPACK_IMPORTED_MODULE_0__/* .readDatabase */ .SY)(pages)('meta')?.get('consistent_index');
+    return value?.length === 8 ? value.readBigUInt64BE() : 0n;
+};
+/** The record type of raft's term, vote and commit index (etcd server/storage/wal/walpb). */
+const STATE = 3n;
+/**
+ * Returns the record that marks the log as committed up to `applied`, with its offset in `end`, the tail of
+ * the WAL. Undefined if the log has that mark or lacks that entry, or if its tail cannot be read.
+ */
+const missingCommitMark = (end, applied) => {
+    const records = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .recordsInWalTail */ ._6)(end);
+    const newest = records.findLast(({ kind }) => kind === STATE)?.data;
+    const state = newest && (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .protobufFieldsByNumber */ .pt)(newest);
+    const [term, vote, commit] = [1, 2, 3].map((field) => state?.get(field));
+    if (typeof term !== 'bigint' || typeof vote !== 'bigint' || typeof commit !== 'bigint')
+        return undefined;
+    if (applied <= commit || applied > BigInt((0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .lastWalEntry */ .R0)(end)?.index ?? 0))
+        return undefined;
+    const { checksum, next } = records.at(-1);
+    const data = Buffer.from([0x08, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(term), 0x10, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(vote), 0x18, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(applied)]);
+    const sum = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(BigInt(crc32c(checksum, data)));
+    const record = Buffer.from([0x08, Number(STATE), 0x10, ...sum, 0x1a, data.length, ...data]);
+    // The length field ends in the number of bytes that fill the record up to a multiple of eight.
+    const filled = (8 - (record.length % 8)) % 8;
+    const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, filled === 0 ? 0 : 0x80 | filled]);
+    return { offset: next, record: Buffer.concat([length, record, Buffer.alloc(filled)]) };
+};
+/** Continues a CRC-32C, the checksum of the WAL, over more data. */
+const crc32c = (before, data) => {
+    let sum = ~before;
+    for (const octet of data) {
+        sum ^= octet;
+        for (let bit = 0; bit < 8; bit++)
+            sum = (sum >>> 1) ^ (sum & 1 ? 0x82f63b78 : 0);
+    }
+    return ~sum >>> 0;
+};
+
+
+/***/ }),
+
+/***/ 28895:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B8: function() { return /* binding */ servesV2; },
+/* harmony export */   Du: function() { return /* binding */ ENABLE_V2; },
+/* harmony export */   MD: function() { return /* binding */ describeV2Keys; },
+/* harmony export */   Y6: function() { return /* binding */ tallyStoredV2Keys; },
+/* harmony export */   sf: function() { return /* binding */ hasV2Content; },
+/* harmony export */   uQ: function() { return /* binding */ hasV2Store; }
+/* harmony export */ });
+/* harmony import */ var _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14652);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
+/** Decides whether a member serves etcd's v2 API, and finds the keys of that API in a raft snapshot. */
+
+
+
+
+const ENABLE_V2 = 'enable-v2';
+/** Checks whether a release has a store for v2 keys. An unknown release may have one. */
+const hasV2Store = (version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .compareMinors */ .I2)(version, '3.6.0') < 0;
+/**
+ * Checks whether a release serves the v2 API with this value of `--enable-v2`. The default is true only
+ * before 3.4 (embed/config.go, DefaultEnableV2).
+ */
+const servesV2 = (version, value) => value === undefined
+    ? version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .compareMinors */ .I2)(version, '3.4.0') < 0
+    : hasV2Store(version) && (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .canonicalValue */ .ij)({ name: ENABLE_V2, value }) === 'true';
+/*
+ * A raft snapshot holds the v2 store as JSON (server/etcdserver/api/v2store/node.go). The member list is
+ * below /0, the keys of clients below /1, and users and roles below /2. A node begins with its path, and only
+ * a key has no children. Quotes in paths and values are escaped, so neither can imitate these texts.
+ */
+const NODE = '{"Path":"';
+const KEY_END = '"Children":null';
+/** Counts the v2 keys in a raft snapshot file, which may be cut off, and lists the first top-level names. */
+const tallyStoredV2Keys = (file) => {
+    const nodes = file
+        .toString()
+        .split(NODE)
+        .filter((node) => node.startsWith('/1/'));
+    const names = nodes
+        .map((node) => node.slice('/1'.length, Math.max(node.indexOf('","'), 0)))
+        .filter((path) => path.lastIndexOf('/') === 0);
+    return {
+        keys: nodes.filter((node) => node.includes(KEY_END)).length,
+        names: names.slice(0, _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .MOST_V2_NAMES */ .o).map((name) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)(name, 100)),
+        moreNames: Math.max(names.length - _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .MOST_V2_NAMES */ .o, 0),
+    };
+};
+/**
+ * Checks a raft snapshot for anything on which etcd 3.6 does not start: keys, directories, users and roles
+ * (server/etcdserver/api/membership/storev2.go, IsMetaStoreOnly).
+ */
+const hasV2Content = (file) => ['/1/', '/2/users/', '/2/roles/'].some((path) => file.includes(`${NODE}${path}`));
+/** Returns "3 keys of the v2 API (/coreos.com, /service)". */
+const describeV2Keys = ({ keys, names, moreNames }) => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(keys, 'key')} of the v2 API (${names.join(', ')}${moreNames > 0 ? ` and ${moreNames} more` : ''})`;
+
+
+/***/ }),
+
+/***/ 67208:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   M8: function() { return /* binding */ withoutDataChecks; },
+/* harmony export */   Tn: function() { return /* binding */ valuesInEffect; },
+/* harmony export */   YJ: function() { return /* binding */ isPlainValue; },
+/* harmony export */   aG: function() { return /* binding */ withEtcdctlPair; },
+/* harmony export */   nI: function() { return /* binding */ replaceFlagValues; },
+/* harmony export */   r4: function() { return /* binding */ renderFirstStart; },
+/* harmony export */   sO: function() { return /* binding */ withVariables; }
+/* harmony export */ });
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
+/* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
+/* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+
+
+
+
+/** Checks whether a value needs no quoting in a unit, an environment file or a shell command inside them. */
+const isPlainValue = (value) => /^[\w@:/.,=+[\]-]*$/.test(value);
+/** Matches a value, with its opening quote as a group. A quote after an empty value closes an outer word. */
+const VALUE = String.raw `(?:(\\?["'])(?=\S)[^"']*?\2|[^\s"'\\]*(?:(?<=,)\\\n(?!-)[^\s"'\\]+)*)`;
+/**
+ * Returns a pattern that finds a flag with its value in the text of a unit or an environment file. Group 1 is
+ * the flag up to its value, and group 2 the value's opening quote.
+ */
+const flagPattern = (name) => new RegExp(String.raw `(?<=[\s"'=])(--?${name}(?:=|[ \t\\][\s\\]*(?<!\\)))${VALUE}`, 'g');
+/**
+ * Returns a pattern that finds the assignment of a flag's `ETCD_*` variable, with the same groups as
+ * `flagPattern`. An environment file may have blanks around `=`. In a unit, a blank after `=` means an empty
+ * value.
+ */
+const variablePattern = (name) => {
+    const variable = (0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name);
+    const equals = String.raw `[ \t]+=[ \t]*|=(?:(?<=^${variable}=)[ \t]+)?`;
+    return new RegExp(String.raw `(?<=^|[\s"'=])(${variable}(?:${equals}))${VALUE}`, 'gm');
+};
+/**
+ * Replaces the values of flags and of their variables in a unit or an environment file. It adds no setting.
+ * Every new value must pass `isPlainValue`.
+ */
+const replaceFlagValues = (text, flags) => flags.reduce((changed, { name, value }) => {
+    const replace = (_, lead, quote = '') => `${lead}${quote}${value}${quote}`;
+    return changed.replace(flagPattern(name), replace).replace(variablePattern(name), replace);
+}, text);
+/**
+ * Returns an environment file in which etcdctl's certificate and key are these, if it names any. Some tools
+ * name a client's pair there that only one host has.
+ */
+const withEtcdctlPair = (text, pair) => text.replace(/^(ETCDCTL_(CERT|KEY)(?:_FILE)?=["']?)\/[^\s"']*/gm, (_, lead, part) => lead + pair[part]);
+const variableAssignmentLines = (flags, prefix = '') => flags.map(({ name, value }) => `${prefix}${(0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name)}=${value}\n`).join('');
+/**
+ * Returns a unit with a further [Service] section that sets these flags as `ETCD_*` variables. Values are not
+ * quoted.
+ */
+const withVariables = (unitText, flags) => flags.length === 0
+    ? unitText
+    : `${unitText.trimEnd()}\n\n[Service]\n${variableAssignmentLines(flags, 'Environment=')}`;
+/** Returns the values of a key in [Service] that are in effect. An empty one resets those before it. */
+const valuesInEffect = (unitText, name) => {
+    const values = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).flatMap(({ section, key, value }) => section === 'Service' && key === name ? [value] : []);
+    return values.slice(values.lastIndexOf('') + 1);
+};
+const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/;
+/** Checks whether a setting of [Unit] keeps a member from starting until it has data. */
+const requiresData = (layout, key, value) => PATH_CHECK.test(key) &&
+    [`${layout.dataDir}/member`, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)].some((folder) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(value, folder));
+/**
+ * Returns a unit without its checks for the member's data. A new member does not need them later either: its
+ * settings say that the cluster exists, so it never bootstraps one.
+ */
+const withoutDataChecks = (unitText, layout) => unitText
+    .split('\n')
+    .filter((line) => !requiresData(layout, line.split('=')[0].trim(), line.slice(line.indexOf('=') + 1).trim()))
+    .join('\n');
+/** Returns the lines of a drop-in that lift these checks. An empty value resets all checks of its kind. */
+const linesLiftingDataChecks = (unitText, layout) => ['Assert', 'Condition'].flatMap((kind) => {
+    const all = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).filter(({ section, key }) => section === 'Unit' && key.startsWith(kind));
+    const kept = all.filter(({ key, value }) => !requiresData(layout, key, value));
+    if (kept.length === all.length)
+        return [];
+    return ['[Unit]', `${kind}PathExists=`, ...kept.map(({ key, value }) => `${key}=${value}`)];
+});
+const MARK = '# Written by etcd-deploy, which removes this file once the member has joined.';
+/**
+ * Returns the temporary drop-in and settings file that start a joining member with `flags` in place of the
+ * values in its own files. `unitText` includes all drop-ins. Returns undefined if its config file cannot be
+ * edited, or has a path that needs quoting.
+ */
+const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) => {
+    const lifted = layout ? linesLiftingDataChecks(unitText, layout) : [];
+    const dropIn = (...lines) => [MARK, ...lifted, '[Service]', ...lines, ''].join('\n');
+    if (config === undefined) {
+        const [line = ''] = valuesInEffect(unitText, 'ExecStart');
+        // etcd exits if both a flag and its variable are set.
+        const variables = flags.filter(({ name }) => !flagPattern(name).test(line));
+        const start = variables.length < flags.length ? ['ExecStart=', `ExecStart=${replaceFlagValues(line, flags)}`] : [];
+        return {
+            dropIn: dropIn(...start, `EnvironmentFile=${settingsPath}`),
+            settings: variableAssignmentLines(variables),
+        };
+    }
+    const changed = (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(config.lines, flags);
+    if (changed === undefined || !isPlainValue(config.path))
+        return undefined;
+    return {
+        // A mount keeps the command line as it is. systemd before 233 ignores it, and must not start etcd then.
+        dropIn: dropIn(`BindReadOnlyPaths=${settingsPath}:${config.path}`, 'PermissionsStartOnly=no', `ExecStartPre=/bin/grep -qxF "${MARK}" ${config.path}`),
+        settings: `${MARK}\n${changed}`,
+    };
+};
+
+
+/***/ }),
+
+/***/ 55158:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Dm: function() { return /* binding */ removeJoinDropIn; },
+/* harmony export */   E9: function() { return /* binding */ describePaths; },
+/* harmony export */   a$: function() { return /* binding */ putEntries; },
+/* harmony export */   rS: function() { return /* binding */ reloadUnits; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
+/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(4978);
+/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
+
+
+
+
+/**
+ * Returns mode, owner, group and any requested content for those of the paths that exist on a host. Changes
+ * nothing. Throws Failure.
+ */
+const describePaths = async (session, questions) => {
+    const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+        label: 'inspect the files of a member',
+        script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['describe-paths'],
+        args: questions.flatMap(({ kind, path }) => [kind, path]),
+        timeoutMs: 60_000,
+        mostBytes: 4 * 1024 * 1024,
+    });
+    const lines = stdout.split('\n');
+    return questions.flatMap(({ path }, index) => {
+        const [mode = '', owner = '', group = '', content] = lines[index]?.split('\t') ?? [];
+        const isUnsafe = !/^[0-7]{1,4}$/.test(mode);
+        return mode === 'missing' ? [] : { path, mode, owner, group, isUnsafe, content: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(content) };
+    });
+};
+/**
+ * Creates the entries in order, each whole or not at all. An existing file is replaced, and kept as
+ * PATH.replaced. Existing binaries and directories are kept, but `data` gets the owner and mode. Throws
+ * Failure.
+ */
+const putEntries = async (session, entries) => {
+    for (const entry of entries) {
+        const { kind, path, mode, owner, group } = entry;
+        const stdin = Buffer.from(kind === 'file' ? entry.content : '');
+        await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+            label: `create ${path}`,
+            script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['put-entry'],
+            args: [kind, path, mode, owner, group, kind === 'program' ? entry.source : String(stdin.length)],
+            ...(kind === 'file' && { stdin }),
+            timeoutMs: 60_000,
+            failures: {
+                24: { why: 'the transfer was cut off', ..._failure_js__WEBPACK_IMPORTED_MODULE_0__/* .RETRY */ .p6 },
+            },
+        });
+    }
+};
+/**
+ * Removes the drop-in and the settings file with which a member joined the cluster, if any, and reloads
+ * systemd. The member keeps running. Throws Failure.
+ */
+const removeJoinDropIn = async (session, { dropIn, settings }) => {
+    await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+        label: `remove ${dropIn}`,
+        script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['end-first-start'],
+        args: [dropIn, settings],
+        timeoutMs: 60_000,
+    });
+};
+/** Makes systemd read new units and drop-ins. Restarts nothing. Throws Failure. */
+const reloadUnits = async (session) => {
+    await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+        label: 'reload systemd',
+        script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['reload-units'],
+        args: [],
+        timeoutMs: 60_000,
+        what: 'systemctl daemon-reload failed',
+    });
+};
+
+
+/***/ }),
+
+/***/ 38001:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   M: function() { return /* binding */ readFacts; }
+/* harmony export */ });
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
+/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
+/* harmony import */ var _find_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(30277);
+/* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34368);
+/* harmony import */ var _raft_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90217);
+/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
+
+
+
+
+
+
+
+
+const TEMP_DIR = '/tmp';
+const TIMEOUT_MS = 30_000;
+/** Limit of the output, which is a few files of at most 256 KiB in base64, and short lines. */
+const MAX_BYTES = 4 * 1024 * 1024;
+/**
+ * Reads all facts of a host and runs the etcdctl `commands`, in one round trip with about 50 ms of work on
+ * the host. Changes nothing. Throws Failure, also if the member has no data and the search for other etcds
+ * timed out.
+ */
+const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.now }) => {
+    // Root does not read an adopted cluster's TLS files, which are often in a directory of etcd's user.
+    const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout;
+    const sentMs = now();
+    // Never log this output: it contains whole units, in which users may keep secrets.
+    const { code, stdout, stderr } = await site.run({
+        label: 'read host facts',
+        script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh.facts,
+        args: [
+            layout.serviceName,
+            layout.binDir,
+            layout.caDir,
+            layout.dataDir,
+            layout.walDir,
+            layout.serviceUser,
+            ports.join(' '),
+            (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .bootstrapMarkerPath */ .iI)(layout.serviceName),
+            _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC,
+            TEMP_DIR,
+            snapshotDir ?? '',
+            ...(0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchArguments */ .hY)(site, commands),
+        ],
+        stdin: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .passwordLine */ .A6)(site),
+        timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
+        mostBytes: MAX_BYTES,
+    });
+    const trip = { sentMs, gotMs: now() };
+    if (code !== 0) {
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+            what: 'cannot gather facts from the host',
+            where: `${site.member} (${site.target})`,
+            why: stderr.trim() || `exit status ${code}`,
+            next: 'the host needs a POSIX sh and coreutils; log in and try them by hand',
+        });
+    }
+    const host = (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .parseFacts */ .hx)({
+        member: site.member,
+        layout,
+        tempDir: TEMP_DIR,
+        snapshotDir,
+        trip,
+        text: stdout,
+    });
+    // A host without data would pass for a blank one, and get a member beside an etcd that was not seen.
+    if (host.unsearched && !host.hasMemberData)
+        throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .unsearchedFailure */ .Rf)(site, host.unsearched);
+    return {
+        host,
+        results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchRows */ .e1)(stdout)),
+        logHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .extractWalHead */ .KI)(stdout),
+        raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_6__/* .extractRaftSnapshot */ .tc)(stdout),
+    };
+};
+
+
+/***/ }),
+
+/***/ 45464:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Dn: function() { return /* binding */ hasLayout; },
+/* harmony export */   NF: function() { return /* binding */ withAdoptedFacts; },
+/* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
+/* harmony export */ });
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
+
+
+/**
+ * Checks whether a member's whole layout is known: it is this action's own, or a search of the host has
+ * worked it out. Only then may root read the member's data.
+ */
+const hasLayout = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
+/**
+ * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
+ * `unitHolds`, and removes that unit from `dormantEtcd`.
+ */
+const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, ...facts }) => {
+    const { layout } = facts.adopted;
+    const quotaBytes = layout.adopted?.quotaBytes;
+    return {
+        ...host,
+        ...facts,
+        ...(quotaBytes && { quotaBytes }),
+        service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
+        process: host.process && { ...host.process, caChangedSince },
+        environment: { ...host.environment, given },
+        dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
+    };
+};
+/**
+ * Adds what a search has shown of a member whose layout is unknown: who runs it, unless a service does. With
+ * a toolkit, also sets `hasMemberData`, tools, certificates and quota, and asks the host for its free space,
+ * which may throw Failure.
+ */
+const withDiscoveredFacts = async (site, seen) => {
+    const { discovery } = site;
+    const host = discovery?.owner && discovery.serviceName === undefined ? { ...seen, runBy: discovery.owner } : seen;
+    if (typeof discovery?.toolkit !== 'object')
+        return host;
+    const { programs, tls } = discovery.toolkit;
+    const unversioned = { sha256: '-', version: '' };
+    const file = (text) => tls && { path: '', mode: '', owner: '', text };
+    return {
+        ...host,
+        hasMemberData: true,
+        ...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
+        dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
+        binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
+        files: {
+            ...host.files,
+            ca: file(discovery.pems.ca),
+            serverCertificate: file(discovery.pems.certificate),
+        },
+    };
+};
+
+
+/***/ }),
+
+/***/ 8174:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  lB: function() { return /* binding */ observe; },
+  Mg: function() { return /* binding */ observeFirstPass; }
+});
+
+// UNUSED EXPORTS: observeExitReason, observeServedCertificate, observeUpgrade, retryAtCurrentAddress
+
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var cluster_addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
+var etcdctl = __webpack_require__(50322);
+// EXTERNAL MODULE: ./src/etcd/api/replies.ts
+var api_replies = __webpack_require__(43941);
+// EXTERNAL MODULE: ./src/etcd/exit-reason.ts
+var exit_reason = __webpack_require__(6193);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/etcd/storage/data.ts
+var data = __webpack_require__(49830);
+// EXTERNAL MODULE: ./src/etcd/storage/v2-keys.ts
+var v2_keys = __webpack_require__(28895);
+// EXTERNAL MODULE: ./src/etcd/storage/wal.ts
+var wal = __webpack_require__(47348);
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/host/etcdctl.ts
+var host_etcdctl = __webpack_require__(63869);
+// EXTERNAL MODULE: ./src/host/facts.ts
+var host_facts = __webpack_require__(38001);
+// EXTERNAL MODULE: ./src/host/service.ts
+var host_service = __webpack_require__(39609);
+// EXTERNAL MODULE: ./src/ssh/tls.ts
+var tls = __webpack_require__(30979);
+// EXTERNAL MODULE: ./src/cluster/auth/access.ts
+var access = __webpack_require__(90863);
+// EXTERNAL MODULE: ./src/cluster/status/alarms.ts
+var status_alarms = __webpack_require__(1991);
+// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
+var raft_members = __webpack_require__(94772);
+// EXTERNAL MODULE: ./src/time/poll.ts
+var poll = __webpack_require__(99136);
+// EXTERNAL MODULE: ./src/observe/ask.ts
+var ask = __webpack_require__(33309);
+// EXTERNAL MODULE: ./src/observe/data.ts
+var observe_data = __webpack_require__(61506);
+// EXTERNAL MODULE: ./src/observe/links.ts
+var observe_links = __webpack_require__(43405);
+;// CONCATENATED MODULE: ./src/observe/cluster.ts
+
+
+
+
+
+
+
+
+
+
+/** A short limit: a live member answers in milliseconds, and a dead one must not hold up the others. */
+const COMMAND_TIMEOUT_MS = 3000;
+/** etcdctl also reports a timeout for a closed port or a rejected certificate, and then adds that cause. */
+const isUnexplainedTimeout = (reason) => reason.includes('deadline exceeded') && !/x509|tls:|refused|unreachable|no route/.test(reason);
+/**
+ * Returns the etcdctl commands that an observation runs for each running member: member list and status. A
+ * member without a quorum answers only the status request.
+ */
+const memberCommands = ({ clientUrl }) => {
+    const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS };
+    return [(0,etcdctl/* memberList */.JD)(access), ask/* STATUS */.XQ.command(access)];
+};
+/**
+ * An observation that has taken longer has waited for something, so the cluster may have changed in the
+ * meantime.
+ */
+const RECENT_MS = 2000;
+/** Keeps the good results of `memberCommands` for a moment, so that a health check need not ask again. */
+const keepRecentReads = (hosts, now = () => performance.now()) => {
+    const keyOf = (argv) => argv.filter((word) => !word.includes('-timeout=')).join(' ');
+    const kept = new Map(hosts.flatMap(({ member, results }) => memberCommands(member).map(({ argv }, index) => [keyOf(argv), results[index]])));
+    const until = now() + RECENT_MS;
+    return (argv) => {
+        const result = kept.get(keyOf(argv));
+        return result?.code === 0 && now() < until ? result : undefined;
+    };
+};
+/**
+ * Returns the results of `memberCommands`, asked again while the member has no leader and an election may
+ * still bring one. The first try has outlasted an election already, unless its timeout is a long one.
+ */
+const resultsAfterElection = async (seen) => {
+    const timeoutMs = 2 * (0,etcdctl/* electionTimeoutMs */.zJ)(seen.host) - COMMAND_TIMEOUT_MS;
+    if (timeoutMs <= 0 || !isWithoutLeader(seen.results))
+        return seen.results;
+    const ask = () => Promise.all(memberCommands(seen.member).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(seen.site, command)));
+    const last = await (0,poll/* pollUntil */.g)(ask, (results) => !isWithoutLeader(results), { timeoutMs, everyMs: 200 });
+    // A status that was taken while the list waited names the leader that is gone.
+    return isWithoutLeader(last) ? last : ask();
+};
+const isWithoutLeader = ([list, status]) => status?.code === 0 && list?.code !== 0 && /deadline exceeded|no leader|leader changed/.test(list.stderr);
+/**
+ * Combines the members' answers into one view of the cluster, and lists who is `silent` and who is `serving`.
+ * The cluster ID that most report wins; members of other clusters go into `elsewhere`.
+ */
+const observeCluster = (hosts) => {
+    const replies = hosts.flatMap((seen) => {
+        const [list, status] = seen.results;
+        if (!list || !status)
+            return [];
+        const { name: member, clientUrl } = seen.member;
+        return [{ seen, member, answer: (0,api_replies/* toAnswer */.Gl)(list, api_replies/* parseMemberList */.Gv), status: ask/* STATUS */.XQ.read(status, clientUrl) }];
+    });
+    const silent = replies.flatMap(({ member, answer, status }) => {
+        const failed = [answer, status].find(({ ok }) => !ok);
+        const timedOut = !status.ok && isUnexplainedTimeout(status.reason) && { statusTimedOut: true };
+        return failed?.ok === false ? [{ member, reason: failed.reason, ...timedOut }] : [];
+    });
+    const answered = replies.flatMap(({ member, answer }) => (answer.ok ? [{ member, ...answer.value }] : []));
+    const ids = answered.map(({ clusterId }) => clusterId);
+    const votes = (id) => ids.filter((other) => other === id).length;
+    // The first in the order of `hosts` wins a tie.
+    const clusterId = ids.reduce((best, id) => (best === undefined || votes(id) > votes(best) ? id : best), undefined);
+    const reply = (0,raft_members/* mostCompleteList */.ds)(answered.filter((candidate) => candidate.clusterId === clusterId));
+    if (!reply)
+        return { cluster: undefined, silent, serving: [] };
+    const elsewhere = answered
+        .filter((candidate) => candidate.clusterId !== clusterId)
+        .map(({ member, clusterId: other }) => ({ member, clusterId: other }));
+    const withStatus = replies.flatMap(({ seen, answer, status }) => status.ok ? [{ seen, answer, status: status.value }] : []);
+    const statuses = withStatus.map(({ seen, status }) => toMemberStatus(seen.member.name, status));
+    const alarms = (0,status_alarms/* parseAlarms */.ci)(withStatus.flatMap(({ status }) => status.errors));
+    const cluster = {
+        clusterId: reply.clusterId,
+        members: reply.members,
+        ...(elsewhere.length > 0 ? { elsewhere } : {}),
+        // An empty list would suggest that all members are down, but authentication may just have refused the
+        // call.
+        ...(statuses.length > 0 ? { statuses } : {}),
+        ...(alarms.length > 0 ? { alarms } : {}),
+    };
+    return { cluster, silent, serving: withStatus.filter(({ answer }) => answer.ok) };
+};
+/**
+ * Returns the IDs of the members in the member list that are on none of `hosts`, but answer a status request
+ * from the host of a serving member.
+ */
+const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
+    const responds = async ({ clientUrls: [clientUrl = ''] }) => {
+        const command = ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS });
+        // All hosts ask in parallel, because a dead member costs each of them the full timeout.
+        const results = await Promise.all(serving.map(({ seen }) => (0,host_etcdctl/* runEtcdctl */.Rk)(seen.site, command).catch(() => undefined)));
+        return results.some((result) => result !== undefined && ask/* STATUS */.XQ.read(result, clientUrl).ok);
+    };
+    const others = (cluster?.members ?? []).filter((row) => row.clientUrls.length > 0 && !hosts.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
+    const found = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])));
+    return found.flat();
+};
+/**
+ * Compares the members' data. `granted` names the members whose own certificate etcd accepted for a hash
+ * request. Each member must have applied its log (see divergenceIn). A returned member list verifies that:
+ * the list is linearizable since 3.5, and older releases serve no client before they have applied their log
+ * (server/embed/serve.go).
+ */
+const observeData = async (members) => {
+    const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]));
+    const granted = new Set();
+    const askAll = (group, question) => Promise.all(group.map(({ name }) => (0,ask/* askEndpoint */.Nn)(routeFromOwnHost(hostsByName.get(name)), question)));
+    const { divergence, unknown } = await (0,observe_data/* compareData */.E5)(members.map(({ seen, status }) => ({ name: seen.member.name, status })), {
+        statuses: (group) => askAll(group, ask/* STATUS */.XQ),
+        hashes: async (group, revision) => {
+            const answers = await askAll(group, (0,ask/* hashAt */.Il)(revision));
+            for (const [index, { name }] of group.entries())
+                if (answers[index].ok)
+                    granted.add(name);
+            return answers;
+        },
+    });
+    return {
+        data: {
+            ...(divergence === undefined ? {} : { divergence }),
+            ...(unknown === undefined ? {} : { dataUnknown: unknown }),
+        },
+        granted: [...granted],
+    };
+};
+const toMemberStatus = (member, entry) => ({
+    member,
+    version: entry.version,
+    storageVersion: entry.storageVersion,
+    isLeader: entry.leader !== '' && entry.leader === entry.memberId,
+    ...(entry.dbSize > 0 ? { dbSize: entry.dbSize } : {}),
+    ...(entry.dbSizeInUse > 0 ? { dbSizeInUse: entry.dbSizeInUse } : {}),
+    ...(entry.revision === '0' ? {} : { revision: entry.revision }),
+    ...(entry.downgradeTo === undefined ? {} : { downgradeTo: entry.downgradeTo }),
+    ...(entry.leader === '' ? {} : { raft: { term: entry.raftTerm, index: entry.raftIndex } }),
+});
+const routeFromOwnHost = ({ member, site }) => ({
+    run: (0,host_etcdctl/* etcdctlOn */.z$)(site),
+    access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },
+});
+/**
+ * Finds the active members on which the action lacks the role root in etcd's authentication. Tests one member
+ * for each user name, unless a member with that name is in `granted`, and so known to have the role. A
+ * member that does not answer is not reported.
+ */
+const observeAccess = async (hosts, granted = []) => {
+    const byName = new Map();
+    for (const seen of hosts.filter(({ host }) => host.service.activeState === 'active')) {
+        const user = seen.site.login?.user ?? (0,access/* commonNameOf */.K)(seen.host.files.serverCertificate?.text ?? '');
+        byName.set(user, [...(byName.get(user) ?? []), seen]);
+    }
+    const asked = await Promise.all([...byName].map(async ([user, group]) => {
+        if (group.some(({ member }) => granted.includes(member.name)))
+            return [];
+        const { member: first, site } = group[0];
+        const reason = await (0,ask/* probeRootAccess */.z6)((0,host_etcdctl/* etcdctlOn */.z$)(site), first.clientUrl);
+        return reason === undefined ? [] : [{ members: group.map(({ member }) => member.name), user, reason }];
+    }));
+    return asked.flat();
+};
+
+// EXTERNAL MODULE: ./src/observe/discovered.ts
+var discovered = __webpack_require__(45464);
+// EXTERNAL MODULE: ./src/cluster/operations.ts
+var operations = __webpack_require__(10682);
+// EXTERNAL MODULE: ./src/host/refusal.ts
+var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
+var scripts = __webpack_require__(57568);
+;// CONCATENATED MODULE: ./src/host/resolve-names.ts
+
+
+/**
+ * The exit statuses of getent(1) and timeout(1). Any other status, such as that for a missing getent, is
+ * inconclusive.
+ */
+const NOT_FOUND = 2;
+const TIMED_OUT = 124;
+/** Returns the names that a host cannot resolve. Throws Failure if the host cannot be reached. */
+const unresolvedNamesOn = async (session, names) => {
+    if (names.length === 0)
+        return [];
+    const { stdout } = await (0,refusal/* runScript */.j3)(session, {
+        label: 'resolve member names',
+        script: scripts.sh['resolve-names'],
+        args: names,
+        timeoutMs: 30_000,
+    });
+    const lines = stdout.split('\n');
+    return names.flatMap((name) => {
+        const timedOut = lines.includes(`${name} ${TIMED_OUT}`);
+        return timedOut || lines.includes(`${name} ${NOT_FOUND}`)
+            ? { member: session.member, name, timedOut }
+            : [];
+    });
+};
+
+;// CONCATENATED MODULE: ./src/observe/names.ts
+/** Checks that the hosts can resolve the names that new and moving members will advertise. */
+
+
+
+
+
+const isNewOrMoving = ({ member, host }, cluster) => {
+    if (host.runBy !== undefined)
+        return false;
+    if (!host.hasMemberData)
+        return true;
+    if (cluster?.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) === false)
+        return true;
+    // An adopted member keeps its client URLs, whatever `hosts` calls it.
+    const advertised = host.adopted ? undefined : (0,settings_settings/* serviceSettings */.xw)(host)?.urls('advertise-client-urls');
+    return advertised?.every((url) => (0,cluster_member/* urlHostname */.ry)(url) !== (0,cluster_member/* urlHostname */.ry)(member.clientUrl)) ?? false;
+};
+/**
+ * Returns the failed lookups. Every host that stays needs a member's peer name, but only the member's own
+ * host needs its client name. No host is asked about IP addresses, or about members that stay where they are.
+ */
+const observeUnresolvedNames = async (desired, hosts, cluster) => {
+    if ((0,operations/* operationNeeds */.pn)(desired)?.configuresMembers === false)
+        return [];
+    // `hosts` has the URLs at which members answer now, instead of the requested ones.
+    const staying = desired.members.flatMap((member) => hosts.filter((seen) => seen.member.name === member.name).map((seen) => ({ ...seen, member })));
+    const changing = staying.filter((seen) => isNewOrMoving(seen, cluster));
+    const peers = changing.map(({ member }) => (0,cluster_addresses/* peerAddressOf */.uN)(member));
+    const lookups = staying.map((seen) => {
+        const own = changing.includes(seen) ? [(0,cluster_addresses/* throughDetours */.O4)(seen.site.detours, seen.member.address)] : [];
+        return unresolvedNamesOn(seen.site, [...new Set([...peers, ...own])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name)));
+    });
+    return (await Promise.all(lookups)).flat();
+};
+
+// EXTERNAL MODULE: external "node:net"
+var external_node_net_ = __webpack_require__(77030);
+// EXTERNAL MODULE: ./src/host/network.ts
+var network = __webpack_require__(26256);
+;// CONCATENATED MODULE: ./src/observe/networks.ts
+/** Inspects the hosts' routes in a cluster whose members are in several networks. */
+
+
+
+
+
+/**
+ * Returns each host's routes to where the members are and are asked to be, if a member has `listen=` or
+ * `peer=`, or `hosts` has both IPv4 and IPv6. Otherwise, or if the operation configures no member, it asks
+ * nothing and returns undefined.
+ */
+const observeNetworks = async (desired, hosts, cluster) => {
+    const configures = (0,operations/* operationNeeds */.pn)(desired)?.configuresMembers !== false;
+    const addresses = hosts.map(({ member }) => member.address);
+    const isMixed = addresses.some(external_node_net_.isIPv4) && addresses.some(external_node_net_.isIPv6);
+    if (!configures || !(isMixed || hosts.some(({ member }) => (0,cluster_addresses/* hasAddressWords */.QK)(member))))
+        return undefined;
+    const urls = [
+        ...hosts.map(({ member }) => member.peerUrl),
+        ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls).filter((url) => URL.canParse(url)),
+    ];
+    const peers = [...new Set(urls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl })))].filter(cluster_member/* isIpAddress */.oX).sort();
+    return Promise.all(hosts.map(({ site }) => (0,network/* askForRoutes */.hR)(site, peers)));
+};
+/** Checks whether a member with `listen=` or `peer=` is to move to a peer URL that nobody has tried yet. */
+const movesToUntriedAddress = (hosts, cluster) => cluster !== undefined &&
+    hosts.some(({ member }) => (0,cluster_addresses/* hasAddressWords */.QK)(member) && !cluster.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)));
+
+// EXTERNAL MODULE: ./src/observe/offline-data.ts
+var offline_data = __webpack_require__(21356);
+// EXTERNAL MODULE: ./src/observe/raft-members.ts
+var observe_raft_members = __webpack_require__(87503);
+// EXTERNAL MODULE: ./src/observe/users.ts
+var observe_users = __webpack_require__(88512);
+// EXTERNAL MODULE: ./src/cluster/keys/v2-keys.ts
+var keys_v2_keys = __webpack_require__(14652);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/host/as-member.ts
+var as_member = __webpack_require__(2831);
+;// CONCATENATED MODULE: ./src/host/v2-keys.ts
+
+
+
+
+
+/** etcd sends the whole store in one answer. */
+const LIST_SECONDS = 20;
+/**
+ * Returns the number of a member's v2 keys and the first top-level names, or why they could not be read. The
+ * read needs no quorum and adds nothing to the raft log, where a v2 request would keep etcd 3.6 from
+ * starting. Throws only if the session is lost.
+ */
+const listV2Keys = async (site, endpoint) => {
+    const { ca, certificate, key } = (0,as_member/* clientFiles */.LL)(site);
+    const tls = [`--ca-file=${ca}`, `--cert-file=${certificate}`, `--key-file=${key}`];
+    const argv = [
+        'etcdctl',
+        `--endpoints=${endpoint}`,
+        ...(endpoint.startsWith('https:') ? tls : []),
+        '--no-sync',
+        `--timeout=${LIST_SECONDS}s`,
+        `--total-timeout=${LIST_SECONDS}s`,
+        'ls',
+        '--recursive',
+        '--sort',
+        '-p',
+        '/',
+    ];
+    const { code, stdout, stderr } = await site.run({
+        label: 'count the keys of the v2 API',
+        script: scripts.sh['v2-keys'],
+        args: [String(LIST_SECONDS + 5), String(keys_v2_keys/* MOST_V2_NAMES */.o), ...(0,as_member/* toolCommand */.WQ)(site, argv)],
+        timeoutMs: (LIST_SECONDS + 10) * 1000,
+    });
+    const lines = (0,host_etcdctl/* linesIn */.hl)(stdout);
+    const [word, atTop, keys] = lines.at(-1)?.split(' ') ?? [];
+    if (code !== 0 || word !== 'total') {
+        const [said = `etcdctl ended with exit status ${code}`] = (0,host_etcdctl/* linesIn */.hl)(stderr);
+        return { ok: false, reason: (0,src_text/* visibleLine */.P8)(said.replace('Error:', '').trim()) };
+    }
+    const names = lines.slice(0, -1).map((line) => (0,src_text/* visibleLine */.P8)(line.slice('name '.length), 100));
+    return { ok: true, value: { keys: Number(keys), names, moreNames: Number(atTop) - names.length } };
+};
+
+;// CONCATENATED MODULE: ./src/observe/v2-keys.ts
+
+
+
+/** The operations that take a snapshot, replace the data, or change settings. */
+const CONCERNED = ['backup', 'restore', 'deploy'];
+/** What etcdctl says if a member has no v2 API, and so answers with a plain "404 page not found". */
+const NOT_SERVED = 'response is invalid json';
+/**
+ * Returns whether a member's settings enable the v2 API, and whether they keep v2 keys in the v3 database.
+ * `isOpen` means that both are uncertain, because the member's config file was not read.
+ */
+const v2SettingsOf = ({ host, site }, version) => {
+    const settings = (0,settings_settings/* serviceSettings */.xw)(host.adopted?.config ? host : { ...host, config: site.discovery?.config });
+    return {
+        isEnabled: (0,v2_keys/* servesV2 */.B8)(version, settings?.get(v2_keys/* ENABLE_V2 */.Du).value),
+        isOpen: settings?.configFile?.isRead === false,
+        usesDatabase: Boolean(settings?.value('experimental-enable-v2v3')),
+    };
+};
+/**
+ * Returns which members enable the v2 API, and the cluster's v2 keys as listed by that API or found in a raft
+ * snapshot. Returns undefined if no member enables it and no raft snapshot has such keys, and for operations
+ * other than backup, restore and deploy. Changes nothing.
+ */
+const observeV2Keys = async (desired, hosts, cluster) => {
+    if (!CONCERNED.includes(desired.operation))
+        return undefined;
+    const members = hosts.flatMap((seen) => {
+        const status = cluster?.statuses?.find(({ member }) => member === seen.member.name);
+        const version = status?.version ?? seen.host.binaries.etcd?.version ?? '';
+        const hasStore = seen.host.hasMemberData && (0,v2_keys/* hasV2Store */.uQ)(version);
+        return hasStore ? { ...seen, ...v2SettingsOf(seen, version), status } : [];
+    });
+    const askable = members.filter(({ status, isEnabled, isOpen }) => status && (isEnabled || isOpen));
+    // A member without a leader may be out of date.
+    const asked = askable.find(({ status }) => status?.raft) ?? askable[0];
+    const answer = asked && (await listV2Keys(asked.site, asked.member.clientUrl));
+    const isServed = answer !== undefined && (answer.ok || !answer.reason.includes(NOT_SERVED));
+    const enabled = members.filter(({ isEnabled, isOpen }) => isEnabled || (isOpen && isServed));
+    const known = {
+        enabledOn: enabled.map(({ member }) => member.name),
+        ...(enabled.some(({ usesDatabase }) => usesDatabase) && { areInDatabase: true }),
+    };
+    if (answer?.ok)
+        return { ...known, listed: answer.value };
+    const stored = members
+        .flatMap(({ raftSnapshot }) => (raftSnapshot ? (0,v2_keys/* tallyStoredV2Keys */.Y6)(raftSnapshot) : []))
+        .find(({ keys }) => keys > 0);
+    if (enabled.length === 0)
+        return stored && { ...known, stored };
+    return { ...known, ...(answer && { error: answer.reason }), ...(stored && { stored }) };
+};
+
+;// CONCATENATED MODULE: ./src/observe/observe.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Reads the facts that only minor upgrades need: from 3.4, whether authentication is on; past 3.5, v2 data
+ * and the member list in each database. Undefined if no such fact is needed or found. Changes nothing.
+ */
+const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
+    // Without `version`, half a downgrade is undone: the members that it has not reached show the target.
+    const noted = hosts.filter(({ host }) => host.downgradeNote).map((seen) => memberVersion(seen, cluster));
+    const targets = desired.release.version === '' ? noted : [desired.release.version];
+    const targetIsAbove = (minor) => targets.some((to) => (0,version/* compareMinors */.I2)(to, `${minor}.0`) > 0);
+    const hostsOn = (minor) => hosts.filter((seen) => seen.host.hasMemberData && (0,version/* minorOf */.Hs)(memberVersion(seen, cluster)) === minor);
+    const [on34, on35] = [
+        targetIsAbove('3.4') ? hostsOn('3.4') : [],
+        targetIsAbove('3.5') ? hostsOn('3.5') : [],
+    ];
+    const isDown = ({ member }) => cluster?.statuses?.some((status) => status.member === member.name) === false;
+    // A member that failed to start on 3.6 has the new binary, but still the database of 3.5.
+    const withDatabaseOf35 = hosts.filter((seen) => seen.host.hasMemberData && on35.length > 0 && (on35.includes(seen) || isDown(seen)));
+    const [authentications, keys, checked, rows] = await Promise.all([
+        Promise.all(on34.map((seen) => isAuthenticationOn(seen))),
+        v2Keys,
+        Promise.all(on35.map((seen) => runV2Check(seen))),
+        Promise.all(withDatabaseOf35.map((seen) => (0,observe_raft_members/* memberRowsOn */.rg)(seen.site))),
+    ]);
+    const authentication = authentications.find((answer) => answer !== undefined);
+    const v2 = [
+        ...(targetIsAbove('3.5') ? on34.flatMap((seen) => v2DataEvidence(seen, true, keys) ?? []) : []),
+        ...on35.map((seen, index) => v2DataEvidence(seen, false, keys) ?? checked[index]),
+    ];
+    if (authentication === undefined && v2.length === 0)
+        return undefined;
+    return {
+        ...(authentication === undefined ? {} : { authentication }),
+        ...(v2.length === 0 ? {} : { v2 }),
+        ...(rows.length === 0 ? {} : { rows }),
+    };
+};
+const memberVersion = ({ member, host }, cluster) => cluster?.statuses?.find((status) => status.member === member.name)?.version ??
+    host.binaries.etcd?.version ??
+    '';
+/** Returns undefined if the member cannot be queried. */
+const isAuthenticationOn = async ({ member, site, host }) => {
+    if (host.service.activeState !== 'active')
+        return undefined;
+    // The plan mentions it if this stays unknown.
+    return (0,host_etcdctl/* runEtcdctl */.Rk)(site, (0,etcdctl/* statusAsStranger */.PN)({ endpoint: member.clientUrl })).then(api_replies/* parseAuthenticationStatus */.s_, () => undefined);
+};
+/**
+ * Returns evidence that a member has v2 data: keys that the v2 API has listed, unless the v3 database holds
+ * them, or keys in the raft snapshot of a 3.4 member (3.4 has no tool for this check). Undefined does not
+ * rule out such data, because the WAL may have some.
+ */
+const v2DataEvidence = ({ member: { name }, raftSnapshot }, isOn34, { listed, areInDatabase } = {}) => {
+    if (listed?.names.length && !areInDatabase)
+        return { member: name, kind: 'found', reason: `the v2store has ${(0,v2_keys/* describeV2Keys */.MD)(listed)}` };
+    const reason = 'there are keys in the v2store of its latest raft snapshot';
+    return isOn34 && raftSnapshot && (0,v2_keys/* hasV2Content */.sf)(raftSnapshot)
+        ? { member: name, kind: 'found', reason }
+        : undefined;
+};
+/** Runs etcd's own check for v2 data on a 3.5 member. Never throws: an error gives `unknown`. */
+const runV2Check = async ({ member, site }) => {
+    const command = (0,data/* checkV2Store */.i6)({ dataDir: site.layout.dataDir, walDir: (0,places/* walFolder */.F9)(site.layout) });
+    try {
+        return { member: member.name, ...(0,data/* parseV2Check */.cJ)(await (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)) };
+    }
+    catch (error) {
+        return { member: member.name, kind: 'unknown', reason: (0,failure/* withoutStop */.f6)((0,failure/* errorSentence */.O8)(error)) };
+    }
+};
+/**
+ * Repeats a failed query for member list and status at the client URL that the member was started with, if
+ * the inputs name another. Returns the member with that URL and the new results, or `{}` if there is nothing
+ * to retry. This finds a cluster whose members all change address.
+ */
+const retryAtCurrentAddress = async (member, site, { host, results }) => {
+    if (results.length === 0 || results.every(({ code }) => code === 0))
+        return {};
+    const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, host);
+    if (clientUrl === member.clientUrl)
+        return {};
+    const again = await Promise.all(memberCommands({ clientUrl }).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)));
+    return { member: { ...member, clientUrl }, results: again };
+};
+/**
+ * Reads from the journal whether a failed etcd rejected its key and certificate, or else found its data
+ * damaged. A missing database counts as damage without a failed start. Returns `{}` if etcd runs, or is down
+ * for another reason. Never throws.
+ */
+const observeExitReason = async (site, { service, process, deleted, raftSnapshot, }) => {
+    // Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
+    if (process === undefined && deleted && (raftSnapshot || !deleted.isRewritable))
+        return { damaged: `${deleted.path} is missing` };
+    const ended = service.activeState === 'failed' || service.subState.startsWith('auto-restart');
+    if (process !== undefined || !ended)
+        return {};
+    const { said } = (0,exit_reason/* exitReasonInJournal */.rH)(await (0,host_service/* lastStartJournal */.cI)(site));
+    const pairRefused = (0,exit_reason/* whyKeyPairRejected */.Gh)(said);
+    if (pairRefused !== '')
+        return { pairRefused };
+    return (0,data/* showsDamagedData */.YZ)(said) ? { damaged: said } : {};
+};
+/**
+ * Reads the serial number of the certificate that a member serves at its client URL, connecting from its own
+ * host. Returns `broken` if etcd answers the handshake with an internal error, and undefined if nothing
+ * listens or SSH forwarding is off. Never throws.
+ */
+const observeServedCertificate = async (site, { address, clientUrl }) => {
+    try {
+        const serial = await (0,tls/* servedSerial */.C)(site, address, (0,cluster_member/* portOf */.HM)(clientUrl));
+        return serial === '' ? undefined : { kind: 'served', serial };
+    }
+    catch (error) {
+        return (0,tls/* isInternalErrorAlert */.wP)(error) ? { kind: 'broken' } : undefined;
+    }
+};
+/**
+ * Reads all hosts in parallel, in one round trip each, and returns the result of that first pass with a
+ * function that completes the observation. `sites` has one entry for each member of `desired`, in any order;
+ * `adopted` is in the order of `hosts`. Changes nothing. Throws Failure if a host cannot be read.
+ */
+const observeFirstPass = async (desired, sites, adopted = []) => {
+    const hosts = await Promise.all((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])));
+    const seen = observeCluster(hosts);
+    return {
+        observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
+        recentReads: keepRecentReads(hosts),
+        complete: () => completeObservation(desired, hosts, seen),
+    };
+};
+/** Observes the hosts and the cluster, and changes nothing. Throws Failure if a host cannot be read. */
+const observe = async (desired, sites) => (await observeFirstPass(desired, sites)).complete();
+/**
+ * Completes an observation after its first pass: data comparison, permissions in etcd, served certificates,
+ * peers, raft members, v2 keys and exit reasons. Where needed, adds facts for an upgrade, a lost quorum or a
+ * partition. If a host has no data, tests connections with temporary listeners.
+ */
+const completeObservation = async (desired, hosts, { cluster: reported, silent, serving }) => {
+    const comparing = observeData(serving);
+    const listing = observeV2Keys(desired, hosts, reported);
+    const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)));
+    const users = metrics.then((read) => (0,observe_users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read }));
+    const [networks, unresolvedNames, { data }, answering, refused, upgrade, links, handshake, exitReasons, counted, raftMembers,] = await Promise.all([
+        observeNetworks(desired, hosts, reported),
+        observeUnresolvedNames(desired, hosts, reported),
+        comparing,
+        observeMembersOutsideHosts(hosts, { cluster: reported, serving }),
+        comparing.then(({ granted }) => observeAccess(hosts, granted)),
+        observeUpgrade(desired, hosts.filter(({ site }) => (0,discovered/* hasLayout */.Dn)(site)), reported, listing),
+        hosts.some((seen) => mayGetNewMember(desired, seen)) || movesToUntriedAddress(hosts, reported)
+            ? (0,observe_links/* observeLinks */.m2)(desired, hosts)
+            : [],
+        Promise.all(hosts.map(servedCertificate)),
+        Promise.all(hosts.map(({ site, host }) => observeExitReason(site, host))),
+        metrics.then((first) => (0,observe_links/* waitForPeerLinks */.gN)(hosts, reported, first.map((one) => one?.peers))),
+        Promise.all(hosts.map(({ site, host, raftSnapshot }) => {
+            const { version = host.binaries.etcd?.version ?? '' } = reported?.statuses?.find(({ member }) => member === host.member) ?? {};
+            const source = { version, runs: host.process !== undefined, snapshotFile: raftSnapshot };
+            return (0,observe_raft_members/* observeRaftMembers */.z8)(site, source);
+        })),
+    ]);
+    const cluster = reported && { ...reported, ...data, ...(answering.length > 0 ? { answering } : {}) };
+    // Only now, because a temporary listener would pass for a peer.
+    const peers = await (0,observe_links/* withoutDeadPeers */.aV)(hosts, cluster, counted);
+    const v2Keys = await listing;
+    const offlineData = await (0,offline_data/* observeOfflineData */.E)(hosts, reported);
+    const rejected = (0,observe_links/* mayBePartitioned */.gw)(hosts, reported, peers) ? await (0,observe_raft_members/* observeRejected */.N)(hosts) : [];
+    return {
+        hosts: hosts.map(({ host }, index) => ({
+            ...host,
+            ...(handshake[index] ? { handshake: handshake[index] } : {}),
+            ...exitReasons[index],
+            ...(peers[index] ? { peers: peers[index] } : {}),
+            ...(raftMembers[index] ? { raftMembers: raftMembers[index] } : {}),
+            ...(rejected[index]?.length ? { rejectedFrom: rejected[index] } : {}),
+        })),
+        links,
+        cluster,
+        ...(silent.length > 0 ? { silent } : {}),
+        ...(refused.length > 0 ? { refused } : {}),
+        ...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true }),
+        ...(await users),
+        ...(networks && { networks }),
+        ...(unresolvedNames.length > 0 && { unresolvedNames }),
+        ...(upgrade === undefined ? {} : { upgrade }),
+        ...(offlineData === undefined ? {} : { offlineData }),
+        ...(v2Keys && { v2Keys }),
+    };
+};
+const mayGetNewMember = ({ members }, { member, host, site }) => !host.hasMemberData && (0,discovered/* hasLayout */.Dn)(site) && members.some(({ name }) => name === member.name);
+/**
+ * Reads the facts of a member's host, with member list and status, and starts to fetch its served certificate
+ * and metrics. After `retryAtCurrentAddress`, the returned member may have another client URL.
+ */
+const observeHost = async (desired, member, sites, adopted) => {
+    const site = sites.find((candidate) => candidate.member === member.name);
+    if (!site)
+        throw new Error(`there is no site for ${member.name}`);
+    const { etcd, snapshot } = desired;
+    const snapshotDir = snapshot.when === 'never' ? undefined : snapshot.dir;
+    const ports = [(0,cluster_member/* portOf */.HM)(member.clientUrl), (0,cluster_member/* portOf */.HM)(member.peerUrl), ...(0,flags/* metricsPorts */.iV)(etcd)];
+    // These two are not awaited here: a member that does not serve may never answer, and only the facts show
+    // which members serve.
+    const [handshake, metrics] = [observeServedCertificate(site, member), (0,observe_links/* metricsForObservation */.Pz)(site)];
+    const commands = memberCommands(member);
+    const facts = withIdentity(await (0,host_facts/* readFacts */.M)(site, { ports, snapshotDir, commands }));
+    const seen = {
+        member,
+        site,
+        handshake,
+        metrics,
+        ...facts,
+        host: adopted ? (0,discovered/* withAdoptedFacts */.NF)(facts.host, adopted) : await (0,discovered/* withDiscoveredFacts */.uh)(site, facts.host),
+        ...(await retryAtCurrentAddress(member, site, facts)),
+    };
+    return { ...seen, results: await resultsAfterElection(seen) };
+};
+const isActive = ({ host }) => host.service.activeState === 'active';
+/**
+ * Returns which certificate a running member serves. One that is still starting is asked at its peer port,
+ * because the client port opens only once it has joined (etcd server/embed/etcd.go). An active one is asked
+ * again if the first try gave nothing, because it may have joined since.
+ */
+const servedCertificate = async (seen) => {
+    const { host, member, site } = seen;
+    if (host.process === undefined)
+        return undefined;
+    if (isActive(seen))
+        return (await seen.handshake) ?? observeServedCertificate(site, member);
+    return observeServedCertificate(site, { address: (0,cluster_addresses/* peerAddressOf */.uN)(member), clientUrl: member.peerUrl });
+};
+const withIdentity = (seen) => {
+    const dataOf = (0,wal/* walIdentity */.h8)(seen.logHead);
+    return dataOf === undefined ? seen : { ...seen, host: { ...seen.host, dataOf } };
+};
+
+
+/***/ }),
+
+/***/ 21356:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E: function() { return /* binding */ observeOfflineData; },
+/* harmony export */   Q: function() { return /* binding */ idIfReachable; }
+/* harmony export */ });
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(66365);
+/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49830);
+/* harmony import */ var _etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
+/* harmony import */ var _etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47348);
+/* harmony import */ var _host_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68160);
+/* harmony import */ var _host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63869);
+/* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(45464);
+/* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(43405);
+/* harmony import */ var _loopback_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34567);
+/** Reads what is left on the hosts of a cluster that has no quorum. */
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Reads from disk what each member still holds of a cluster without a quorum. Returns undefined if there is a
+ * quorum, an unfinished bootstrap, or no data at all. Changes nothing.
+ */
+const observeOfflineData = async (hosts, cluster) => {
+    const holding = hosts.filter(({ host, site }) => host.hasMemberData && (0,_discovered_js__WEBPACK_IMPORTED_MODULE_6__/* .hasLayout */ .Dn)(site));
+    const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined);
+    if (begun || holding.length === 0 || !hasNoLeader(cluster))
+        return undefined;
+    return (await Promise.all(holding.map((seen) => readOfflineData(seen, hosts)))).flat();
+};
+/** etcd 3.4 lists members even without a quorum, so the statuses are checked for a leader too. */
+const hasNoLeader = (cluster) => cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true;
+/**
+ * Reads identity, log position, revision and known members from one host's data, and tries to connect to
+ * those members outside `hosts`. Empty if the WAL is unreadable.
+ */
+const readOfflineData = async (seen, hosts) => {
+    const { site, host } = seen;
+    const [excerpts, revision] = await Promise.all([
+        (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readDataExcerpts */ .XM)(site).catch(() => undefined),
+        readRevision(seen).catch(() => undefined),
+    ]);
+    const identity = excerpts && (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .walIdentity */ .h8)(excerpts.head);
+    if (identity === undefined)
+        return [];
+    const lastEntry = (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .lastWalEntry */ .R0)(excerpts.end);
+    const last = lastEntry ?? host.raftSnapshot;
+    const applied = (0,_etcd_storage_commit_mark_js__WEBPACK_IMPORTED_MODULE_0__/* .appliedIndex */ ._b)(excerpts.database);
+    // A snapshot from the leader advances the log without adding an entry.
+    const isAhead = lastEntry && applied > BigInt(lastEntry.index) && applied > BigInt(host.raftSnapshot?.index ?? 0);
+    const { members, perhaps } = (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(excerpts.database, identity.memberId, movesOf(seen, excerpts));
+    // The ID identifies a member on one of our hosts even if its address or port is about to change.
+    const elsewhere = [...members, ...perhaps].filter(({ id, peerUrls }) => !hosts.some(({ host, member }) => host.dataOf?.memberId === id || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .hasPeerUrl */ .Wc)({ peerUrls }, member.peerUrl)));
+    const answering = (await Promise.all(elsewhere.map((row) => idIfReachable(site, row)))).flat();
+    return [
+        {
+            member: host.member,
+            of: identity,
+            members,
+            ...(excerpts.published.length === 0 ? {} : { published: excerpts.published }),
+            ...(perhaps.length === 0 ? {} : { perhaps }),
+            ...(last === undefined ? {} : { last }),
+            ...(isAhead && { appliedBeyondLog: String(applied) }),
+            ...(revision === undefined ? {} : { revision }),
+            ...(answering.length === 0 ? {} : { answering }),
+        },
+    ];
+};
+/**
+ * Returns the peer URLs in a member's raft snapshot and then in its log, if its database may have older ones.
+ * etcd 3.5.1 to 3.5.19 never updates a member's row there (etcd issue 19557), and later patches keep it.
+ */
+const movesOf = ({ host, raftSnapshot }, { moves }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(host.binaries.etcd?.version ?? '') === '3.5'
+    ? [...(0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInRaftSnapshot */ .vG)(raftSnapshot), ...moves.flatMap(_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInLogEntry */ .Yw)]
+    : [];
+/**
+ * Returns a member's ID if one of its peer URLs accepts a connection from this host, or else nothing. Such a
+ * member may still be serving together with others.
+ */
+const idIfReachable = async (session, { id, peerUrls }) => {
+    const found = await Promise.all(peerUrls
+        .filter((text) => URL.canParse(text))
+        .map((url) => (0,_links_js__WEBPACK_IMPORTED_MODULE_7__/* .tryConnection */ .CB)(session, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .bareHost */ .n0)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .urlHostname */ .ry)(url)), (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .portOf */ .HM)(url), undefined)));
+    return found.some(({ outcome }) => outcome === 'reached') ? [id] : [];
+};
+const METRICS_MS = 3000;
+/**
+ * A running member without a quorum answers no client and locks its database, so only its metrics have the
+ * revision. They also cover a stopped member whose database the etcd of another service has open.
+ */
+const readRevision = async (seen) => (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
+    (0,_loopback_js__WEBPACK_IMPORTED_MODULE_8__/* .revisionFromMetrics */ .LJ)(seen.site, METRICS_MS);
+/** Reads the revision in a stopped member's database, which may lack the last commits of the WAL. */
+const revisionFromDatabase = async ({ site, host }) => {
+    const version = host.binaries.etcd?.version ?? '';
+    const database = (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .databasePath */ .X6)(site.layout);
+    const { code, stdout } = await (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_5__/* .etcdctlAtRest */ .t3)(site, database, (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_1__/* .snapshotStatus */ .xL)(version, database));
+    return code === 0 ? (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_1__/* .parseSnapshotStatus */ .C7)(stdout).revision : undefined;
+};
+
+
+/***/ }),
+
+/***/ 48436:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   f: function() { return /* binding */ requestLike; },
+/* harmony export */   p: function() { return /* binding */ whyNotReissuable; }
+/* harmony export */ });
+/* harmony import */ var _certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+/* harmony import */ var _der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+/* harmony import */ var _issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
+
+
+
+const KEYS = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'];
+/**
+ * Returns a request with the subject, key type, DNS and IP names, and server and client usages of `model`.
+ * `add` has more names, and `replace` maps names and the CN ('' drops a name). An unsupported key type
+ * becomes rsa-4096 if RSA, else ecdsa-p384.
+ */
+const requestLike = (model, { replace, add = [] } = {}) => {
+    const renamed = (name) => replace?.get(name) ?? name;
+    const names = [...model.sans.dns, ...model.sans.ips].map(renamed).filter((name) => name !== '');
+    return {
+        subject: model.subject.map(([key, value]) => [key, key === 'CN' ? renamed(value) || value : value]),
+        sans: (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .splitSansByKind */ .DS)([...names, ...add]),
+        key: KEYS.find((key) => key === model.key) ?? (model.key.startsWith('rsa') ? 'rsa-4096' : 'ecdsa-p384'),
+        usages: _issue_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBER_USAGES */ .y.filter((usage) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .allowsUsage */ .Y_)(model, usage)),
+    };
+};
+/**
+ * Returns why this action cannot issue an equivalent of a certificate: it is a CA, or has a subject or
+ * alternative names that the action cannot write. Returns undefined otherwise.
+ */
+const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
+    if (isCa === true)
+        return 'is a CA certificate';
+    const [problem] = (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .checkSubject */ .jj)(subject);
+    if (problem !== undefined)
+        return `has a subject that this action cannot write (${problem})`;
+    const names = (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .extensionValue */ .Nd)(extensions, _der_js__WEBPACK_IMPORTED_MODULE_1__/* .EXTENSION */ .Ys.subjectAltName);
+    return names !== undefined && (0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .childrenOf */ .LU)((0,_der_js__WEBPACK_IMPORTED_MODULE_1__/* .decodeDer */ .IY)(names)).length > sans.dns.length + sans.ips.length
+        ? 'has alternative names other than DNS names and addresses'
+        : undefined;
+};
+
+
+/***/ }),
+
+/***/ 39175:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Y: function() { return /* binding */ adoptedRenewal; },
+/* harmony export */   Z: function() { return /* binding */ withRenewedInPlace; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(14839);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52787);
+/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48436);
+/* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57054);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(17247);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
+/**
+ * Decides on the certificates of another tool's member. They are renewed where they are and as they are, and
+ * only if the run can sign them and they are due, or if an input asks for a change. CA files never change.
+ */
+
+
+
+
+
+
+
+
+
+/**
+ * Forecasts an adopted member's TLS files after a renewal: an empty `names` field marks both certificates as
+ * newly issued. Their old text stays, because the CA is the same.
+ */
+const withRenewedInPlace = (files) => {
+    const foreseen = (file) => file && { ...file, names: '' };
+    return {
+        ...files,
+        serverCertificate: foreseen(files.serverCertificate),
+        peerCertificate: foreseen(files.peerCertificate),
+    };
+};
+/** Omits a pair that is missing or unreadable, or that an earlier step of the run will have issued. */
+const keyPairsOf = ({ files, adopted }) => ['server', 'peer'].flatMap((role) => {
+    const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]];
+    const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)(certificate?.text ?? '');
+    const caPem = (role === 'peer' ? adopted?.peerCaPem : files.ca?.text) ?? '';
+    return certificate && key && leaf && !('names' in certificate)
+        ? [{ role, certificate, key, leaf, caPem }]
+        : [];
+});
+const renewalRequestFor = (desired, { leaf }) => {
+    const { sans, subject, key } = desired.certificates;
+    return {
+        ...(0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_2__/* .requestLike */ .f)(leaf, { add: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-sans') ? sans : [] }),
+        ...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-subject') && { subject }),
+        ...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-key') && { key }),
+    };
+};
+const sharesKeyWithOthers = ({ leaf }, others) => others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
+/** Returns one clause for each way in which a key and its certificate differ from the inputs that are set. */
+const requestedChanges = (desired, pair, others) => {
+    const request = renewalRequestFor(desired, pair);
+    const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-key') ? pair.leaf.key : request.key;
+    const wantsOwn = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'per-member';
+    return [
+        ...(0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .differencesFromRequest */ .w3)({ ...pair.leaf, key }, request),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(wantsOwn && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
+    ];
+};
+/**
+ * Returns why the files of a key and its certificate cannot be replaced safely, or have other uses that a
+ * renewal would break, as a clause; undefined if neither is so.
+ */
+const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
+    const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {};
+    if (/\p{Cc}/u.test(certificate.path + key.path))
+        return 'has a control character in its path';
+    if ([key.path, ca?.path, peerCa?.path].includes(certificate.path))
+        return 'is also its key file or CA file';
+    if (certificate.obstacle === 'content')
+        return 'is in one file with a private key';
+    if (key.obstacle === 'content')
+        return `has no PEM key in ${key.path}`;
+    const linked = [certificate, key].find(({ obstacle }) => obstacle === 'link');
+    if (linked)
+        return `depends on a link at ${linked.path} that users other than root can change`;
+    const sharesKey = keyPairsOf(host).some((other) => other.leaf.pem !== leaf.pem && other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
+    return sharesKey ? 'shares its key with the certificate of the other port' : undefined;
+};
+/**
+ * Returns why this run cannot renew a key and its certificate, and what to do; undefined if it can. If an
+ * input asks for the renewal (`isAsked`), a run that only plans needs no means to sign.
+ */
+const renewalObstacle = (desired, pair, host, isAsked) => {
+    const why = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_2__/* .whyNotReissuable */ .p)(pair.leaf) ?? whyPairNotReplaceable(pair, host);
+    if (why !== undefined)
+        return { why: `it ${why}`, next: 'renew it with the tool that issued it' };
+    const blocked = [pair.certificate, pair.key].find(({ obstacle }) => obstacle === 'name-taken');
+    if (blocked) {
+        const name = `.etcd-deploy-${desired.layout.serviceName}`;
+        return {
+            why: `${name} beside ${blocked.path} is not a private directory owned by root`,
+            next: 'remove it',
+        };
+    }
+    // A plan needs no key to show what an input asks for.
+    if (desired.certificates.issuerPem === undefined && !(isAsked && desired.mode === 'plan')) {
+        return { why: 'this run cannot sign', next: 'set ca-key or ca-sign-command' };
+    }
+    return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isFromSameAuthority */ .qW)(pair.certificate.text, desired.certificates, pair.caPem)
+        ? undefined
+        : {
+            why: `it comes from another CA (${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(pair.leaf.issuer)})`,
+            next: 'run again with that CA in ca-cert and ca-key',
+            needsOtherRun: true,
+        };
+};
+/**
+ * Reports each CA in `ca-cert` that no chain connects with an adopted member's CA files or certificates.
+ * Reports nothing if none of those is readable.
+ */
+const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
+    const trusted = [host.files.ca?.text, host.adopted?.peerCaPem].join('\n');
+    const present = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)([trusted, ...keyPairsOf(host).map(({ certificate }) => certificate.text)].join('\n'));
+    const unknown = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)(caPem).filter((ca) => !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(ca.pem + caPem, trusted) &&
+        !present.some((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .isSameCa */ .Rj)(one, ca) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(one.pem + caPem, ca.pem)));
+    return (present.length === 0 ? [] : unknown).map(({ subject }) => ({
+        kind: 'adopted-ca-differs',
+        problem: `it does not trust ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_1__/* .formatName */ .nD)(subject)} from ca-cert, and the CA files of an adopted cluster are never changed`,
+        next: 'set ca-cert to the CA that it trusts; to rotate the CA, first deploy with that one and layout set to own',
+        advice: { asBefore: ['ca-cert', 'ca-key'] },
+    }));
+};
+/** `isSharedAfter` is whether other members have the same key after this run. */
+const keyWarnings = (desired, host, pair, isSharedAfter) => {
+    const { path, mode } = pair.key;
+    const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(/[4-7]$/.test(mode), `${path} has mode 0${mode}, which lets every user read it; change that${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orOwnLayout */ .o4)(host)}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isSharedAfter && !wantsShared, `other members have the same key as ${path}; set certificate-mode to per-member to give each its own`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
+    ];
+};
+/**
+ * Decides whether a key and its certificate are renewed, and adds `keyWarnings`. An impossible renewal blocks
+ * the plan if an input asks for it; one that is only due, or needs another CA, gives a warning.
+ */
+const decidePairRenewal = (desired, pair, { host, others, now }) => {
+    const { issuerPem = '', renewBeforeMs } = desired.certificates;
+    const asked = requestedChanges(desired, pair, others);
+    const due = (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .reviewValidity */ .Jz)(pair.leaf, (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .issuerIn */ .NM)(pair.leaf.pem, issuerPem), now, renewBeforeMs);
+    const reasons = [...due, ...asked].map((clause) => `${pair.certificate.path} ${clause}`);
+    const obstacle = reasons.length === 0 ? undefined : renewalObstacle(desired, pair, host, asked.length > 0);
+    const renews = reasons.length > 0 && obstacle === undefined;
+    const warnings = keyWarnings(desired, host, pair, !renews && sharesKeyWithOthers(pair, others));
+    const kept = { pairs: [], renew: [], findings: [], warnings };
+    if (renews)
+        return { ...kept, pairs: [{ ...pair, request: renewalRequestFor(desired, pair) }], renew: reasons };
+    if (obstacle === undefined)
+        return kept;
+    const problem = `${reasons.join('; ')}, and is not renewed, because ${obstacle.why}`;
+    return asked.length === 0 || obstacle.needsOtherRun
+        ? { ...kept, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
+        : { ...kept, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] };
+};
+/**
+ * Decides which keys and certificates of an adopted member are renewed, and returns them with reasons,
+ * findings, notes and warnings. `hosts` are those of the whole cluster.
+ */
+const adoptedRenewal = (desired, host, hosts, now) => {
+    const others = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData);
+    const decided = keyPairsOf(host).map((pair) => decidePairRenewal(desired, pair, { host, others, now }));
+    const pairs = decided.flatMap((one) => one.pairs);
+    const findings = new Map(decided.flatMap((one) => one.findings).map((one) => [one.problem, one]));
+    const renewed = pairs.map(({ certificate }) => certificate.path);
+    const reissued = (0,_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_5__/* .reviewReissuedCas */ .ib)(desired, host, renewed, now);
+    return {
+        pairs,
+        renew: [...new Set(decided.flatMap((one) => one.renew))],
+        findings: [...unrelatedCaFindings(desired, host), ...reissued.findings, ...findings.values()],
+        notes: (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(pairs.length > 0 && host.foreignEtcd.length > 0, 'another etcd on its host that reads the same files gets the new certificate too, without a restart'),
+        warnings: [...new Set(decided.flatMap((one) => one.warnings)), ...reissued.warnings],
+    };
+};
+
+
+/***/ }),
+
+/***/ 52851:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Iw: function() { return /* binding */ overrideChanges; },
+/* harmony export */   SM: function() { return /* binding */ adoptedChange; },
+/* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7126);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(99543);
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(29529);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(80572);
+/* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(39175);
+/* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(99422);
+/* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(58070);
+/**
+ * Compares a member of another tool with the inputs. Only an input that is set can make a difference, and one
+ * drop-in brings the release and the settings.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Plans our drop-in for an adopted member twice: as the inputs ask (`asked`), and as if no input were set
+ * (`unasked`). `runs` is the member's running version.
+ */
+const planAskedAndUnaskedDropIns = (desired, member, host, runs) => {
+    const { layout, release, etcd } = desired;
+    const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
+    const present = { folder: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn), runs, orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orOwnLayout */ .o4)(host) };
+    const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
+    const asked = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
+        ...present,
+        version: release.version,
+        program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
+        args: etcd.args,
+        peers: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) : undefined,
+        tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .tlsRequestFor */ .E8)(desired, host),
+        metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'metrics-urls') ? metricsUrls() : undefined,
+        localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
+    });
+    return { asked, unasked: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...present, version: runs }) };
+};
+const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([changes, findings, program]);
+/**
+ * Checks whether the inputs ask for a new drop-in: they change the planned one, or an input that is set is
+ * not in effect. Edits to the other tool's files do not count, even if our drop-in hides them: they wait for
+ * the next restart that an input asks for.
+ */
+const inputsAskForNewDropIn = (desired, { asked, unasked }) => dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
+    asked.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, input));
+/**
+ * Returns the etcd settings that an adopted member has once the inputs are applied, under the names that they
+ * have in version `runs`.
+ */
+const settingsAfterRun = (desired, member, host, runs) => {
+    const last = desired.tls && { tlsStep: desired.tls === 'only' ? 'close' : 'peers' };
+    const plans = planAskedAndUnaskedDropIns({ ...desired, ...last, release: { ...desired.release, version: runs } }, member, host, runs);
+    const files = inputsAskForNewDropIn(desired, plans) ? plans.asked.files : undefined;
+    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host);
+    if (files === undefined && running !== undefined)
+        return running.known;
+    const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
+    const folder = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
+    return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
+        name,
+        value,
+    }));
+};
+/**
+ * Returns the reasons to restart an adopted member, keyed by what the restart changes: release, unit or
+ * process. `runs` is the version that it runs, and `dropIn` is undefined if our drop-in stays as it is.
+ */
+const restartParts = ({ layout, release: { version } }, host, runs, dropIn) => {
+    const installed = host.binaries.etcd?.version;
+    const { activeState, subState } = host.service;
+    const parts = new Map();
+    if (installed !== version)
+        parts.set('release', [`${runs || 'etcd'} -> ${version}, in ${layout.binDir}`]);
+    if (dropIn?.files) {
+        const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`;
+        parts.set('unit', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
+    }
+    if (activeState !== 'active')
+        parts.set('process', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
+    else if (installed === version && runs !== version)
+        parts.set('process', [`its binary is ${version}, which it does not run yet`]);
+    return parts;
+};
+const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!hasMemberData, {
+    kind: 'data-missing',
+    problem: `holds no member data in ${layout.dataDir}`,
+    next: 'bring its disk back (is it mounted?)',
+});
+/**
+ * Compares an adopted member with the inputs. Returns its `MemberChange`: reasons to restart or renew,
+ * drop-in, findings, warnings and notes. `desired` must have that member's layout.
+ */
+const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved = [] }) => {
+    const { release } = desired;
+    const status = cluster?.statuses?.find((one) => one.member === member.name);
+    const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .servedVersion */ .a)(host, cluster);
+    const { asked, unasked } = planAskedAndUnaskedDropIns(desired, member, host, version || release.version);
+    const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
+    const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { asked, unasked }) ? undefined : asked;
+    const parts = restartParts(desired, host, version, dropIn);
+    const relisted = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
+    if (relisted.length > 0)
+        parts.set('address', relisted);
+    const pending = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
+    const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .overrideRemarks */ .Wp)(host, version, dropIn ? undefined : unasked);
+    const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
+    const isActive = host.service.activeState === 'active';
+    // As in our own layout, a new pair brings back a member that waits for its peers, or one without a quorum.
+    const cutOff = renewal.renew.length > 0 &&
+        (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, hosts, now) &&
+        (host.process !== undefined || cluster === undefined);
+    if (!isActive && cutOff)
+        parts.delete('process');
+    if (!isActive && !cutOff && renewal.renew.length > 0)
+        parts.set('certificate', renewal.renew);
+    const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
+    const about = (text) => `${member.name}: ${text}`;
+    return {
+        member,
+        host,
+        down: !isActive || status === undefined,
+        cutOff,
+        leads: status?.isLeader ?? false,
+        mendsLinks: undefined,
+        version,
+        parts,
+        correct: [],
+        tools: (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(keepsRelease && !release.kept && !host.binaries[tool], `there is no ${tool}`),
+        renew: parts.has('certificate') ? [] : renewal.renew,
+        findings: [
+            ...adoptedDataFindings(desired, host),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster),
+            ...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .layoutFindings */ .BE)(desired, host),
+            ...renewal.findings,
+            ...(dropIn?.findings ?? []),
+            ...(parts.size > 0 ? pending : []),
+        ],
+        unit: dropIn?.files?.dropIn ?? host.adopted.override.unitText ?? '',
+        override: { flags: asked.flags, config: dropIn?.files?.config },
+        rewritten: parts.has('unit'),
+        warnings: [
+            ...pending.map(({ problem, next }) => `${problem}; ${next}`),
+            ...remarks.warnings,
+            ...renewal.warnings,
+            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(desired.members.length === 1 &&
+                (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) !== undefined &&
+                (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
+            ...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .adoptedUnitWarnings */ .hV)(desired, host),
+        ].map(about),
+        notes: [...remarks.notes, ...renewal.notes].map(about),
+    };
+};
+/**
+ * Returns the file changes that give an adopted member this drop-in and, if given, this copy of its config
+ * file. The copy may hold secrets, so it gets no diff.
+ */
+const overrideChanges = ({ member, adopted }, dropIn, config) => {
+    const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
+    const { unitText = '', config: copy } = adopted.override;
+    const change = (path, before, after) => ({
+        member,
+        path,
+        before: before && (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(before),
+        after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(after),
+    });
+    return [
+        { ...change(paths.dropIn, unitText, dropIn), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .diffLines */ .Pp)(unitText, dropIn) },
+        ...(config === undefined ? [] : [{ ...change(paths.config, copy?.lines ?? '', config), diff: [] }]),
+    ];
+};
+
+
+/***/ }),
+
+/***/ 99422:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   _: function() { return /* binding */ flagsForPeers; }
+/* harmony export */ });
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75480);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56266);
+
+
+
+
+
+/**
+ * Returns the flags that open a cluster's only member to peers; undefined unless it is another tool's, and
+ * so far advertises only loopback to them, as etcd does by default.
+ */
+const flagsForPeers = ({ peerUrl, address }, host) => {
+    const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_2__/* .isAdopted */ .YP)(host) && host.environment?.process && !(0,_locate_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr)(peerUrl) ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .runningSettings */ .t)(host) : undefined;
+    if (settings === undefined || settings.configFile?.isRead === false)
+        return undefined;
+    if (!settings.urls('initial-advertise-peer-urls').every(_locate_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr))
+        return undefined;
+    const listening = settings.urls('listen-peer-urls');
+    // etcd listens only at IP addresses.
+    const own = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isIpAddress */ .oX)(address) ? peerUrl : (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .originOf */ .yv)(new URL(peerUrl), '0.0.0.0');
+    const isOpen = listening.some((url) => url === own || url.includes('//0.0.0.0:') || url.includes('//[::]:'));
+    return [
+        { name: 'initial-advertise-peer-urls', value: peerUrl },
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: own }),
+    ];
+};
+
+
+/***/ }),
+
+/***/ 64516:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Cx: function() { return /* binding */ containerFindings; },
+/* harmony export */   T3: function() { return /* binding */ refusalOfIncompleteAdopted; },
+/* harmony export */   s4: function() { return /* binding */ planContainers; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75480);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+/**
+ * Plans for clusters that a deploy must not change: those in containers, and those that were not found whole.
+ */
+
+
+
+
+
+
+
+
+
+
+
+const STILL_WORKS = 'health, backup and defrag still work';
+const describeContainerKind = (runBy) => /^the (?:static pod |container kubepods)/.test(runBy)
+    ? 'a static pod, which the kubelet starts from its manifest'
+    : 'a container, which its engine starts from an image';
+/**
+ * This action neither stops nor starts members in containers, so both running and stopped ones are reported.
+ */
+const containerFindings = ({ hosts }) => hosts.flatMap(({ member, runBy, process }) => runBy === undefined
+    ? []
+    : {
+        kind: process ? 'runs-in-container' : 'container-stopped',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
+        problem: process ? `runs in ${describeContainerKind(runBy)}` : `${runBy} is stopped`,
+        next: process
+            ? `change it with the tool that set it up; ${STILL_WORKS}`
+            : 'keep its data, and start it with the tool that set it up',
+    });
+/** These inputs only help to find and to query a cluster. */
+const LOCATING = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port'];
+const inputsAskingForChange = (desired, { hosts, cluster }) => {
+    const { release, certificates: { caPem }, } = desired;
+    const isOfOtherCa = ({ files: { serverCertificate: file } }) => file !== undefined && caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_0__/* .isTrustedBy */ .Z8)(file.text, caPem);
+    const asks = {
+        version: release.version !== '' && cluster?.statuses?.some(({ version }) => version !== release.version),
+        hosts: cluster && (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_2__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
+        'etcd-args': desired.etcd.args.length > 0,
+        'ca-cert': hosts.some(isOfOtherCa),
+        'force-new-cluster': desired.force,
+        'move-data': desired.moveData,
+        layout: desired.ownLayout,
+        tls: desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainUrl */ .Aj)),
+    };
+    return [
+        ...Object.entries(asks).flatMap(([input, isAsked]) => (isAsked ? input : [])),
+        ..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .KEPT_INPUTS */ .fe.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isGiven */ .qR)(desired, input) && !LOCATING.includes(input)),
+    ];
+};
+/**
+ * Returns an empty plan for a cluster with members in containers, and `desired` with the version that runs.
+ * Refuses if the inputs ask for a change, a member does not answer, the cluster ID is not the expected one,
+ * or the members' data differs. Undefined if no member is in a container.
+ */
+const planContainers = (asked, observed) => {
+    const { hosts, cluster } = observed;
+    const members = containerFindings(observed);
+    if (members.length === 0)
+        return undefined;
+    const versions = cluster?.statuses?.map(({ version }) => version) ?? [];
+    const inputs = inputsAskingForChange(asked, observed).map((input) => ({
+        kind: 'changes-container',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)(input),
+        problem: 'asks for a change of the members',
+        next: 'make it match the cluster, or leave it out',
+    }));
+    const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .refusalOfDivergence */ .SM)(observed);
+    if (refusal)
+        return { plan: refusal, desired: asked };
+    if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
+        const summary = 'this action neither changes nor starts members in containers';
+        return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(summary, { findings: [...inputs, ...members] }), desired: asked };
+    }
+    const { clusterId } = cluster;
+    const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
+    const warnings = hosts.flatMap(({ member, runBy }) => runBy
+        ? `${member}: etcd runs in ${describeContainerKind(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`
+        : []);
+    return {
+        plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
+        desired: { ...asked, release: { ...asked.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .lowestVersion */ .fN)(versions), kept: true } },
+    };
+};
+const refusalOfIncompleteAdopted = (desired, observed) => {
+    const hasData = observed.hosts.some(({ hasMemberData }) => hasMemberData);
+    const findings = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
+        const { adopted, hasMemberData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
+        const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .layoutOf */ .aH)(desired, member);
+        const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name);
+        if (adopted && !hasData) {
+            const problem = `has ${adopted.units[0]?.path}, and no data in ${layout.dataDir}`;
+            const next = 'bring its disk back (is it mounted?), or restore a snapshot; for a new cluster, uninstall that service first';
+            return { kind: 'adopted-without-data', about, problem, next };
+        }
+        if (adopted || !layout.adopted || !hasMemberData)
+            return [];
+        const problem = `holds data in ${layout.dataDir}, but none of its services advertises ${member.peerUrl}`;
+        return {
+            kind: 'adopted-without-unit',
+            about,
+            problem,
+            ...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .allFitOwnLayout */ .Xg)(observed.hosts)
+                ? { next: 'correct its address in hosts, or restore its unit' }
+                : {
+                    next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',
+                    advice: _plan_js__WEBPACK_IMPORTED_MODULE_3__/* .OWN_LAYOUT_FIRST */ .lZ,
+                }),
+        };
+    });
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the adopted cluster is incomplete', findings);
+};
+
+
+/***/ }),
+
+/***/ 84688:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   CI: function() { return /* binding */ planBootstrap; },
+/* harmony export */   ei: function() { return /* binding */ reachabilityFindings; },
+/* harmony export */   vF: function() { return /* binding */ newMemberFindings; }
+/* harmony export */ });
+/* unused harmony export bootstrapFindings */
+/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(1907);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(90672);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48992);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42204);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(51075);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(30612);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+/* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54374);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(87380);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(31317);
+/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(88738);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49689);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Reports everything that would make a bootstrap fail half-way. Besides the checks of checks.ts, it requires
+ * free ports, empty directories, and that the hosts reach each other.
+ */
+const bootstrapFindings = (desired, observed) => [
+    ...desired.members.flatMap((member) => newMemberFindings(desired, observed, member)),
+    ...reachabilityFindings(desired.members, observed),
+];
+/**
+ * Reports what would keep a new member from starting on its host. Its data and WAL directories must be empty,
+ * unless `expectsFiles` says that an interrupted run or a replaced member has left files there.
+ */
+const newMemberFindings = (desired, observed, member, { expectsFiles } = { expectsFiles: false }) => {
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), [
+        ...portFindings(desired, host),
+        ...conflictingEtcdFindings(desired, member, host),
+        ...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__/* .sharedPlaceFindings */ .dA)(desired, host, 'ours'),
+        ...(expectsFiles ? [] : contentFindings(desired, host)),
+        ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)({ desired, observed, host, works: bootstrapWork(desired, host) }),
+        ...(desired.layout.adopted ? [] : (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentFindings */ .c9)(desired, member, host)),
+    ]);
+};
+const bootstrapWork = (desired, host) => new Set(['bootstrap', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)((0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .releaseDifferences */ .mR)(desired, host).length > 0, 'install')]);
+const conflictingEtcdFindings = (desired, member, host) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .runningOtherEtcds */ .T1)(desired, member, host)
+    .filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .conflictsWithMember */ ._r)
+    .map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }));
+const contentFindings = (desired, host) => {
+    const marker = host.bootstrapMarker;
+    // A first start of ours that failed early leaves files without a log behind.
+    const ours = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__/* .bootstrapMarker */ .Zn)(desired));
+    if (host.hasMemberData || ours)
+        return [];
+    const { dataDir, walDir } = desired.layout;
+    const places = [
+        { input: 'data-dir', path: dataDir, fact: host.dataDir },
+        { input: 'wal-dir', path: walDir, fact: host.walDir },
+    ];
+    return places
+        .filter(({ fact }) => fact?.empty === false)
+        .map(({ input, path, fact }) => ({
+        kind: 'directory-not-empty',
+        problem: `${path} is not empty, though it holds no etcd member${fact?.entries ? `: it has ${fact.entries.join(', ')}` : ''}`,
+        next: `choose another ${input}, or find out who owns these files, and move them elsewhere if nobody needs them`,
+    }));
+};
+const reachabilityFindings = (members, { links }) => links.flatMap(({ from, to, outcome, reason }) => {
+    const member = members.find(({ name }) => name === to);
+    if (outcome !== 'failed' || member === undefined || !members.some(({ name }) => name === from))
+        return [];
+    if (from === to) {
+        return {
+            kind: 'client-port-blocked',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(from),
+            problem: `cannot reach its own ${member.clientUrl}, where the action checks it: ${reason}`,
+            next: 'let the firewall of that host accept connections from the host itself to that port',
+        };
+    }
+    return [
+        {
+            kind: 'peer-unreachable',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(from),
+            problem: `cannot reach ${member.peerUrl} of ${to}: ${reason}`,
+            next: 'check routes and firewalls between them',
+        },
+    ];
+});
+const portFindings = ({ etcd }, { listeners, service }) => {
+    const ports = [
+        { port: etcd.clientPort, next: 'stop that process, or choose another client-port or host' },
+        { port: etcd.peerPort, next: 'stop that process, or choose another peer-port or host' },
+        ...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .metricsPorts */ .iV)(etcd).map((port, index) => ({
+            port,
+            next: index === 0
+                ? 'choose another host, or give that process another port: etcd serves its metrics on this one'
+                : 'choose another port in metrics-urls, or another host',
+        })),
+    ];
+    return listeners.flatMap(({ port, pid, command }) => {
+        const ours = ports.find((needed) => needed.port === port);
+        const own = service.mainPid !== 0 && pid === service.mainPid;
+        if (ours === undefined || own)
+            return [];
+        const who = pid === 0 ? 'an unknown process' : `${command || 'a process'} (pid ${pid})`;
+        return [{ kind: 'port-in-use', problem: `port ${port} is taken by ${who}`, next: ours.next }];
+    });
+};
+/**
+ * Plans a new cluster, or the rest of an interrupted bootstrap; refuses if the hosts are not ready. Once the
+ * members have formed a cluster, it accepts writes. So running members are then left as they are, and only
+ * missing ones are started.
+ */
+const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
+    const begun = hasFormedCluster(desired, observed);
+    const hosts = desired.members.map((member) => {
+        const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+        const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(desired, member, host);
+        const phase = begun && host.process !== undefined ? 'formed' : 'starting';
+        return { member, host, differences: (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .differencesOf */ .g6)(desired, member, host, { phase, unit, now }) };
+    });
+    const differences = hosts.flatMap((host) => host.differences.filter(({ removedBy }) => removedBy === 'impossible'));
+    if (differences.length > 0) {
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the members of an unfinished bootstrap are already running, but do not match the inputs', {
+            differences,
+        });
+    }
+    const findings = bootstrapFindings(desired, observed);
+    if (findings.length > 0) {
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the hosts are not ready for a bootstrap', { findings });
+    }
+    const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of';
+    const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentRemarks */ .TI)(desired, observed);
+    const notes = [
+        ...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member), desired.layout)),
+        ...remarks.notes,
+        ...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__/* .otherEtcdNotes */ .Ge)(desired, observed),
+        ...destroyedNotes(observed),
+    ];
+    const warnings = [...remarks.warnings, ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__/* .riskWarnings */ .f0)(desired, host))];
+    return {
+        kind: 'ready',
+        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_11__/* .stagesFor */ .vP)({
+            ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__/* .NO_WORK */ .I,
+            desired,
+            observed,
+            firstStarts: hosts,
+            skipsVerdict: false,
+        }),
+        summary: `${verb} ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .describeCluster */ .K$)(desired)}`,
+        units: hosts.map(({ member, host }) => ({
+            member: member.name,
+            firstStart: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(withRealToken, member, host),
+            settled: (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForExistingMember */ .$9)(withRealToken, member, host, observed.cluster),
+        })),
+        ...(notes.length > 0 && { notes }),
+        ...(warnings.length > 0 && { warnings }),
+    };
+};
+const destroyedNotes = ({ hosts }) => {
+    const destroyed = (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_17__/* .firstDestroyedMember */ .O)(hosts);
+    return destroyed
+        ? [
+            `cluster ${destroyed.clusterId}, with its data in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .visibleLine */ .P8)(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas operation restore brings it back`,
+        ]
+        : [];
+};
+/**
+ * Checks whether the members have had a quorum. With Type=notify, a unit is active only after that (etcd
+ * server/etcdmain/etcd.go).
+ */
+const hasFormedCluster = (desired, observed) => observed.cluster !== undefined ||
+    desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member).service.activeState === 'active');
+
+
+/***/ }),
+
+/***/ 29733:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   CR: function() { return /* binding */ layoutInUnit; },
+/* harmony export */   HI: function() { return /* binding */ dormantEvidence; },
+/* harmony export */   X1: function() { return /* binding */ evidenceOf; },
+/* harmony export */   YC: function() { return /* binding */ hasRetiredUnit; },
+/* harmony export */   mH: function() { return /* binding */ FINDING_KINDS; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87380);
+/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(88738);
+/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98872);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
+/* harmony import */ var _unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35171);
+
+
+
+
+
+
+
+
+
+
+
+
+/** The kind of the finding that reports each kind of evidence. */
+const FINDING_KINDS = {
+    bare: 'no-data',
+    marked: 'prepared-without-data',
+    started: 'data-of-this-bootstrap',
+    'other-bootstrap': 'data-of-other-bootstrap',
+    member: 'has-data',
+    lost: 'log-missing',
+    unlinked: 'log-deleted-while-running',
+    foreign: 'other-etcd',
+};
+/** Checks whether a host has a unit of ours that is disabled and has no data, as a removal leaves it. */
+const hasRetiredUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !(0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .holdsDataOfUnit */ .g8)(host);
+/**
+ * Returns the desired layout with the data and WAL directories from a host's unit; unchanged if that unit is
+ * not ours.
+ */
+const layoutInUnit = (desired, host) => {
+    const present = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .presentMemberOn */ .pX)({}, host);
+    if (present === undefined)
+        return desired.layout;
+    const { isLogInWalDir, ...layout } = desired.layout;
+    return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_7__/* .keptDirectories */ .WG)({ ...desired, leftOut: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .KEPT_INPUTS */ .fe }, [present]) };
+};
+/** Classifies a member's host by its traces of etcd: data, marker, unit, processes and peer port. */
+const evidenceOf = (desired, observed, member) => {
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+    const { dataDir } = desired.layout;
+    const marker = host.bootstrapMarker;
+    const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_10__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_10__/* .bootstrapMarker */ .Zn)(desired));
+    const evidence = (kind, clause, next) => ({
+        member: member.name,
+        kind,
+        clause,
+        next,
+    });
+    if (host.hasMemberData) {
+        if (marker === undefined)
+            return evidence('member', `holds the data of an etcd member in ${dataDir}`);
+        if (hasOurMarker)
+            return evidence('started', `holds data of this bootstrap, which was not finished, in ${dataDir}`);
+        const asked = (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_10__/* .describeMarker */ .M4)(marker);
+        return evidence('other-bootstrap', `holds data in ${dataDir} from an unfinished bootstrap that was started with ${asked}`);
+    }
+    const { process, adopted } = host;
+    // The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
+    if (adopted) {
+        const clause = `has ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(adopted.layout)}, but no log in ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(adopted.layout)}`;
+        return host.service.activeState === 'active'
+            ? evidence('unlinked', `${clause}, although it runs`)
+            : evidence('lost', clause);
+    }
+    if (process !== undefined &&
+        !hasOurMarker &&
+        usesRequestedDirectories(desired, member, (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host))) {
+        const service = `${desired.layout.serviceName}.service (pid ${process.pid})`;
+        return evidence('unlinked', `runs ${service}, and its log in ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(desired.layout)} was deleted while it was running`);
+    }
+    // Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
+    const { cluster } = observed;
+    const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    const gone = hasLeft ? undefined : describeLostLog(desired, member, host);
+    if (gone !== undefined)
+        return evidence('lost', gone);
+    const etcd = (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r) ??
+        (hasLeft ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
+        unexplainedListener(desired, observed, member, host, hasOurMarker);
+    if (etcd !== undefined)
+        return { ...evidence('foreign', etcd.clause, etcd.next), advice: etcd.advice };
+    if (hasOurMarker)
+        return evidence('marked', 'was prepared for this bootstrap and holds no data');
+    return evidence('bare', `holds no data in ${dataDir}`);
+};
+/**
+ * Returns a clause that says that a member has lost its WAL. Undefined unless its unit uses the requested
+ * directories and requires a WAL, and neither the member nor a conflicting etcd runs. Call it only for a host
+ * without data.
+ */
+const describeLostLog = (desired, member, host) => {
+    const { service, process } = host;
+    const text = service.unit?.text;
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host);
+    const others = (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host, 'all').filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+    if (text === undefined || settings === undefined || process !== undefined || others.length > 0)
+        return undefined;
+    if (!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .unitRequiresWal */ .hk)(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
+        return undefined;
+    const lost = `has lost the log of its member, which was in ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(desired.layout)}`;
+    return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost;
+};
+const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
+    const service = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
+    const place = () => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir || 'its default directory';
+    if (host.process !== undefined &&
+        !(hasOurMarker && usesRequestedDirectories(desired, member, (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host)))) {
+        return {
+            clause: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
+            next: (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .adviceOnSameServiceName */ .an)(desired, member, host),
+        };
+    }
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host);
+    if (settings !== undefined && !usesRequestedDirectories(desired, member, settings)) {
+        return {
+            clause: `has a unit ${service} that keeps its data in ${place()}`,
+            next: (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .adviceOnSameServiceName */ .an)(desired, member, host),
+        };
+    }
+    return undefined;
+};
+/**
+ * Describes the etcds on a member's host that conflict with the member but do not run: units, static pods and
+ * data. Undefined if there are none. Each may be all that is left of the intended cluster. `others` lists the
+ * candidates, and may add running ones.
+ */
+const dormantEvidence = (desired, observed, member, others = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOthers */ .n$) => {
+    const found = others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+    const [first] = found;
+    return first === undefined
+        ? undefined
+        : {
+            member: member.name,
+            kind: 'foreign',
+            next: first.next,
+            clause: found.map(({ clause }) => clause).join('; and '),
+        };
+};
+/**
+ * Reports a peer address that answers although nothing on the host listens there: an etcd in a container, or
+ * another machine. Reports nothing while the member of this bootstrap is starting.
+ */
+const unexplainedListener = ({ etcd }, { links }, { name, peerUrl }, host, hasOurMarker) => {
+    const link = links.find(({ to, outcome }) => to === name && outcome === 'reached');
+    const explained = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort);
+    // Between two attempts of a member that keeps failing, the port opens and closes during the observation.
+    const restarting = hasOurMarker && host.service.activeState === 'activating';
+    if (link === undefined || explained || restarting)
+        return undefined;
+    return {
+        clause: `runs no etcd, but ${peerUrl} answers (asked from ${link.from})`,
+        next: 'first find out which machine has that address (ip neigh on the host that asked), or choose another host or peer-port',
+    };
+};
+/**
+ * Checks whether a service's flags set the requested data and WAL directories. The same paths in variables or
+ * a config file do not count: such a service is not ours, and may have lost its data.
+ */
+const usesRequestedDirectories = (desired, member, settings) => {
+    if (settings === undefined)
+        return false;
+    const wanted = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, member);
+    return ['data-dir', 'wal-dir'].every((flag) => {
+        const { value = '', from } = settings.get(flag);
+        const asked = wanted.find(({ name }) => name === flag)?.value ?? '';
+        return (from === 'flag' || from === 'default') && value === asked;
+    });
+};
+
+
+/***/ }),
+
+/***/ 77251:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $x: function() { return /* binding */ explainNameStep; },
+/* harmony export */   E3: function() { return /* binding */ NAMES_REFUSED; },
+/* harmony export */   Tm: function() { return /* binding */ clientNameFindings; },
+/* harmony export */   W8: function() { return /* binding */ peerNameFindings; },
+/* harmony export */   WK: function() { return /* binding */ nameListFindings; },
+/* harmony export */   mH: function() { return /* binding */ isNameTurnedAway; },
+/* harmony export */   t9: function() { return /* binding */ peerNameOn; },
+/* harmony export */   zZ: function() { return /* binding */ nextNameStep; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
+/* harmony import */ var _foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
+/*
+ * The peer port tells members from clients by the members' common name. A member reads the allowed names only
+ * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
+ * members allow both names, get certificates with the new name, and then allow only the new name. Each
+ * observation shows which step is next.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
+/** Returns the common name with which a member shows itself to its peers; undefined without a certificate. */
+const peerNameOn = ({ files }) => {
+    const subject = (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
+    return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject);
+};
+/** Returns the values of `ALLOWED_CN` that a member runs with and would start with, as far as it has any. */
+const allowedOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) || []);
+/**
+ * Checks whether a member has peers, and all of them turn it away for its common name alone. With a
+ * certificate of another CA, its own CA file may be wrong too, and a new pair would not bring it back.
+ */
+const isNameTurnedAway = (host, hosts) => {
+    const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member);
+    const turnsAway = (other) => allowedOn(other).length > 0 && !allowedOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
+    const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U)(other));
+    return others.every(turnsAway) && others.some(trusts);
+};
+/** Returns the value of `ALLOWED_CN` in this action's unit for these inputs; empty if it has no such flag. */
+const allowedBy = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) ?? '';
+/** Returns the inputs with this value of `ALLOWED_CN` in `etcd-args`. Empty takes the flag away. */
+const withAllowed = (desired, value) => ({
+    ...desired,
+    etcd: {
+        ...desired.etcd,
+        args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz, value }],
+    },
+});
+/**
+ * Returns the inputs that the next step must follow, so that no member is turned away by another; undefined
+ * if `asked` itself will do.
+ */
+const nextNameStep = (asked, { hosts, cluster }) => {
+    // A bootstrap restarts all its members at once, and other tools' members keep their flags.
+    const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker);
+    if (asked.operation !== 'deploy' || asked.layouts || isBootstrap)
+        return undefined;
+    const members = hostsOfMembers(hosts);
+    const [inForce, atEnd] = [members.flatMap(allowedOn), allowedBy(asked)];
+    if (inForce.length === 0 && atEnd === '')
+        return undefined;
+    const isAdmitted = (name) => inForce.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
+    // A name that is turned away already is not let in for the sake of a step.
+    const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted);
+    const meanwhile = (...names) => atEnd === '' || inForce.length === 0 ? '' : (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowing */ .SL)([...atEnd.split(','), ...inUse, ...names]);
+    if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject))) {
+        const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(atEnd, name));
+        return isReached ? undefined : { kind: 'renew', desired: withAllowed(asked, meanwhile()) };
+    }
+    const subject = admittedSubject(asked, members, isAdmitted);
+    if (subject === undefined)
+        return undefined;
+    const waiting = { ...asked, certificates: { ...asked.certificates, subject } };
+    return { kind: 'admit', desired: withAllowed(waiting, meanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
+};
+/**
+ * Returns the subject that members keep until all admit the new name: the most common one that all admit and
+ * trust. If an older release of this action has renamed them past their flag, it is the new subject with the
+ * name that they admit. Undefined if they agree on no name, as after an edit of one unit.
+ */
+const admittedSubject = ({ certificates }, members, isAdmitted) => {
+    const present = members
+        .flatMap(({ files }) => files.peerCertificate ?? [])
+        .filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(text, ca.text)))
+        .map((file) => (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
+        .filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
+    if (present[0])
+        return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(present, present[0]);
+    const areAllLimited = members.length > 1 && members.every((host) => allowedOn(host).length > 0);
+    const name = areAllLimited ? allowedOn(members[0])[0]?.split(',').find(isAdmitted) : undefined;
+    const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
+    return name === undefined ? undefined : [...others, ['CN', name]];
+};
+/**
+ * Returns the plan of a stop on the way to another common name, with a note on what follows. Refuses if the
+ * members should learn the name and nothing would teach them.
+ */
+const explainNameStep = (plan, { kind }, asked) => {
+    if (plan.kind === 'blocked')
+        return plan;
+    const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject));
+    if (kind === 'admit' && plan.stages.length === 0) {
+        const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
+        const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(NAMES_REFUSED, {
+            findings: [
+                { kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
+            ],
+        });
+    }
+    const note = kind === 'admit'
+        ? `members get certificates with ${name} once all of them allow those at their peer port`
+        : `the peer port is limited to ${allowedBy(asked)} once all members have certificates with ${name}`;
+    return { ...plan, notes: [...(plan.notes ?? []), note] };
+};
+const describeName = (name) => (name === '' ? 'no common name' : `the common name ${name}`);
+const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
+const toAllow = (desired, value, purpose = '') => ({
+    next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
+    advice: {
+        set: {
+            'etcd-args': withAllowed(desired, value)
+                .etcd.args.map((flag) => `--${flag.name}=${flag.value}`)
+                .join('\n'),
+        },
+    },
+});
+const OPENS = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
+/**
+ * Reports inputs with which the members would turn each other away, or their peer port would silently open to
+ * clients.
+ */
+const peerNameFindings = (desired, { hosts }) => {
+    if (desired.layouts)
+        return theirPeerNameFindings(desired, hostsOfMembers(hosts));
+    const [allowed, name] = [allowedBy(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
+    const isLeftToUs = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
+    const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name), {
+            kind: 'peer-name-not-allowed',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
+            problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
+            ...(canBeWritten ? toAllow(desired, name) : toAllow(desired, '', OPENS)),
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
+            kind: 'peer-name-missing',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
+            problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
+            ...toAllow(desired, '', `${OPENS}; or give the subject a CN without a comma`),
+        }),
+    ];
+};
+/** Does `peerNameFindings` for another tool's members, whose flags and names change in one step. */
+const theirPeerNameFindings = (desired, members) => {
+    const given = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz);
+    const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
+    const refused = names.filter((name) => given !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(given, name));
+    const next = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject);
+    const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== next);
+    const limit = [...members.flatMap(allowedOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, next));
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(refused.length > 0, {
+            kind: 'peer-name-not-allowed',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
+            problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
+            next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isRenamed && limit !== undefined, {
+            kind: 'peer-name-not-allowed',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
+            problem: `has ${describeName(next)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
+            next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later)`,
+        }),
+    ];
+};
+/** Reports a step whose members would get several names in `ALLOWED_CN`, on a release that takes only one. */
+const nameListFindings = (asked, target) => {
+    const { version } = target.release;
+    const allowed = target.layouts ? '' : allowedBy(target);
+    const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .takesNameList */ .wP)(version), {
+        kind: 'peer-name-list',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('version'),
+        problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
+        ...toAllow(asked, '', `${OPENS}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
+    });
+};
+/**
+ * Reports each of `client-certificates` that would get a common name of the members, if their peer port is
+ * limited to that name. An open port admits every client anyway.
+ */
+const clientNameFindings = (desired, { hosts }) => {
+    const { clients = [], subject } = desired.certificates;
+    if (clients.length === 0)
+        return [];
+    const members = hostsOfMembers(hosts);
+    const asked = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) : allowedBy(desired);
+    const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)];
+    const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .singlesOut */ .Uu)(allowed, name)));
+    return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
+        kind: 'client-named-like-members',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
+        problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .PASSES_FOR_MEMBER */ .ro}`,
+        next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+    }));
+};
+
+
+/***/ }),
+
+/***/ 60121:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   JY: function() { return /* binding */ whyReplaceForeseenCertificate; },
+/* harmony export */   TF: function() { return /* binding */ namesOfCertificate; },
+/* harmony export */   Xz: function() { return /* binding */ subjectOfCertificate; },
+/* harmony export */   vI: function() { return /* binding */ foreseenCertificate; }
+/* harmony export */ });
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+
+
+
+
+
+
+/**
+ * Returns a stand-in for the certificate that a step will issue to a member, because the planner cannot sign
+ * one. The stand-in has the requested DNS names and addresses, and the issuer's PEM as its text.
+ */
+const foreseenCertificate = (target, member, trustedPem) => ({
+    path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(target.layout).serverCertificate,
+    mode: '644',
+    owner: 'root',
+    text: target.certificates.issuerPem ?? trustedPem,
+    names: requestedNames(target, member),
+    subject: target.certificates.subject,
+});
+/** Returns the subject of a real or foreseen certificate; undefined if it is missing or cannot be read. */
+const subjectOfCertificate = (file) => file && ('names' in file ? file.subject : (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(file.text)?.subject);
+/** Returns the DNS names and addresses of a real or foreseen certificate; none if it cannot be read. */
+const namesOfCertificate = (file) => {
+    if (file && 'names' in file)
+        return file.names.split(', ').map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5);
+    const { dns = [], ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(file?.text ?? '')?.sans ?? {};
+    return [...dns, ...ips].map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5);
+};
+/**
+ * Returns why a certificate that an earlier step will issue must be replaced again: a clause each if its
+ * names or its subject are not the requested ones. Returns undefined for a real certificate.
+ */
+const whyReplaceForeseenCertificate = (file, request, member) => {
+    if (!('names' in file))
+        return undefined;
+    const names = requestedNames(request, member);
+    const { subject } = request.certificates;
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(file.names !== names, `will be for ${file.names}, expected ${names}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .sameName */ .q)(file.subject, subject), `will have the subject ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .formatName */ .nD)(file.subject)}, expected ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .formatName */ .nD)(subject)}`),
+    ];
+};
+const requestedNames = ({ members, certificates }, member) => {
+    const { dns, ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
+    return [...dns, ...ips].sort().join(', ');
+};
+
+
+/***/ }),
+
+/***/ 22618:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   g: function() { return /* binding */ judgeTrust; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3455);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+/* harmony import */ var _pki_expiry_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(41005);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+/* harmony import */ var _outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(17247);
+
+
+
+
+
+
+
+
+
+/**
+ * Returns whether certificates may be renewed now, and findings for members, or else notes on clients, that a
+ * rollout of `ca-cert` would lock out. etcd reads its CA file once, and its certificate at every handshake
+ * (client/pkg/transport/listener.go). So a CA is never removed while members have certificates from it, and a
+ * new CA signs only once every member trusts it.
+ */
+const judgeTrust = (desired, all, now) => {
+    const { certificates, layout } = desired;
+    const wanted = certificates.caPem;
+    const hosts = all.filter((host) => !isDownWithForeignCa(host, all));
+    const present = hosts.map(({ files }) => files.ca?.text ?? '');
+    const ours = hosts.filter(({ member: name }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name }).adopted === undefined);
+    const changes = wanted !== '' && !ours.every(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .sameCaBundle */ .L6)(files.ca?.text ?? '', wanted));
+    const issuer = certificates.issuerPem ?? wanted;
+    const mayRenew = hosts.every(({ files, process }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .bundleHolds */ .L1)(files.ca?.text ?? '', issuer) && process?.caChangedSince !== true);
+    const refused = hosts.filter(({ files }) => {
+        const leaf = files.peerCertificate?.text ?? '';
+        // A certificate that no member trusts now is no worse off afterwards.
+        return changes && present.some((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, ca)) && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf, wanted);
+    });
+    const accepted = removedButAccepted(desired, ours, now);
+    const dropped = changes ? present.flatMap((ca) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(ca, wanted)) : [];
+    const lockedOut = dropped.filter((one) => !accepted.some(({ ca }) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .isSameCa */ .Rj)(ca, one)));
+    return {
+        mayRenew,
+        // Members that reject each other cannot be restarted one at a time with another CA file.
+        remedy: haveAllIssuersExpired(hosts, now)
+            ? `the members' CA has expired: ${(0,_outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__/* .expiredCaAdvice */ .AQ)(layout.serviceName, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca)}`
+            : 'set ca-cert and ca-key to a CA that all members trust',
+        findings: refused.map(({ member }) => ({
+            kind: 'ca-still-in-use',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member),
+            problem: 'its certificate comes from a CA that is not in ca-cert: members that have read the new CA would reject it, and the others reject certificates from the new CA',
+            next: 'put both the old and the new CA in ca-cert and deploy once; then take the old one out again, so that the change pauses until you have prepared the clients and set ca-rotation to finish',
+        })),
+        notes: refused.length > 0
+            ? []
+            : (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)(lockedOut)).map((name) => `clients with a certificate from ${name} are rejected once their member is restarted`),
+        stillAccepted: [...new Set(accepted.map(describeStillAccepted))],
+    };
+};
+const removedButAccepted = ({ certificates: { caPem, caChange } }, hosts, now) => {
+    // Until the last step of a rotation, `caPem` includes the old CAs.
+    const kept = (0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(caPem, caChange?.oldPem ?? ''));
+    return hosts.flatMap(({ files: { ca: file } }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .casMissingFrom */ .A0)(file?.text ?? '', kept)
+        .map((ca) => ({ ca, above: (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .trustedCasAbove */ .qf)(ca, file?.text ?? '', kept) }))
+        .filter(({ ca, above }) => above.length > 0 && ca.notAfter > now));
+};
+const describeStillAccepted = ({ ca, above }) => {
+    const parents = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .caNames */ .Rn)((0,_pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__/* .writeBundle */ .Mf)(above)).join(' and ');
+    return (`removing ${(0,_pki_der_js__WEBPACK_IMPORTED_MODULE_3__/* .formatName */ .nD)(ca.subject)} does not lock out its clients, because members accept every CA below ${parents}; ` +
+        `to lock them out, set ca-cert to a new intermediate CA alone, without ${parents}, and deploy with ca-rotation: finish`);
+};
+const haveAllIssuersExpired = (hosts, now) => {
+    const issuers = hosts.flatMap(({ files }) => (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_4__/* .chainExpiry */ .Vm)(files.peerCertificate?.text ?? '', files.ca?.text ?? '')?.ca ?? []);
+    return issuers.length > 0 && issuers.every(({ notAfter }) => notAfter < now);
+};
+/**
+ * Checks whether a member is down while another runs, and neither trusts nor is trusted by any other member.
+ * Its CA does not count as in use, because a restart replaces it.
+ */
+const isDownWithForeignCa = (host, hosts) => {
+    const others = hosts.filter((other) => other !== host);
+    const accepts = ({ files }, leaf) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf.files.peerCertificate?.text ?? '', files.ca?.text ?? '');
+    return (host.service.activeState !== 'active' &&
+        host.files.ca !== undefined &&
+        others.some((other) => other.service.activeState === 'active') &&
+        others.every((other) => other.files.ca !== undefined && !accepts(other, host) && !accepts(host, other)));
+};
+
+
+/***/ }),
+
+/***/ 2646:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A: function() { return /* binding */ planChange; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(96556);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52851);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61067);
+/* harmony import */ var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22618);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42204);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
+/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(76481);
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(29529);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(77913);
+/* harmony import */ var _plan_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93095);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(59854);
+/* harmony import */ var _release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(55310);
+/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77449);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(74445);
+/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(58699);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(31317);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(56266);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(98872);
+/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(49689);
+/* harmony import */ var _member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(74080);
+/* harmony import */ var _quorum_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(23623);
+/* harmony import */ var _summary_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(66844);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Reduces a member's change to what is possible without a quorum: no restart, and a new certificate only if
+ * all members reject its present one.
+ */
+const onlyCutOffRenewal = (change) => ({
+    ...change,
+    parts: new Map(),
+    rewritten: false,
+    renew: change.cutOff ? change.renew : [],
+});
+/**
+ * Returns the plan for a cluster that already matches the inputs. Its stages, if any, only finish the work of
+ * earlier runs.
+ */
+const planWithoutChanges = (desired, { hosts, cluster }, { stages, units }) => {
+    const what = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__/* .describeCluster */ .K$)(desired);
+    const asAsked = `${cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_21__/* .clusterNamed */ .Q)(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`;
+    // Markers that an interrupted run has left would be mistaken for an unfinished bootstrap one day.
+    const summary = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
+        ? `finish the bootstrap of ${what}: all of them are started`
+        : stages.length === 0
+            ? `nothing to change: ${asAsked}`
+            : stages.every(({ kind }) => kind === 'cancel-downgrade' || kind === 'verify')
+                ? `cancel the downgrade that an earlier run left enabled: ${asAsked}`
+                : stages[0]?.kind === 'resume'
+                    ? `start the units that an earlier run stopped with etcd: ${asAsked}`
+                    : `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`;
+    return { kind: 'ready', stages, units, summary };
+};
+/**
+ * Plans the fewest changes that bring an existing cluster to `desired`, one restart at a time; blocked if
+ * that is impossible or unsafe. Plans no restart if new certificates may restore a lost quorum. `waypoints`
+ * are the run's later targets.
+ */
+const planChange = (desired, observed, options, waypoints = []) => {
+    const change = assessChange(desired, observed, options, waypoints);
+    return (refusalOfImpossible(change) ??
+        (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the hosts are not ready for this change', change.readiness.findings) ??
+        planQuorumRepair(change) ??
+        refusalOfRelease(change) ??
+        refusalOfUnsafe(change) ??
+        refusalOfSnapshot(change) ??
+        planAllowedChange(change));
+};
+/**
+ * Compares each member with the inputs, and gathers the results of the checks on trust, quorum, hosts,
+ * release and connections from which `planChange` allows or refuses the change.
+ */
+const assessChange = (desired, observed, { now, moved = [] }, waypoints) => {
+    const releases = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .laterReleases */ .$A)(desired, waypoints);
+    const trust = (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .judgeTrust */ .g)(desired, observed.hosts, now);
+    const wanted = desired.members.map((member) => (0,_member_js__WEBPACK_IMPORTED_MODULE_18__/* .memberChange */ .f)(desired, observed, member, { trust, now, moved }));
+    const { changes, ...raftSnapshots } = (0,_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_11__/* .limitChangesUntilRaftSnapshots */ .hW)(desired, observed, wanted);
+    const rolling = changes.filter(({ parts }) => parts.size > 0);
+    const voters = (0,_quorum_js__WEBPACK_IMPORTED_MODULE_19__/* .judgeQuorum */ .BI)(desired, observed, changes, rolling);
+    const repairsQuorum = !voters.held && mayRestoreQuorum(changes);
+    const restarts = !repairsQuorum && rolling.length > 0;
+    const versionChanges = rolling.some(({ version }) => version !== desired.release.version);
+    const snapshotOn = restarts ? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .snapshotMember */ .Bj)(desired, changes, versionChanges) : undefined;
+    const possible = repairsQuorum ? changes.map(onlyCutOffRenewal) : changes;
+    return {
+        desired,
+        observed,
+        waypoints,
+        releases,
+        changes,
+        rolling,
+        trust,
+        raftSnapshots,
+        voters,
+        repairsQuorum,
+        snapshotOn,
+        readiness: (0,_quorum_js__WEBPACK_IMPORTED_MODULE_19__/* .judgeReadiness */ .qs)(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
+        release: restarts ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .judgeRelease */ .fP)(desired, observed, changes, releases) : undefined,
+        staleAdvice: (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .staleVersionAdvice */ .Gd)(desired.release.version, changes.map(({ version }) => version)),
+        deadLinks: deadLinkFindings(desired, observed, changes),
+    };
+};
+/** Finds missing connections between members that these changes will not restore. */
+const deadLinkFindings = (desired, observed, changes) => {
+    const restored = changes.flatMap(({ member, mendsLinks, cutOff, down, parts, renew }) => {
+        const comesBack = cutOff || (down && parts.size + renew.length > 0);
+        const links = mendsLinks ?? (comesBack ? 'own' : undefined);
+        return links === undefined ? [] : [[member.name, links]];
+    });
+    const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []));
+    return (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .linkFindings */ .To)(desired, observed, new Map(restored), rejected);
+};
+const refusalOfImpossible = ({ desired, observed, changes, trust }) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
+    ...membershipFindings(desired, observed),
+    ...changes.flatMap(({ member, findings }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), findings)),
+    ...trust.findings,
+]);
+/**
+ * Plans a step without restarts whose certificates and tools may bring the quorum back. Undefined if the
+ * quorum holds, or they cannot help.
+ */
+const planQuorumRepair = (change) => {
+    if (!change.repairsQuorum)
+        return undefined;
+    const { desired, observed, releases, trust, readiness } = change;
+    const changes = change.changes.map(onlyCutOffRenewal);
+    return {
+        kind: 'ready',
+        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, later: releases, changes, skipsVerdict: true }),
+        ...(0,_summary_js__WEBPACK_IMPORTED_MODULE_23__/* .summariseChange */ .N)({
+            clusterId: observed.cluster?.clusterId,
+            changes,
+            rolling: [],
+            upgrade: undefined,
+        }),
+        notes: [...trust.notes, ...changes.flatMap(({ notes }) => notes), ...readiness.notes, NO_QUORUM],
+        units: plannedUnits(changes),
+    };
+};
+const NO_QUORUM = 'the cluster has no quorum until these members are back';
+const refusalOfRelease = (change) => {
+    const { desired, observed, releases, changes, rolling, release, staleAdvice } = change;
+    const advice = staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `;
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the members cannot be restarted with these inputs', [
+        ...(release?.ok === false ? [(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .releaseFinding */ .Vj)({ ...release, next: advice + release.next })] : []),
+        ...(enablesDowngrade(change) ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .enablingFindings */ .bO)(changes) : []),
+        ...(goesBack(change) ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .untranslatedFlagFindings */ .kN)(desired, changes) : []),
+        ...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .laterFindings */ .pl)(desired, releases, observed),
+        ...(rolling.length === 0 ? [] : (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .incompleteMemberListFindings */ .Z8)(desired, observed)),
+    ]);
+};
+const enablesDowngrade = ({ release }) => release?.ok === true && release.enablesDowngrade === true;
+const goesBack = ({ desired, rolling, changes, release }) => release?.ok === true && (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .goesBackAMinor */ .Mp)((0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .upgradeOf */ .Ao)(desired, rolling, changes, false));
+const refusalOfUnsafe = ({ changes, rolling, voters, deadLinks, raftSnapshots, }) => {
+    if (rolling.length === 0 && changes.every(({ renew }) => renew.length === 0))
+        return undefined;
+    const what = rolling.length > 0 ? 'restarting members' : 'replacing certificates';
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)(`${what} now is not safe`, [
+        ...voters.findings,
+        ...deadLinks,
+        ...raftSnapshots.findings,
+    ]);
+};
+const refusalOfSnapshot = ({ desired, snapshotOn }) => snapshotOn &&
+    (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the snapshot could not be verified', (0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(snapshotOn.member.name), (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotToolFindings */ .Z6)(desired, snapshotOn)));
+const planAllowedChange = (change) => {
+    const { desired, observed, waypoints, releases, changes, rolling, release } = change;
+    const clusterId = observed.cluster?.clusterId;
+    const upgrade = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .upgradeOf */ .Ao)(desired, rolling, changes, release?.ok === true && release.minor);
+    const snapshotOn = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .snapshotBeforeRoll */ .Pt)(change.snapshotOn);
+    const stages = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .stagesFor */ .vP)({
+        ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I,
+        desired,
+        observed,
+        later: releases,
+        changes,
+        snapshotOn,
+        upgrade,
+        enablesDowngrade: enablesDowngrade(change),
+        skipsVerdict: false,
+    });
+    const units = plannedUnits(changes);
+    const common = {
+        clusterId: clusterId || undefined,
+        ...notesAndWarnings(change, stages),
+        caStep: desired.certificates.caChange?.step,
+    };
+    if ((0,_plan_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .onlyFinishesEarlierWork */ .Dl)(stages))
+        return { ...planWithoutChanges(desired, observed, { stages, units }), ...common };
+    const files = changes
+        .filter(({ rewritten }) => rewritten)
+        .flatMap(({ host, unit, override }) => override && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_16__/* .isAdopted */ .YP)(host)
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_0__/* .overrideChanges */ .Iw)(host, unit, override.config)
+        : (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__/* .unitChange */ .ZX)(desired, host, unit));
+    return {
+        kind: 'ready',
+        stages,
+        ...(0,_summary_js__WEBPACK_IMPORTED_MODULE_23__/* .summariseChange */ .N)({
+            clusterId,
+            changes,
+            rolling,
+            upgrade,
+            later: releases.map((waypoint) => waypoint.release.version),
+            saving: (0,_stage_js__WEBPACK_IMPORTED_MODULE_24__/* .membersIn */ .Jp)(stages, 'save-snapshots').length,
+            last: waypoints.flatMap((waypoint) => (0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_2__/* .caSummary */ .BN)(waypoint) ?? []),
+        }),
+        ...common,
+        units,
+        quorum: rolling.length > 0 ? change.voters.quorum : undefined,
+        upgrade,
+        ...(files.length > 0 && { files }),
+    };
+};
+const notesAndWarnings = (change, stages) => {
+    const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change;
+    const ours = changes.flatMap(({ member, override }) => (override ? [] : member));
+    const environment = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_4__/* .environmentRemarks */ .TI)({ ...desired, members: ours }, observed);
+    const notes = [
+        ...(release?.ok === true ? release.notes : []),
+        ...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotCountNotes */ .LL)(desired, change.releases),
+        ...(0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_2__/* .caNotes */ .Wd)(desired, waypoints, change.trust),
+        ...change.trust.notes,
+        ...changes.flatMap((member) => member.notes),
+        ...raftSnapshots.notes,
+        ...change.readiness.notes,
+        ...environment.notes,
+        ...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_17__/* .otherEtcdNotes */ .Ge)(desired, observed),
+    ];
+    const warnings = [
+        ...(staleAdvice === undefined || enablesDowngrade(change)
+            ? []
+            : [
+                `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is intended, ${staleAdvice}`,
+            ]),
+        ...(goesBack(change) ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .revivedSettingWarnings */ .$3)(desired, changes) : []),
+        ...(0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_2__/* .caWarnings */ .e_)(desired, waypoints, observed.hosts, change.trust),
+        ...change.trust.stillAccepted,
+        ...environment.warnings,
+        ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_17__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_25__/* .keepsOtherLayout */ .H)(desired, host))),
+        ...changes.flatMap((member) => member.warnings),
+        ...((0,_stage_js__WEBPACK_IMPORTED_MODULE_24__/* .membersIn */ .Jp)(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
+        ...ours.flatMap((member) => (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .proxyWarnings */ .cc)(desired, observed, member)),
+        ...change.deadLinks.map(({ about, problem, next }) => `${(0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .subjectName */ .wn)(about)} ${problem}: ${next}`),
+    ];
+    return { ...(notes.length > 0 && { notes }), ...(warnings.length > 0 && { warnings }) };
+};
+/**
+ * Checks whether changes without a restart may bring the quorum back: a rejected certificate is replaced, or
+ * certificates are renewed while the tools that query a member need installing.
+ */
+const mayRestoreQuorum = (changes) => changes.some(({ cutOff }) => cutOff) ||
+    (changes.some(({ renew }) => renew.length > 0) && changes.some(({ tools }) => tools.length > 0));
+const plannedUnits = (changes) => changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }));
+const membershipFindings = (desired, observed) => observed.cluster === undefined
+    ? []
+    : (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_26__/* .membershipDifferences */ .j6)(desired, observed.cluster).map(({ kind, about, detail, next }) => about.kind === 'listed'
+        ? (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__/* .surplusFinding */ .mP)(desired, observed, about.row)
+        : {
+            kind,
+            about,
+            problem: detail,
+            next: next ?? 'make hosts match the member list (etcdctl member list)',
+        });
+
+
+/***/ }),
+
+/***/ 74080:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   f: function() { return /* binding */ memberChange; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52851);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(30612);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(6784);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(80572);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const memberChange = (desired, observed, member, context) => {
+    const [forMember, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(desired, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member)];
+    return forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host)
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_4__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
+        : changeInOurLayout(forMember, observed, member, context);
+};
+const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+    const moves = moved.filter((entry) => entry.member.name === member.name);
+    const statuses = observed.cluster?.statuses;
+    const status = statuses?.find((candidate) => candidate.member === member.name);
+    const active = host.service.activeState === 'active';
+    const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
+    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_8__/* .differencesOf */ .g6)(desired, member, host, {
+        phase: 'cluster',
+        unit,
+        now,
+        served: status?.version,
+    });
+    const restartReasons = (...aspects) => matchingDetails(differences, 'restart', aspects);
+    const liveReasons = (...aspects) => matchingDetails(differences, 'nothing', aspects);
+    const reasons = liveReasons('certificate');
+    const isRefused = reasons.length > 0 &&
+        ((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
+    const renewal = decideRenewal(desired, host, reasons, { trust, isRefused });
+    const cutOff = renewal.renew.length > 0 && isRefused;
+    // A process that waits for its peers needs no restart once they accept its certificate.
+    const waits = cutOff && host.process !== undefined;
+    // Without a quorum, a member that has exited is started with its new pair, because nothing else can be done
+    // first. A member that moves gets the pair together with its new address.
+    const hasExited = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0;
+    const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .atCurrentAddress */ .D2)(member, host);
+    // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
+    // certificate change in one restart.
+    const canSwapWhileRunning = (active && place === member) || waits || hasExited;
+    const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .proxyReasons */ .qs)(desired, observed, member);
+    const parts = new Map([
+        ['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .movedReason */ .aE)],
+        ['release', restartReasons('release')],
+        ['unit', restartReasons('unit')],
+        ['ca', restartReasons('ca')],
+        // Without a process there is no connection to verify the certificate on, so the start does that.
+        ['certificate', canSwapWhileRunning ? [] : renewal.renew],
+        ['process', !active && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...links]],
+    ].filter(([, reasons]) => reasons.length > 0));
+    const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_5__/* .environmentFindings */ .c9)(desired, member, host);
+    const restarts = parts.size > 0;
+    return {
+        member,
+        host,
+        down: !active || observed.cluster === undefined || (statuses !== undefined && status === undefined),
+        cutOff: cutOff && canSwapWhileRunning,
+        leads: status?.isLeader ?? false,
+        mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
+        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_14__/* .servedVersion */ .a)(host, observed.cluster),
+        parts,
+        correct: liveReasons('modes', 'directories', 'boot', 'unit'),
+        tools: liveReasons('tools'),
+        renew: canSwapWhileRunning ? renewal.renew : [],
+        findings: [
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
+            ...renewal.findings,
+            ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
+        ],
+        unit,
+        rewritten: differences.some(({ aspect }) => aspect === 'unit'),
+        warnings: [
+            ...(restarts ? [] : inherited).map(({ problem, next }) => `${member.name} would not come back from its next restart: ${problem}; ${next}`),
+            ...openUnitWarnings(desired, host).map((warning) => `${member.name}: ${warning}`),
+        ],
+        notes: [...renewal.notes, ...dropInNotes(host)].map((note) => `${member.name}: ${note}`),
+    };
+};
+const openUnitWarnings = ({ layout }, { service }) => {
+    // The unit of a masked service is a link to /dev/null.
+    if (service.unit === undefined || service.loadState === 'masked')
+        return [];
+    const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)];
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; run chown root ${path} and chmod go-w ${path}; etcd need not be restarted`);
+};
+const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
+    const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .uncoveredSourceAddresses */ .$_)(host);
+    const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
+    return uncovered.length > 0 && uncovered.every((address) => ips.includes(address));
+};
+const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
+/** A drop-in may set these flags and is never edited, so a restart would not help. */
+const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dropIns.length === 0 || needsReload
+    ? []
+    : flags.map((detail) => ({
+        kind: 'drop-in-sets-flags',
+        problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
+        next: 'move what is set there to etcd-args, delete the file and run systemctl daemon-reload',
+    }));
+const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
+/**
+ * Decides whether a certificate that is due is renewed now, kept for later, or blocks the plan. Renewal waits
+ * until every member trusts the signing CA and, unless the certificate is rejected already, until clients
+ * were given time to trust a new CA. A rejected or untrusted one that must wait blocks the plan.
+ */
+const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust: { mayRenew, remedy }, isRefused }) => {
+    if (reasons.length === 0)
+        return { renew: [], notes: [], findings: [] };
+    const waits = certificates.caChange?.step === 'trust' && !isRefused;
+    if (mayRenew && !waits)
+        return { renew: reasons, notes: [], findings: [] };
+    const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
+    const until = waits
+        ? 'until members get certificates from the new CA'
+        : 'in this run, and is renewed by the next';
+    return lasts
+        ? { renew: [], notes: [`its certificate stays ${until}: ${reasons.join('; ')}`], findings: [] }
+        : {
+            renew: [],
+            notes: [],
+            findings: [
+                {
+                    kind: 'issuer-not-trusted',
+                    problem: `${reasons.join('; ')}, and not every member trusts the CA that would sign a new certificate`,
+                    next: remedy,
+                },
+            ],
+        };
+};
+
+
+/***/ }),
+
+/***/ 23623:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   BI: function() { return /* binding */ judgeQuorum; },
+/* harmony export */   Pn: function() { return /* binding */ differentCaCause; },
+/* harmony export */   qs: function() { return /* binding */ judgeReadiness; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80575);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51075);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * If the member runs with a CA that no other member has, returns the kind, problem and advice that replace
+ * those of a finding that it is down: a start would not help. Otherwise returns {}.
+ */
+const differentCaCause = ({ layout }, host, hosts) => {
+    const { files, process } = host;
+    const certificate = files.peerCertificate?.text ?? '';
+    const trusts = (peer) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(certificate, peer.files.ca?.text ?? '');
+    const others = hosts.filter((other) => other !== host && other.files.ca !== undefined);
+    if (process === undefined || others.length === 0 || !trusts(host) || others.some(trusts))
+        return {};
+    return {
+        kind: 'different-ca',
+        problem: 'uses a different CA than all other members, so they reject each other',
+        next: `replace ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run systemctl restart ${layout.serviceName} there; then run again: it gets a new certificate`,
+    };
+};
+/** Returns a running member's peer URL in the member list, if it listens only with the other scheme. */
+const listedWithOtherScheme = ({ cluster, offlineData = [] }, { member, host }) => {
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
+    const rows = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? [];
+    const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
+    const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .isPlainUrl */ .Aj)(url));
+    return settings === undefined || listed.some(isServed) ? undefined : listed[0];
+};
+/**
+ * If the scheme of the members' peer ports was changed by hand and not in the member list, returns what
+ * replaces a finding that `change` is down. Otherwise returns {}. One such member, which an interrupted run
+ * can leave, still connects to the others, and so is no cause.
+ */
+const peerSchemeCause = (observed, change, changes) => {
+    const url = listedWithOtherScheme(observed, change);
+    if (url === undefined || changes.filter((one) => listedWithOtherScheme(observed, one)).length < 2)
+        return {};
+    const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
+    return {
+        kind: 'peer-scheme-differs',
+        problem: `is listed at ${url}, but listens there ${how} TLS, so the other members cannot connect`,
+        next: `write ${scheme}:// again in its listen-peer-urls and initial-advertise-peer-urls, and restart it; once the cluster serves, a deploy with tls changes both the settings and the member list`,
+    };
+};
+/** Starting a member that already runs would do nothing, so such a member gets different advice. */
+const adviceToBringBack = (desired, { member, host: { service, process } }) => process !== undefined && ['active', 'activating'].includes(service.activeState)
+    ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
+    : `bring the members back first (systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .layoutOf */ .aH)(desired, member).serviceName})`;
+/**
+ * Returns the cluster's quorum, whether it holds now, and findings against restarting `rolling` one at a time
+ * or renewing certificates: there is no quorum, another member stays down, or writes would stop without
+ * `allow-downtime`.
+ */
+const judgeQuorum = (desired, observed, changes, rolling) => {
+    const { members, roll, health } = desired;
+    const { cluster, hosts, silent = [] } = observed;
+    const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? members.length;
+    const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .quorumOf */ .NI)(voters);
+    const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .faultTolerance */ .c8)(voters);
+    const down = changes.filter((change) => change.down);
+    const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff);
+    const running = rolling.filter(({ host }) => host.service.activeState === 'active');
+    const held = voters - down.length >= quorum;
+    const downClause = ({ member, host: { service } }) => {
+        if (service.activeState !== 'active')
+            return `its service is ${service.activeState}`;
+        const why = silent.find((one) => one.member === member.name)?.reason;
+        return `does not answer at its client URL${why === undefined ? '' : ` (${why})`}`;
+    };
+    const waiting = down.filter((change) => !rolling.includes(change) && !change.cutOff);
+    return {
+        held,
+        quorum: {
+            voters,
+            quorum,
+            tolerance,
+            note: describeDowntime({ voters, quorum, tolerance }, running.length, health),
+        },
+        findings: [
+            ...(!held
+                ? down.map((change) => ({
+                    kind: 'no-quorum',
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(change.member.name),
+                    problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
+                    down: true,
+                    next: `${adviceToBringBack(desired, change)}; nothing is restarted, and no certificate replaced, until there is a quorum`,
+                    ...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
+                    ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .rejectedSourceCause */ .di)(change.host),
+                    ...peerSchemeCause(observed, change, changes),
+                }))
+                : []),
+            ...(tolerance > 0 && held && running.some((change) => !change.down)
+                ? waiting.map((change) => ({
+                    kind: 'restart-while-member-down',
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(change.member.name),
+                    problem: `${downClause(change)}, and no member is restarted while another one is down`,
+                    next: 'check its journal and bring it back first',
+                    down: true,
+                }))
+                : []),
+            ...(held && rolling.length === 0 && renewing.some((change) => !change.down)
+                ? waiting
+                    .filter((change) => change.renew.length === 0 || down.length > 1)
+                    .map((change) => ({
+                    kind: 'renewal-while-member-down',
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(change.member.name),
+                    problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
+                    next: 'check its journal and bring it back first',
+                    down: true,
+                }))
+                : []),
+            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(tolerance === 0 && running.length > 0 && !roll.allowDowntime, {
+                kind: 'downtime-not-allowed',
+                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(...running.map(({ member }) => member.name)),
+                problem: `must be restarted, and with ${(0,_text_js__WEBPACK_IMPORTED_MODULE_13__/* .count */ .U9)(voters, 'voter')} that stops writes`,
+                ..._plan_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOW_DOWNTIME */ .Or,
+            }),
+        ],
+    };
+};
+const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }) => {
+    if (tolerance > 0)
+        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_13__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
+    const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`;
+    return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_13__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
+        `database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
+};
+/**
+ * Checks the hosts and the cluster. Returns findings that block these changes, and notes on risky storage and
+ * on what would block only a later restart.
+ */
+const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
+    const restarts = changes.some(({ parts }) => parts.size > 0);
+    const hosts = changes.map((change) => ({
+        change,
+        planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
+    }));
+    const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartFindings */ .Es)(desired, observed);
+    return {
+        findings: [
+            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkHost */ .RC)(planned))),
+            ...(restarts ? cluster : []),
+        ],
+        notes: [
+            ...(restarts
+                ? []
+                : cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFinding */ .jb)(finding)}`)),
+            ...hosts.flatMap(({ change: { member, host }, planned }) => [
+                ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartNotes */ .Lv)(planned).map((problem) => `${member.name}: ${problem}, which would block a restart of its member`),
+                ...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_8__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .layoutOf */ .aH)(desired, member)),
+            ]),
+        ],
+    };
+};
+const plannedWork = (desired, observed, { member, host, parts, tools, renew, correct }, isSnapshotTaken) => {
+    const works = [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(parts.size > 0, 'restart'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(renew.length > 0, 'renew'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(correct.length > 0, 'correct'),
+    ];
+    const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0;
+    return {
+        desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .desiredFor */ .ER)(desired, member),
+        observed,
+        host,
+        works: new Set(works),
+        snapshotOf: isSnapshotTaken ? dbSize : undefined,
+    };
+};
+
+
+/***/ }),
+
+/***/ 66844:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   N: function() { return /* binding */ summariseChange; }
+/* harmony export */ });
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77913);
+
+
+
+/** Summarises a change: "upgrade cluster abc from 3.5.16 to 3.5.30: restart 3 of 3 members, ...". */
+const summariseChange = ({ clusterId, changes, rolling, upgrade, saving = 0, later = [], last = [], }) => {
+    const cluster = clusterId === undefined || clusterId === '' ? 'the cluster' : `cluster ${clusterId}`;
+    const old = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))];
+    const from = old.filter((version) => version !== upgrade?.to).join(', ');
+    const membersWith = (reasons) => changes.filter((change) => reasons(change).length > 0).length;
+    const withoutRestart = [
+        { verb: 'renew the certificate of', number: membersWith(({ renew }) => renew), noun: 'member' },
+        { verb: 'correct', number: membersWith(({ correct }) => correct), noun: 'host' },
+        { verb: 'install the tools on', number: membersWith(({ tools }) => tools), noun: 'host' },
+        { verb: 'save a raft snapshot of', number: saving, noun: 'member' },
+    ].flatMap(({ verb, number, noun }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(number > 0, `${verb} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(number, noun)}`));
+    const restarts = (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(rolling.length > 0, `restart ${rolling.length} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(changes.length, 'member')}${rolling.length === 1 ? '' : ', one at a time'}`);
+    const work = `${[...restarts, ...withoutRestart].join(', ')}${restarts.length === 0 ? ', without a restart' : ''}`;
+    const followedBy = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(later.length > 0, `to ${later.join(' and ')} in the same way`), ...last];
+    if (upgrade === undefined)
+        return { summary: `change ${cluster}: ${work}`, brief: work, followedBy };
+    const verb = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isDowngrade */ .qk)(old, upgrade.to) ? 'downgrade' : 'upgrade';
+    const rest = `from ${from} to ${upgrade.to}: ${work}`;
+    return { summary: `${verb} ${cluster} ${rest}`, brief: `${verb} ${rest}`, followedBy };
+};
+
+
+/***/ }),
+
+/***/ 96881:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   B_: function() { return /* binding */ routableAddresses; },
+/* harmony export */   Zf: function() { return /* binding */ unbindableFindings; },
+/* harmony export */   dx: function() { return /* binding */ unbindableAddresses; }
+/* harmony export */ });
+/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
+/* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+/** Checks that a host can bind the addresses at which its member is to listen. */
+
+
+
+
+
+
+const ipFamily = (address) => (address.includes(':') ? 'ipv6' : 'ipv4');
+/** Returns the IP addresses that these settings bind, except loopback and those that stand for all. */
+const addressesBoundBy = (settings) => {
+    const urls = settings.flatMap(({ name, value }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(name.startsWith('listen-'), value));
+    return [...new Set((0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .socketsIn */ .GJ)(urls.join()).map(({ address }) => address))].filter((address) => (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)(address) !== 0 && !(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .isEveryAddress */ .SW)(address) && !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__/* .isLoopbackAddress */ .Ow)(address));
+};
+/**
+ * Returns the addresses in these settings that a host cannot bind; none if its addresses are unknown. One at
+ * which its member is running counts as there.
+ */
+const unbindableAddresses = (host, settings) => {
+    if (host.addresses === undefined)
+        return [];
+    const running = host.service.activeState === 'active' ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host) : undefined;
+    const bindable = new node_net__WEBPACK_IMPORTED_MODULE_0__.BlockList();
+    for (const range of [...host.addresses, ...addressesBoundBy(running?.known ?? [])]) {
+        const [address = '', prefix] = range.split('/');
+        const bits = ipFamily(address) === 'ipv6' ? 128 : 32;
+        const length = Number(prefix ?? bits);
+        if ((0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)(address) !== 0 && Number.isInteger(length) && length >= 0 && length <= bits)
+            bindable.addSubnet(address, length, ipFamily(address));
+    }
+    return addressesBoundBy(settings).filter((address) => !bindable.check(address, ipFamily(address)));
+};
+/** Returns the host's addresses, except loopback and link-local ones. */
+const routableAddresses = ({ addresses = [] }) => addresses.filter((one) => !one.includes('/') && !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__/* .isLoopbackAddress */ .Ow)(one) && !one.startsWith('fe80:'));
+const unbindableFindings = (member, host, settings) => {
+    const missing = unbindableAddresses(host, settings);
+    if (missing.length === 0)
+        return [];
+    const withoutMetrics = settings.filter(({ name }) => name !== 'listen-metrics-urls');
+    const isForMetrics = unbindableAddresses(host, withoutMetrics).length === 0;
+    return [
+        {
+            kind: 'address-not-on-host',
+            problem: `must listen at ${missing.join(' and ')}, which its host does not have (it has ${routableAddresses(host).join(', ') || 'only loopback'})`,
+            next: missing.includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canonicalAddress */ .Z5)(member.address)) && !isForMetrics
+                ? `if NAT maps ${member.address} to that host, write listen= with the address that it maps to; otherwise correct its line in hosts`
+                : `correct ${isForMetrics ? 'metrics-urls' : 'listen= or peer= in its line of hosts'}, or give the host that address`,
+        },
+    ];
+};
+
+
+/***/ }),
+
+/***/ 86439:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A: function() { return /* binding */ alarmsAfterRepair; },
+/* harmony export */   u: function() { return /* binding */ alarmFindings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+
+
+
+/** Warns of each alarm for a plan whose repair must come before the alarm can be cleared. */
+const alarmsAfterRepair = (cluster) => alarmFindings(cluster).map(({ about, problem }) => `the run will stop after the repair: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .subjectName */ .wn)(about)} ${problem}`);
+/**
+ * Reports each alarm once, with the members that raised it. None is restarted under an alarm. NOSPACE allows
+ * no write that could verify a restart, and with CORRUPT it is unknown whose data is right.
+ */
+const alarmFindings = (cluster) => {
+    const alarms = cluster?.alarms ?? [];
+    return alarms.flatMap((entry) => {
+        const same = alarms.filter((other) => (0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .describeAlarm */ .Dd)(other) === (0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .describeAlarm */ .Dd)(entry));
+        const names = same.flatMap(({ memberId }) => memberNameOrId(cluster, memberId) || []);
+        const { next, nextRun } = (0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .alarmStep */ .UF)(entry.alarm);
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(entry === same[0], {
+            kind: 'alarm',
+            about: names.length === 0 ? _plan_js__WEBPACK_IMPORTED_MODULE_1__/* .ABOUT_CLUSTER */ .Dw : (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(...names),
+            problem: `has raised ${(0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .describeAlarm */ .Dd)(entry)}`,
+            next,
+            ...(nextRun && { advice: { ...nextRun, isFirst: true } }),
+        });
+    });
+};
+const memberNameOrId = (cluster, memberId) => cluster?.members.find(({ id }) => id === memberId)?.name || memberId;
+
+
+/***/ }),
+
+/***/ 80575:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  RC: function() { return /* binding */ checkHost; },
+  sv: function() { return /* binding */ privatePathsCheck; },
+  Es: function() { return /* binding */ restartFindings; },
+  Lv: function() { return /* binding */ restartNotes; },
+  tJ: function() { return /* binding */ reworkFindings; }
+});
+
+// UNUSED EXPORTS: CHECKS, accountCheck, architectureCheck, clockCheck, maskedUnitCheck, quotaFindings, systemdCheck
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/facts/clock.ts
+var clock = __webpack_require__(94196);
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/sizes.ts
+var sizes = __webpack_require__(49024);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/pki/trust.ts
+var trust = __webpack_require__(69818);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
+var neighbours = __webpack_require__(54374);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/state/database.ts
+var database = __webpack_require__(20460);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
+var alarms = __webpack_require__(86439);
+// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
+var authentication = __webpack_require__(16905);
+// EXTERNAL MODULE: ./src/plan/checks/database.ts
+var checks_database = __webpack_require__(5792);
+// EXTERNAL MODULE: ./src/plan/checks/environment.ts
+var environment = __webpack_require__(42204);
+// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
+var settings_environment = __webpack_require__(53903);
+;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
+
+
+
+const CHANGES = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct'];
+const hasServiceUser = ({ desired }) => desired.layout.serviceUser !== 'root';
+/**
+ * Mirrors the host scripts that fail if `as_user` does (sh/lib/as-user.sh). A layout change needs no check
+ * here, because sh/inspect/member-files.sh requires setpriv before anything is planned.
+ */
+const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }) => {
+    if (works.has('restore') || works.has('cancel-restore') || works.has('rework'))
+        return true;
+    // sh/inspect/sync-times.sh. Without a limit, the measurement is optional.
+    if (works.has('bootstrap') && maxFsyncMs !== undefined)
+        return true;
+    if (layout.adopted)
+        return false;
+    // sh/install/directories.sh, below a directory that root does not control.
+    const { exposed = [] } = host;
+    return layout.inheritsDirectories === true && exposed.some(({ of }) => of === 'data' || of === 'wal');
+};
+const PROGRAM_NEEDS = [
+    {
+        programs: ['stat'],
+        named: 'stat with --printf',
+        inPackage: 'coreutils',
+        purpose: 'check files',
+        works: CHANGES,
+    },
+    { programs: ['awk'], inPackage: 'gawk', purpose: "read etcd's settings", works: CHANGES },
+    { programs: ['flock'], inPackage: 'util-linux', purpose: 'lock the host', works: [...CHANGES, 'backup'] },
+    {
+        programs: ['tar'],
+        named: 'tar with the options of GNU tar',
+        inPackage: 'tar',
+        purpose: 'unpack a release',
+        works: ['install'],
+    },
+    { programs: ['gzip'], inPackage: 'gzip', purpose: 'unpack a release', works: ['install'] },
+    {
+        programs: ['systemd-run'],
+        inPackage: 'systemd',
+        purpose: 'roll back a failed restart',
+        works: ['restart'],
+    },
+    {
+        programs: ['useradd', 'adduser'],
+        inPackage: 'shadow-utils (passwd on Debian)',
+        purpose: 'create the service user',
+        works: ['bootstrap'],
+        only: (planned) => hasServiceUser(planned) && !planned.host.userExists,
+    },
+    {
+        programs: ['setpriv', 'runuser'],
+        inPackage: 'util-linux',
+        purpose: 'work as the service user',
+        works: ['bootstrap', 'restart', 'correct', 'restore', 'cancel-restore', 'rework'],
+        only: (planned) => hasServiceUser(planned) && runsAsServiceUser(planned),
+    },
+    { programs: ['setsid'], inPackage: 'util-linux', purpose: 'test the restored data', works: ['restore'] },
+    { programs: ['mountpoint'], inPackage: 'util-linux', purpose: 'rename old data', works: ['restore'] },
+];
+const programsCheck = {
+    name: 'programs',
+    stops: [...CHANGES, 'backup', 'restore', 'cancel-restore', 'rework'],
+    find: (planned) => PROGRAM_NEEDS.filter(({ programs, works, only }) => programs.every((program) => planned.host.offers?.lacks.includes(program)) &&
+        works.some((work) => planned.works.has(work)) &&
+        (only?.(planned) ?? true)).map(({ programs, named = programs.join(' or '), inPackage, purpose }) => ({
+        kind: 'program-missing',
+        problem: `it has no ${named}, which is needed to ${purpose}`,
+        next: `install the package ${inPackage} there`,
+    })),
+};
+/**
+ * Without etcdctl a running member would pass for one that is down, and could not give up its leadership. A
+ * restore needs it on every host.
+ */
+const etcdctlCheck = {
+    name: 'etcdctl for an adopted member',
+    stops: ['restart', 'restore'],
+    find: ({ host: { adopted, process, binaries }, works }) => adopted && !binaries.etcdctl && (works.has('restore') || process)
+        ? [
+            {
+                kind: 'program-missing',
+                problem: 'it has no etcdctl, which is needed to check its member before and after a restart',
+                next: `copy the etcdctl of another member to ${(0,places/* folderOf */.yS)(adopted.program.path)} there`,
+            },
+        ]
+        : [],
+};
+/** The lines of this action's unit that keep etcd from starting before some version of systemd. */
+const SYSTEMD_NEEDS = {
+    // Before, the start times out at once.
+    unit: { line: 'TimeoutStartSec=infinity', since: 229 },
+    // Before, the unknown group is skipped, so nearly every system call is forbidden.
+    hardening: { line: 'SystemCallFilter=@system-service', since: 239 },
+};
+/** Checks that systemd can run this action's unit. A member that has run with a line may keep it. */
+const systemdVersionCheck = {
+    name: "systemd's version",
+    stops: ['bootstrap', 'restart'],
+    find: ({ desired: { layout, etcd }, host: { offers, service, hasMemberData } }) => {
+        const version = offers?.systemd;
+        if (layout.adopted || version === undefined)
+            return [];
+        const fails = ({ line, since }) => version < since && !(hasMemberData && service.unit?.text.includes(line));
+        const { unit, hardening } = SYSTEMD_NEEDS;
+        const newer = `use a host with systemd ${hardening.since} or later`;
+        if (fails(unit)) {
+            const problem = `its systemd ${version} cannot start this action's unit, which needs ${unit.since}`;
+            const next = hasMemberData
+                ? `leave layout: own out, so that the member keeps its unit, or ${newer}`
+                : newer;
+            return [{ kind: 'systemd-too-old', problem, next }];
+        }
+        return (0,findings/* when */.z)(etcd.hardening && fails(hardening), {
+            kind: 'systemd-too-old',
+            problem: `its systemd ${version} cannot start etcd in the unit's sandbox, which needs ${hardening.since}`,
+            next: `set hardening: false, or ${newer}`,
+        });
+    },
+};
+/** The first systemd that knows UnsetEnvironment=. */
+const UNSET_SINCE = 235;
+/**
+ * Checks that `etcd-args` can replace a setting that another tool gives as a variable. etcd rejects having
+ * both, so the drop-in unsets the variable.
+ */
+const unsetCheck = {
+    name: 'systemd can unset a variable',
+    stops: ['restart'],
+    find: ({ desired: { layout, etcd }, host: { offers, environment } }) => {
+        const version = offers?.systemd ?? UNSET_SINCE;
+        if (!layout.adopted || environment === undefined || version >= UNSET_SINCE)
+            return [];
+        const set = (0,settings_environment/* nextStartVariables */.fZ)(environment);
+        return etcd.args.flatMap(({ name }) => (0,findings/* when */.z)(set.some((variable) => variable.name === (0,settings_environment/* variableForFlag */.oC)(name)), {
+            kind: 'systemd-too-old',
+            problem: `its systemd ${version} cannot unset ${(0,settings_environment/* variableForFlag */.oC)(name)} for --${name}, which needs ${UNSET_SINCE}`,
+            next: `take --${name} out of etcd-args, and change that variable where the other tool sets it`,
+        }));
+    },
+};
+/** Checks that etcd 3.4 gets the variable without which it exits on arm64. This action's unit lacks it. */
+const arm64Check = {
+    name: 'etcd 3.4 on arm64',
+    stops: ['bootstrap'],
+    find: ({ desired: { layout, release }, host: { machine, environment } }) => (0,findings/* when */.z)(!layout.adopted &&
+        ['aarch64', 'arm64'].includes(machine) &&
+        release.version.startsWith('3.4.') &&
+        !environment?.given.some(({ text }) => text.includes('ETCD_UNSUPPORTED_ARCH')), {
+        kind: 'release-not-for-machine',
+        problem: `etcd ${release.version} does not start on arm64`,
+        next: 'set version to a release of 3.5 or later, or use an amd64 host',
+    }),
+};
+/**
+ * Checks that the service user can enter every directory on the path to its files. Existing directories keep
+ * their mode, because others use them too. Another tool's unit may have its own way to reach that tool's
+ * files.
+ */
+const closedFoldersCheck = {
+    name: 'the service user reaches its files',
+    stops: ['bootstrap', 'restart', 'install'],
+    find: ({ desired: { layout }, host: { offers }, works }) => {
+        // An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
+        // service user.
+        const handedOver = layout.isLogInWalDir ? (0,places/* folderOf */.yS)(layout.walDir) : '';
+        const closed = (offers?.closed ?? []).filter(({ of, path }) => layout.adopted ? of === 'bin' && works.has('install') : path !== handedOver);
+        return [...new Map(closed.map(({ path, how }) => [path, how]))]
+            .sort(([a], [b]) => a.length - b.length)
+            .map(([path, how]) => ({
+            kind: 'folder-closed',
+            problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${how}`,
+            next: `run chmod o+x ${path} there, or choose a directory outside of it`,
+        }));
+    },
+};
+/** Checks whether the member runs from `bin-dir`, which shows that the host's policy allows it. */
+const runsFromBinDir = ({ layout }, { process, binaries }) => !layout.adopted && process !== undefined && process.exeSha256 === binaries.etcd?.sha256;
+/**
+ * The SELinux types of directories from which systemd starts no service. Red Hat's policy lets systemd enter
+ * a service's domain from bin_t and usr_t. Any other type may come from the host's own policy, and is
+ * accepted.
+ */
+const NOT_FOR_PROGRAMS = new Set([
+    'admin_home_t',
+    'default_t',
+    'home_root_t',
+    'mnt_t',
+    'root_t',
+    'unlabeled_t',
+    'user_home_dir_t',
+    'user_home_t',
+    'var_lib_t',
+    'var_t',
+]);
+const selinuxCheck = {
+    name: 'SELinux',
+    stops: ['bootstrap', 'install'],
+    find: ({ desired, host }) => {
+        const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout];
+        return (0,findings/* when */.z)(NOT_FOR_PROGRAMS.has(type) && !runsFromBinDir(desired, host), {
+            kind: 'selinux-type',
+            problem: `SELinux is enforcing, and systemd may not start binaries in ${binDir}, whose path has the type ${type}`,
+            next: `choose a bin-dir below /opt or /usr/local, or run there: install -d ${binDir} && semanage fcontext -a -t bin_t '${binDir}(/.*)?' && restorecon -R ${binDir}`,
+        });
+    },
+};
+/**
+ * Checks that a rule of fapolicyd allows `bin-dir`. Trusting a file cannot help, because each release is
+ * first run in a directory with a new name. A restore creates that directory inside the nearest existing one.
+ */
+const fapolicydCheck = {
+    name: 'fapolicyd',
+    stops: ['install', 'restore'],
+    find: ({ desired, host, works }) => {
+        if (host.offers?.fapolicyd === undefined)
+            return [];
+        const { binDir, nearest, allowed } = host.offers.fapolicyd;
+        const allows = (folder) => allowed.some((start) => `${folder}/`.startsWith(start));
+        const create = `install -d ${binDir}`;
+        return [
+            ...(0,findings/* when */.z)(works.has('install') && !allows(binDir), {
+                kind: 'fapolicyd-denies',
+                problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
+                next: `run there: ${create} && echo 'allow perm=any all : dir=${binDir}/' >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`,
+            }),
+            ...(0,findings/* when */.z)(works.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
+                kind: 'fapolicyd-denies',
+                problem: `${binDir} does not exist, so the snapshot would be tested in ${nearest}, where fapolicyd allows no binaries`,
+                next: `run there: ${create}`,
+            }),
+        ];
+    },
+};
+const NEEDS = [
+    programsCheck,
+    etcdctlCheck,
+    systemdVersionCheck,
+    unsetCheck,
+    arm64Check,
+    closedFoldersCheck,
+    selinuxCheck,
+    fapolicydCheck,
+];
+
+// EXTERNAL MODULE: ./src/plan/checks/space.ts
+var space = __webpack_require__(51075);
+;// CONCATENATED MODULE: ./src/plan/checks/checks.ts
+/*
+ * The checks before a bootstrap and before every change. There is one list, so that `plan` fails whenever
+ * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
+ * again.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Checks that the unit's `User=` and `Group=` exist (systemd.exec(5)), and that no other user has the same
+ * UID. A login shell is not needed.
+ */
+const accountCheck = {
+    name: 'service user and group',
+    stops: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
+    find: ({ desired: { layout }, host, works }) => {
+        const { serviceUser: user, dataDir } = layout;
+        if (user === 'root')
+            return [];
+        // A bootstrap creates the user.
+        if (!host.userExists)
+            return (0,findings/* when */.z)(!works.has('bootstrap'), missingUserFinding(user, dataDir));
+        if (host.account === undefined || layout.adopted)
+            return [];
+        const { uid, nameOfUid, groupExists } = host.account;
+        return [
+            ...(0,findings/* when */.z)(!groupExists, {
+                kind: 'group-missing',
+                problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
+                next: `run groupadd --system ${user} there, or choose another service-user`,
+            }),
+            ...(0,findings/* when */.z)(nameOfUid !== '' && nameOfUid !== user, {
+                kind: 'uid-shared',
+                problem: `the users ${user} and ${nameOfUid} have the same UID (${uid}), so each can read and change the other's files`,
+                next: works.has('bootstrap')
+                    ? 'choose another service-user'
+                    : uid === '0'
+                        ? `during maintenance, one host at a time, give ${user} another UID (usermod --uid) and chown the member's data, log and key to it`
+                        : `give ${nameOfUid} another UID (usermod --uid); do not change the UID of ${user}, which owns the data`,
+            }),
+        ];
+    },
+};
+const missingUserFinding = (user, dataDir) => ({
+    kind: 'user-missing',
+    problem: `there is no user ${user} any more, so its member cannot start`,
+    next: `create it again with the UID that owns ${dataDir} (stat -c %u ${dataDir}): useradd --system --user-group --uid ID ${user}`,
+});
+/** Reports databases near the requested quota, which would fail a rolling restart's health check. */
+const quotaFindings = (desired, cluster) => (cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
+    const quota = (0,flags/* databaseQuota */.Sg)(desired, member);
+    return (0,findings/* when */.z)((0,sizes/* isNearQuota */.Bw)(dbSize, quota), {
+        kind: 'near-quota',
+        about: (0,plan/* aboutMembers */.zp)(member),
+        problem: `its database holds ${(0,sizes/* shortSize */.Q$)(dbSize)}, 80 % or more of the quota of ${(0,sizes/* shortSize */.Q$)(quota)}`,
+        next: sizes/* NEAR_QUOTA_ADVICE */.zx,
+    });
+});
+const CLOCK_ADVICE = 'synchronise both clocks (NTP)';
+/**
+ * Compares the host's clock with the runner's, which dates certificates, and with those of the other hosts,
+ * which verify them. The error of the measurement is allowed for.
+ */
+const clockCheck = {
+    name: 'clock',
+    stops: ['bootstrap', 'restart', 'install', 'renew'],
+    find: ({ host, observed: { hosts } }) => {
+        if (!clockDiffersFromRunner(host))
+            return hostSkewFindings(host, hosts);
+        const all = hosts.length > 1 &&
+            hosts.every(clockDiffersFromRunner) &&
+            hosts.every((other) => (0,clock/* clocksAgree */.G$)(host, other));
+        const problem = `its clock is ${(0,clock/* describeSkew */.mp)(host.clockSkewMs)} this machine's`;
+        return [
+            all
+                ? {
+                    kind: 'runner-clock-skew',
+                    problem: `${problem}, and so are those of all hosts: that of this machine may be wrong`,
+                    next: 'synchronise the clock of this machine (NTP)',
+                }
+                : { kind: 'clock-skew', problem, next: CLOCK_ADVICE },
+        ];
+    },
+};
+const clockDiffersFromRunner = ({ clockSkewMs, clockErrorMs }) => Math.abs(clockSkewMs) - clockErrorMs > clock/* MAX_SKEW_MS */.j7;
+/**
+ * The host is not compared with hosts whose clocks differ from the runner's, because those have their own
+ * finding.
+ */
+const hostSkewFindings = (host, hosts) => {
+    const behind = hosts.find((other) => !clockDiffersFromRunner(other) && !(0,clock/* clocksAgree */.G$)(host, other) && host.clockSkewMs > other.clockSkewMs);
+    if (behind === undefined)
+        return [];
+    return [
+        {
+            kind: 'clock-skew-between-hosts',
+            problem: `its clock is ${(0,clock/* describeSkew */.mp)(host.clockSkewMs - behind.clockSkewMs)} that of ${behind.member}`,
+            next: CLOCK_ADVICE,
+        },
+    ];
+};
+const systemdCheck = {
+    name: 'init',
+    stops: ['bootstrap', 'restart', 'start', 'correct'],
+    find: ({ host }) => (0,findings/* when */.z)(host.init !== 'systemd', {
+        kind: 'no-systemd',
+        problem: `its init is ${host.init || 'unknown'}, not systemd`,
+        next: 'use a host that runs systemd',
+    }),
+};
+const architectureCheck = {
+    name: 'machine',
+    stops: ['bootstrap', 'install'],
+    find: ({ host }) => (0,findings/* when */.z)(!isSupportedArchitecture(host.machine), {
+        kind: 'unsupported-architecture',
+        problem: `its architecture is ${host.machine || 'unknown'}, which etcd has no release for`,
+        next: 'use an amd64, arm64, ppc64le or s390x host',
+    }),
+};
+/** systemd neither starts nor enables a masked unit. */
+const maskedUnitCheck = {
+    name: 'masked unit',
+    stops: ['bootstrap', 'restart', 'start', 'correct'],
+    find: ({ desired: { layout }, host: { service }, works }) => (0,findings/* when */.z)(service.loadState === 'masked', {
+        kind: 'unit-masked',
+        problem: `${layout.serviceName}.service is masked`,
+        next: `run systemctl unmask ${layout.serviceName} there${works.has('bootstrap') ? ', or choose another service-name' : ''}`,
+    }),
+};
+const isSupportedArchitecture = (name) => {
+    try {
+        (0,release/* archOfMachine */.J4)(name);
+        return true;
+    }
+    catch {
+        return false;
+    }
+};
+/**
+ * Checks that only root can write to the directories in which root works, and to their parents. Another user
+ * could redirect root's changes with a symbolic link. etcd owns its data directories, but not their parents.
+ */
+const privatePathsCheck = {
+    name: 'only root can write to parent directories',
+    stops: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
+    find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
+        // Root follows no link in the data directories of an adopted member (sh/lib/pin.sh).
+        const leavesData = (0,places/* hasForeignDirectories */.Kw)(desired.layout);
+        const relevant = exposed
+            .filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
+            .filter(({ of }) => works.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined);
+        // One directory may be a parent of several.
+        return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) => unsafeDirectoryFinding(desired, fact));
+    },
+};
+/** The directories that a backup uses: it runs etcd's tools, and writes below `snapshot-dir`. */
+const BACKUP_DIRECTORIES = new Set(['bin', 'snapshot']);
+const unsafeDirectoryFinding = (desired, fact) => {
+    const { of, path, how } = fact;
+    const [input, asked] = DIRECTORY_NAMES[of](desired);
+    const ours = asked === path ? `${input} ${path}` : `${path}, on the path to ${input}${asked && ` ${asked}`},`;
+    return {
+        kind: 'unsafe-directory',
+        problem: `${ours} is ${how}: users other than root can write there, and could redirect root's changes with a symbolic link`,
+        next: unsafeDirectoryAdvice(fact, input),
+    };
+};
+/** Following this advice never keeps a running member from reading its certificates. */
+const unsafeDirectoryAdvice = ({ path, how, isEtcds }, input) => {
+    if (isEtcds)
+        return `leave that directory to etcd, and put ${input} outside of it`;
+    if (hasStickyBit(how))
+        return `leave that directory as it is, and put ${input} in one that only root can write to`;
+    // chmod comes first, so that the former owner never loses access.
+    return `make it writable only by root: chmod a+x,go-w ${path} && chown root ${path}`;
+};
+/** Checks whether a mode such as `drwxrwxrwt` marks a directory that all users share. */
+const hasStickyBit = (how) => /^d\S{8}[tT]/.test(how);
+/** The name of each directory in messages, and its path if an input sets one. */
+const DIRECTORY_NAMES = {
+    bin: ({ layout }) => ['bin-dir', layout.binDir],
+    ca: ({ layout }) => ['ca-dir', layout.caDir],
+    data: ({ layout }) => ['data-dir', layout.dataDir],
+    wal: ({ layout }) => ['wal-dir', layout.walDir],
+    unit: () => ['the directory of systemd units', ''],
+    state: () => ["the action's state directory", ''],
+    snapshot: ({ snapshot }) => ['snapshot-dir', snapshot.dir],
+};
+/**
+ * Checks that the CA file gets no other CAs if Kubernetes reads it too, as it does with kubeasz in the
+ * default `ca-dir`. A second CA is as bad as another one: its controller manager accepts only one there.
+ */
+const sharedCaFileCheck = {
+    name: 'CA file of Kubernetes',
+    stops: ['bootstrap', 'restart'],
+    find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
+        const theirs = kubernetesCertificates.find((path) => (0,places/* folderOf */.yS)(path) === layout.caDir);
+        if (theirs === undefined || layout.adopted || !files.ca || certificates.caPem === '')
+            return [];
+        const [present, wanted] = [files.ca.text, certificates.caPem];
+        return (0,findings/* when */.z)((0,trust/* casMissingFrom */.A0)(present, wanted).length + (0,trust/* casMissingFrom */.A0)(wanted, present).length > 0, {
+            kind: 'ca-file-shared',
+            problem: `${files.ca.path} would get other CAs from ca-cert, but it is next to ${theirs}: Kubernetes reads it too, and would fail`,
+            next: `set ca-dir to a directory that only etcd uses, such as ${(0,neighbours/* separateCaDir */.P6)(layout.serviceName)}; for a running cluster, deploy that before you change ca-cert`,
+        });
+    },
+};
+/** All checks of a host, for every operation. */
+const CHECKS = [
+    systemdCheck,
+    architectureCheck,
+    ...NEEDS,
+    maskedUnitCheck,
+    clockCheck,
+    space/* noexecCheck */.No,
+    space/* mountCheck */.yX,
+    space/* snapshotMountCheck */.U8,
+    accountCheck,
+    privatePathsCheck,
+    sharedCaFileCheck,
+    checks_database/* deletedDataCheck */.WT,
+    space/* spaceCheck */.zk,
+    environment/* settingsCheck */.O0,
+];
+const checkHost = (planned) => CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) => find(planned));
+/** Reports what keeps a member's host from moving or rewriting its data. */
+const reworkFindings = (desired, observed, member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
+    desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
+    observed,
+    host: (0,hosts/* hostOf */.w)(observed, member),
+    works: new Set(['rework']),
+}));
+const restartFindings = (desired, observed) => [
+    ...(0,authentication/* authenticationFindings */.NJ)(observed),
+    ...(0,alarms/* alarmFindings */.u)(observed.cluster),
+    // Under the alarm, only its own advice can be followed.
+    ...((0,database/* isFull */.uq)(observed) ? [] : quotaFindings(desired, observed.cluster)),
+];
+/** Returns the problems that do not block the planned work, but would block a later restart of the member. */
+const restartNotes = (planned) => {
+    const stopping = checkHost(planned).map(({ problem }) => problem);
+    return checkHost({ ...planned, works: new Set(['restart']) })
+        .map(({ problem }) => problem)
+        .filter((problem) => !stopping.includes(problem));
+};
+
+
+/***/ }),
+
+/***/ 61591:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Bp: function() { return /* binding */ memberIdentityFindings; },
+/* harmony export */   j2: function() { return /* binding */ isAheadOfCluster; },
+/* harmony export */   jJ: function() { return /* binding */ foreignDataFindings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87380);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
+
+
+
+
+
+
+
+
+
+/**
+ * Reports what a restart cannot fix: missing data, another name, directory, peer URL or user than requested,
+ * or a conflicting etcd on the host. If the member list is known (`listed`), the flag for the peer URL is not
+ * checked, because the list decides.
+ */
+const memberIdentityFindings = (desired, member, host, listed) => [
+    ...lostDataFindings(desired, member, host),
+    ...identityFlagFindings(desired, member, host, listed),
+    ...serviceUserFindings(desired, host),
+    ...conflictingEtcds(desired, member, host).map(({ clause, next, advice }) => ({
+        kind: 'other-etcd',
+        problem: clause,
+        next,
+        ...(advice && { advice }),
+    })),
+];
+const conflictingEtcds = (desired, member, host) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+const lostDataFindings = (desired, member, host) => {
+    const { layout } = desired;
+    // Data in another directory is not lost, and has its own finding.
+    if (changedIdentityFlags(desired, member, host).some(({ flag }) => flag === 'data-dir' || flag === 'wal-dir'))
+        return [];
+    // The same goes for a member that runs in another unit.
+    if (conflictingEtcds(desired, member, host).some(({ relation }) => relation === 'member'))
+        return [];
+    const lost = 'bring its disk back (is it mounted?): a member that has lost its data must not start with its old ID';
+    if (!host.hasMemberData || !host.dataDir.exists) {
+        return [{ kind: 'data-missing', problem: `holds no member data in ${layout.dataDir}`, next: lost }];
+    }
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(layout.walDir !== '' && (host.walDir === undefined || !host.walDir.exists || host.walDir.empty), {
+        kind: 'log-missing',
+        problem: `holds data in ${layout.dataDir}, but no log in ${layout.walDir}`,
+        next: lost,
+    });
+};
+/** The peer URL is not checked if the member list is known (`listed`) or the member listens at that URL. */
+const identityFlagFindings = (desired, member, host, listed) => {
+    const file = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host)?.configFile;
+    // The name and directories are unknown then, so any advice on them could be wrong.
+    if (file !== undefined) {
+        return [
+            {
+                kind: 'config-file',
+                problem: `reads its settings from a config file, ${file.source}`,
+                next: 'keep managing it with the tool that set it up: this action cannot manage an etcd that uses a config file',
+            },
+        ];
+    }
+    return changedIdentityFlags(desired, member, host)
+        .filter(({ flag }) => flag !== PEER_URL || !(listed || listensAtPeerUrl(member, host)))
+        .map(({ flag, from, to }) => ({
+        kind: 'identity-flag-differs',
+        problem: `runs with --${flag}=${from}, expected ${to || 'none'} (${IDENTITY_FLAGS[flag].input})`,
+        next: IDENTITY_FLAGS[flag].next(desired, host),
+        ...(IDENTITY_FLAGS[flag].next === adviceToMoveOrKeep && { advice: { set: { 'move-data': 'true' } } }),
+    }));
+};
+/**
+ * The advertised URL is not reliable: etcd ignores that flag once it has data, and a member that moved keeps
+ * the old value.
+ */
+const listensAtPeerUrl = (member, host) => {
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host);
+    return settings !== undefined && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .listensForPeersOf */ .OJ)(settings, member);
+};
+const changedIdentityFlags = (desired, member, host) => {
+    // Without a process or a unit there is nothing to compare.
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host);
+    if (settings === undefined)
+        return [];
+    const wanted = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, member);
+    return Object.keys(IDENTITY_FLAGS)
+        .map((flag) => ({
+        flag,
+        from: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutEndingSlashes */ .Hj)(settings.value(flag)),
+        to: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutEndingSlashes */ .Hj)(wanted.find(({ name }) => name === flag)?.value ?? ''),
+    }))
+        .filter(({ from, to }) => from !== to);
+};
+const PEER_URL = 'initial-advertise-peer-urls';
+const adviceToMoveOrKeep = (desired, host) => `${(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .adviceOnMoved */ .Vb)(desired, host)}; or set move-data to true to have it moved`;
+/** The flags that a restart cannot simply change, each with its input and the advice to give. */
+const IDENTITY_FLAGS = {
+    name: {
+        input: 'name= in hosts',
+        next: () => 'write name=NAME after its address in hosts, with the name that it has now',
+    },
+    // With an empty log an old member takes itself for a new one (etcd server/embed/etcd.go, wal.Exist).
+    'data-dir': { input: 'data-dir', next: adviceToMoveOrKeep },
+    'wal-dir': { input: 'wal-dir', next: adviceToMoveOrKeep },
+    [PEER_URL]: {
+        input: 'hosts and peer-port',
+        next: () => 'an address can only be changed while there is a quorum: get the cluster running with the previous hosts and peer-port, then change them',
+    },
+};
+const serviceUserFindings = ({ layout }, { service, dataDir }) => {
+    // A masked unit names no user, and has its own finding.
+    const unit = service.loadState === 'masked' ? undefined : service.unit;
+    const users = unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unit.text).filter(({ key }) => key === 'User');
+    const user = users === undefined ? dataDir.owner : (users.at(-1)?.value ?? 'root');
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(user !== layout.serviceUser, {
+        kind: 'service-user-differs',
+        problem: `runs as ${user}, expected ${layout.serviceUser}, who could not read its data`,
+        next: `set service-user to ${user}, as it runs now`,
+        advice: { set: { 'service-user': user } },
+    });
+};
+/**
+ * Reports a host's data that is not from the running cluster, and so must not be started. Members that lost
+ * their disks may have bootstrapped a new cluster with the old IDs, which depend only on URLs and the token.
+ * Raft would not notice that an old member's entries differ. Such data is recognized by a member list entry
+ * without a client URL or, for a stopped member, by a missing entry, another cluster ID, or a raft snapshot
+ * ahead of the cluster. File times are not reliable, because disks are copied and restored.
+ */
+const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
+    if (cluster === undefined || !host.hasMemberData)
+        return [];
+    const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    const stopped = host.service.activeState !== 'active';
+    const report = (kind, why, next) => [
+        {
+            kind,
+            problem: `holds data in ${layout.dataDir}, but ${why}`,
+            next: `${keepDataAdvice(layout.dataDir)}; ${next}`,
+        },
+    ];
+    if (listed === undefined) {
+        if (!stopped)
+            return [];
+        return report('data-of-unlisted-member', `no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(cluster.clusterId)} is at ${member.peerUrl}: it is the data of another cluster, or of a member that was removed`, 'leave the host out of hosts until it is clear whose data that is');
+    }
+    const { id, clientUrls } = listed;
+    const entry = `its entry in the member list, member ${id} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(cluster.clusterId)},`;
+    const directories = layout.walDir === '' ? layout.dataDir : `${layout.dataDir} and ${layout.walDir}`;
+    const replaceAdvice = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, move the contents of ${directories} elsewhere, and run again`;
+    // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
+    if (clientUrls.length === 0) {
+        if (isServingAs(host, cluster, id))
+            return [];
+        const [newer] = newerMinorVersions(host, cluster);
+        if (newer !== undefined) {
+            return report('data-of-incompletely-listed-member', `${entry} has no client URL: etcd ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`, `if the cluster was only being upgraded, start the member on the release that it has (systemctl start ${layout.serviceName}) and run again; otherwise ${replaceAdvice}`);
+        }
+        return report('data-of-unstarted-member', `${entry} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`, replaceAdvice);
+    }
+    if (!stopped)
+        return [];
+    const { dataOf } = host;
+    if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
+        return report('data-of-other-cluster', `it is the data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(dataOf.clusterId)}, not of the one that answers`, replaceAdvice);
+    }
+    if (!isAheadOfCluster(host, cluster))
+        return [];
+    const { term, index } = host.raftSnapshot;
+    return report('data-ahead-of-cluster', `it is ahead of the running cluster: its newest raft snapshot is at term ${term}, index ${index}, ${describeRaftPosition(cluster)}, so it is from a cluster that was bootstrapped separately with the same IDs`, replaceAdvice);
+};
+const isServingAs = ({ member, dataOf }, { statuses = [] }, id) => (dataOf === undefined || dataOf.memberId === id) &&
+    statuses.some((status) => status.member === member && status.raft !== undefined);
+const newerMinorVersions = ({ binaries }, { statuses = [] }) => {
+    const own = binaries.etcd?.version ?? '';
+    return own === ''
+        ? []
+        : statuses.flatMap(({ version }) => (version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareMinors */ .I2)(version, own) > 0 ? [version] : []));
+};
+const keepDataAdvice = (dataDir) => `keep ${dataDir} as it is: it may be the only copy of what was written, and this action will not start etcd on it`;
+/**
+ * Checks whether the host's raft snapshot is ahead of the cluster. It is then from another cluster, because a
+ * cluster never loses committed entries.
+ */
+const isAheadOfCluster = ({ raftSnapshot }, cluster) => {
+    const raft = highestRaftPosition(cluster);
+    return (raft !== undefined &&
+        raftSnapshot !== undefined &&
+        (BigInt(raftSnapshot.term) > raft.term || BigInt(raftSnapshot.index) > raft.index));
+};
+/** Returns the highest term and index that any member reports; undefined if none does. */
+const highestRaftPosition = ({ statuses = [] }) => {
+    const seen = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]));
+    const most = (values) => values.reduce((most, value) => (value > most ? value : most));
+    return seen.length === 0
+        ? undefined
+        : {
+            term: most(seen.map(({ term }) => BigInt(term))),
+            index: most(seen.map(({ index }) => BigInt(index))),
+        };
+};
+const describeRaftPosition = (cluster) => {
+    const raft = highestRaftPosition(cluster);
+    return `and the cluster is at term ${raft?.term}, index ${raft?.index}`;
+};
+
+
+/***/ }),
+
+/***/ 19180:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $_: function() { return /* binding */ uncoveredSourceAddresses; },
+/* harmony export */   To: function() { return /* binding */ linkFindings; },
+/* harmony export */   cQ: function() { return /* binding */ linksMendedBy; },
+/* harmony export */   cc: function() { return /* binding */ proxyWarnings; },
+/* harmony export */   di: function() { return /* binding */ rejectedSourceCause; },
+/* harmony export */   o7: function() { return /* binding */ isCutOff; },
+/* harmony export */   qs: function() { return /* binding */ proxyReasons; }
+/* harmony export */ });
+/* unused harmony export unreachedPeers */
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(52718);
+/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(53903);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14839);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52787);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+/* harmony import */ var _certificates_common_name_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77251);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Checks whether the member's peer key or certificate is missing, broken, out of date on all clocks, or
+ * trusted or admitted by no member, or its server certificate has expired. etcd reads the files at each
+ * handshake (client/pkg/transport/listener.go), so replacing them then does no harm. False in doubt.
+ */
+const isCutOff = (host, hosts, now) => {
+    const { handshake, pairRefused } = host;
+    const { peerCertificate: certificate, peerKey: key } = host.files;
+    if (handshake?.kind === 'broken' || pairRefused !== undefined)
+        return true;
+    const clocks = [now, ...hosts.map((other) => hostTime(other, now))];
+    const [leaf, served] = [certificate, host.files.serverCertificate].map((file) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(file?.text ?? ''));
+    const isUnused = (port) => (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .listensOnlyPlain */ .tD)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), port);
+    // A separate certificate for clients takes the member out of service too.
+    const shown = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('peer'), leaf), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!isUnused('client'), served)];
+    if (shown.some((one) => one && clocks.every((clock) => one.notAfter <= clock)))
+        return true;
+    // Another tool's peers with plain HTTP, or with certificates of their own making, need no pair.
+    if (host.adopted?.layout.adopted?.files.peerCertificate.path === '')
+        return false;
+    // etcd does not start without a pair that its settings name, even if no port uses it.
+    if (leaf === undefined || key === undefined)
+        return true;
+    if (isUnused('peer'))
+        return false;
+    if ((0,_certificates_common_name_js__WEBPACK_IMPORTED_MODULE_6__/* .isNameTurnedAway */ .mH)(host, hosts) || clocks.every((clock) => leaf.notBefore > clock))
+        return true;
+    // The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
+    const known = hosts.every(({ files, process, adopted }) => files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true);
+    return known && !hosts.some((other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U)(other)));
+};
+/** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
+const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
+    const { ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(files.peerCertificate?.text ?? '')?.sans ?? {};
+    return (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_4__/* .splitSansByKind */ .DS)(rejectedFrom).ips.filter((address) => !ips.includes(address));
+};
+/** Returns the time that the host's clock shows when the runner's shows `now`. */
+const hostTime = ({ clockSkewMs }, now) => new Date(now.getTime() + clockSkewMs);
+/**
+ * Returns the running peers to which this member has no outgoing connection; none if it does not report its
+ * connections.
+ */
+const unreachedPeers = (desired, observed, member) => {
+    const { peers } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
+    if (peers === undefined || observed.cluster === undefined)
+        return [];
+    const { members: listed, statuses } = observed.cluster;
+    const isUp = ({ name }) => statuses?.some((status) => status.member === name) ??
+        (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { ...member, name }).service.activeState === 'active';
+    return desired.members.filter((other) => {
+        const id = listed.find(({ name }) => name === other.name)?.id;
+        return other.name !== member.name && id !== undefined && isUp(other) && !peers.includes(id);
+    });
+};
+/** Returns the variable, if any, that sends the member's connections to one of `others` through a proxy. */
+const peerProxyVariable = (observed, member, others) => {
+    const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
+    const variables = (environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment)) ?? [];
+    return others.flatMap(({ peerUrl }) => {
+        const port = Number(/:(\d+)$/.exec(peerUrl)?.[1]);
+        return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .proxyFor */ .iJ)(variables, { address: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__/* .peerAddressOf */ .uN)({ peerUrl }), port }) ?? [];
+    })[0];
+};
+/**
+ * Returns a reason to restart a member that has a proxy variable for peers that it does not reach. The
+ * restart unsets the variable, so there is no reason with `keep-proxy`.
+ */
+const proxyReasons = (desired, observed, member) => {
+    if (desired.etcd.keepProxy)
+        return [];
+    const cut = unreachedPeers(desired, observed, member);
+    const proxy = peerProxyVariable(observed, member, cut);
+    return proxy === undefined
+        ? []
+        : [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(cut)}`];
+};
+/**
+ * Returns which connections a restart of the member repairs: `all` if it still listens at an old address, its
+ * `own` outgoing ones if a proxy blocks them, otherwise undefined.
+ */
+const linksMendedBy = (desired, observed, member) => {
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member));
+    if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
+        return 'all';
+    return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined;
+};
+/** Returns no warning if the member is restarted because of the proxy (see `proxyReasons`). */
+const proxyWarnings = (desired, observed, member) => {
+    if (proxyReasons(desired, observed, member).length > 0)
+        return [];
+    const proxy = peerProxyVariable(observed, member, desired.members.filter(({ name }) => name !== member.name));
+    if (proxy === undefined)
+        return [];
+    const then = desired.etcd.keepProxy
+        ? 'it stays because keep-proxy is set'
+        : 'its next restart removes the variable';
+    return [
+        `${member.name} runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}: connections to its peers are made through that proxy; ${then}`,
+    ];
+};
+/**
+ * Reports members without a connection to a running peer: they could lose the leader during a restart.
+ * `mended` are members whose restart repairs their connections: one direction is enough for them, and two of
+ * them need none. `refused` are members whose rejected certificate is replaced first: they are not checked.
+ */
+const linkFindings = (desired, observed, mended, refused = []) => {
+    const uncovered = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { name })).length > 0, name));
+    const cut = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
+    const isCut = (from, to) => cut.get(from)?.some(({ name }) => name === to) ?? false;
+    return desired.members.flatMap(({ name }) => {
+        const others = (cut.get(name) ?? []).filter((other) => {
+            if (refused.includes(name) || refused.includes(other.name))
+                return false;
+            // The peer whose address is rejected gets the finding.
+            if (uncovered.includes(other.name) && !uncovered.includes(name) && cut.get(other.name)?.length)
+                return false;
+            const [isMended, isOtherMended] = [mended.has(name), mended.has(other.name)];
+            if (isMended && isOtherMended)
+                return false;
+            return isCut(other.name, name) || !(isMended || mended.get(other.name) === 'all');
+        });
+        if (others.length === 0)
+            return [];
+        return {
+            kind: 'peer-link-missing',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name),
+            problem: `has no outgoing connection to ${namesWithCommas(others)}`,
+            next: LINK_ADVICE,
+            ...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { name })),
+        };
+    });
+};
+/**
+ * If peers reject the member's source address, returns the kind, problem and advice that say so, to replace
+ * those of a more general finding. Otherwise returns an empty object.
+ */
+const rejectedSourceCause = (host) => {
+    const from = uncoveredSourceAddresses(host).join(', ');
+    return from === ''
+        ? {}
+        : {
+            kind: 'source-address-rejected',
+            problem: `connects to the other members from ${from}, and they reject it because its certificate does not cover that address`,
+            next: `add ${from} to certificate-sans, or have its host use the address in hosts as its source`,
+        };
+};
+const LINK_ADVICE = 'search its journal for "dial"; check firewalls and routes to their peer port, and whether its environment sets a proxy';
+const namesWithCommas = (members) => members.map(({ name }) => name).join(', ');
+
+
+/***/ }),
+
+/***/ 14790:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   s: function() { return /* binding */ oldDataAdvice; }
+/* harmony export */ });
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+
+/**
+ * Returns a clause to append to the advice on a full disk, if data that was set aside is on the same disk as
+ * the directory `full`; otherwise an empty string.
+ */
+const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
+    const directoryOf = (path) => (path.startsWith(`${layout.dataDir}/`) ? dataDir : walDir);
+    const paths = oldData.filter((path) => directoryOf(path)?.mount?.device === full?.mount?.device);
+    return paths.length === 0
+        ? ''
+        : `; that disk has old data directories (${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .visibleLine */ .P8)(paths.join(', '), 600)}): backup with remove-old-data deletes them, or remove them manually if no backup can run`;
+};
+
+
+/***/ }),
+
+/***/ 51075:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   No: function() { return /* binding */ noexecCheck; },
+/* harmony export */   TA: function() { return /* binding */ storageNotes; },
+/* harmony export */   U8: function() { return /* binding */ snapshotMountCheck; },
+/* harmony export */   yX: function() { return /* binding */ mountCheck; },
+/* harmony export */   zk: function() { return /* binding */ spaceCheck; }
+/* harmony export */ });
+/* unused harmony export spaceNeeds */
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14790);
+
+
+
+const MIB = 1024 * 1024;
+/** Three binaries of up to 80 MiB, and their archive of up to 30 MiB. An upgrade keeps the old ones too. */
+const RELEASE_BYTES = 200 * MIB;
+/** An upgrade over several releases keeps only the last two (the stage `prune`). */
+const MAX_RELEASES = 2;
+/** The minimum for a small cluster: two preallocated log segments of 64 MB, the database, and snapshots. */
+const NEW_DATA_BYTES = 512 * MIB;
+/** The log keeps five segments of 64 MB by default. */
+const NEW_LOG_BYTES = 320 * MIB;
+/**
+ * etcd extends the last log segment to 64 MB at each start, and preallocates the next. It exits if either
+ * fails (server/storage/wal/wal.go SegmentSizeBytes, ReadAll with fileutil.ZeroToEnd, file_pipeline.go).
+ */
+const LOG_AT_START = 128 * MIB;
+/**
+ * The database grows by 16 MiB at a time (bbolt db.go AllocSize). A snapshot of the store is written every
+ * `snapshot-count` entries.
+ */
+const DATA_AT_START = 64 * MIB;
+/** Certificates, units and small scratch files. */
+const SMALL_FILES_BYTES = MIB;
+/** A key and a certificate, each written beside the one that it replaces. */
+const PAIR_BYTES = 64 * 1024;
+const FEW_FILES = 16;
+const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves';
+/** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
+const spaceNeeds = (planned) => {
+    const { desired, host, works, snapshotOf, rolls = 1 } = planned;
+    const { layout, snapshot } = desired;
+    const does = (...any) => any.some((work) => works.has(work));
+    const small = does('bootstrap', 'restart') ? SMALL_FILES_BYTES : does('renew', 'install') ? PAIR_BYTES : 0;
+    const files = does('bootstrap', 'restart', 'renew', 'install') ? FEW_FILES : 0;
+    // Every start creates a WAL segment.
+    const dataFiles = does('start', 'rework') ? FEW_FILES : files;
+    const usesData = does('bootstrap', 'restart', 'start', 'correct', 'rework');
+    const place = (path, fact, isUsed, bytes, inodes = files, why = '') => (fact === undefined || !isUsed ? [] : [{ path, fact, bytes, inodes, why }]);
+    const { data, log } = dataAndLogBytes(planned);
+    const why = does('restart', 'start') ? START_REASON : '';
+    const logIsInDataDir = host.walDir === undefined;
+    return [
+        ...place(layout.binDir, host.binDir, does('bootstrap', 'install'), does('install') ? RELEASE_BYTES * Math.min(rolls, MAX_RELEASES) : 0),
+        ...place(layout.caDir, host.caDir, does('bootstrap', 'restart', 'renew', 'correct'), small),
+        ...place('the directory of systemd units', host.unitDir, does('bootstrap', 'restart', 'start', 'correct'), small),
+        ...place('the directory for temporary files', host.tempDir, does('bootstrap', 'restart', 'renew', 'install'), small),
+        ...place("the action's state directory", host.stateDir, does('bootstrap', 'restart'), small),
+        ...place(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataFiles, logIsInDataDir ? why : ''),
+        ...place(layout.walDir, host.walDir, usesData, log, dataFiles, why),
+        ...place(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
+    ];
+};
+const whySnapshotNeedsSpace = ({ works, desired: { snapshot }, rolls = 1 }) => {
+    const taken = rolls > 1 ? 'before each minor' : 'before the first restart';
+    const reason = works.has('backup') ? 'it holds the snapshot' : `a snapshot is taken ${taken}`;
+    return snapshot.verify === 'restore' ? `${reason}, and a test restore of it` : reason;
+};
+const dataAndLogBytes = ({ host, works }) => {
+    if (works.has('restart') || works.has('start'))
+        return { data: DATA_AT_START, log: LOG_AT_START };
+    if (!works.has('bootstrap') || (host.hasMemberData && host.process !== undefined))
+        return { data: 0, log: 0 };
+    if (host.hasMemberData)
+        return { data: DATA_AT_START, log: LOG_AT_START };
+    // NEW_DATA_BYTES includes the log, unless that has its own directory.
+    return { data: NEW_DATA_BYTES, log: host.walDir === undefined ? 0 : NEW_LOG_BYTES };
+};
+/** Checks that directories are writable, and that each file system has enough bytes and inodes. */
+const spaceCheck = {
+    name: 'space',
+    stops: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
+    find: (planned) => {
+        const places = spaceNeeds(planned);
+        const down = planned.host.service.activeState !== 'active' && planned.works.has('restart') ? { down: true } : {};
+        return [
+            ...places.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
+            ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap((needs) => {
+                const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, needs[0].fact);
+                return shortageFindings(needs).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
+            }),
+        ].map((finding) => ({ ...finding, ...down }));
+    },
+};
+const unwritableFinding = ({ layout, snapshot }, { path }) => {
+    const inputs = new Map([
+        [layout.caDir, 'ca-dir'],
+        [layout.dataDir, 'data-dir'],
+        [layout.walDir, 'wal-dir'],
+        [snapshot.dir, 'snapshot-dir'],
+        // Flatcar's /usr is always read-only.
+        [layout.binDir, path.startsWith('/usr/') ? 'bin-dir, such as /opt/bin' : 'bin-dir'],
+    ]);
+    const input = inputs.get(path);
+    return {
+        kind: 'not-writable',
+        problem: `${path} cannot be written to`,
+        next: `mount its file system read-write${input ? `, or choose another ${input}` : ''}`,
+    };
+};
+/** Groups needs by file system, and drops empty ones. An unknown file system counts as a separate one. */
+const byFileSystem = (places) => {
+    const groups = new Map();
+    for (const place of places) {
+        if (place.bytes === 0 && place.inodes === 0)
+            continue;
+        const id = place.fact.mount?.device ?? place.path;
+        groups.set(id, [...(groups.get(id) ?? []), place]);
+    }
+    return [...groups.values()];
+};
+const shortageFindings = (places) => {
+    const all = totalNeed(places);
+    // Directories are reported together only if each would fit by itself.
+    const alone = places.filter((place) => isShort(totalNeed([place])));
+    return alone.length > 0
+        ? alone.flatMap((place) => bytesOrInodesFindings(totalNeed([place])))
+        : isShort(all)
+            ? bytesOrInodesFindings(all)
+            : [];
+};
+const totalNeed = (places) => {
+    const bytes = places.reduce((sum, place) => sum + place.bytes, 0);
+    const inodes = places.reduce((sum, place) => sum + place.inodes, 0);
+    const why = [...new Set(places.map((place) => place.why).filter((reason) => reason !== ''))].join('; ');
+    const free = places.reduce((least, { fact }) => (fact.availableBytes < least.availableBytes ? fact : least), places[0].fact);
+    return { paths: places.map(({ path }) => path), bytes, inodes, why, free };
+};
+const isShort = ({ bytes, inodes, free }) => free.availableBytes < bytes || (free.availableInodes ?? Infinity) < inodes;
+const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }) => {
+    const has = paths.length > 1 ? `${joinWithAnd(paths)} share a file system that has` : `${paths[0]} has`;
+    const because = why === '' ? '' : `: ${why}`;
+    if (free.availableBytes < bytes) {
+        const [left, needed] = formatAmounts(free.availableBytes, bytes);
+        return [
+            {
+                kind: 'no-space',
+                problem: `${has} ${left} free, and ${needed} are needed${because}`,
+                next: 'free up space there, or choose another directory',
+            },
+        ];
+    }
+    return [
+        {
+            kind: 'no-inodes',
+            problem: `${has} ${free.availableInodes} inodes free, and ${inodes} are needed${because}`,
+            next: 'delete files there that nobody needs (df -i), or choose another directory',
+        },
+    ];
+};
+const formatAmounts = (left, needed) => needed < MIB
+    ? [`${left} bytes`, `${needed} bytes`]
+    : [`${Math.floor(left / MIB)} MiB`, `${Math.ceil(needed / MIB)} MiB`];
+/** Joins two or more paths: "a, b and c". */
+const joinWithAnd = (paths) => `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`;
+/** Checks that `bin-dir` is not mounted noexec. Our scripts come over SSH, and need no such directory. */
+const noexecCheck = {
+    name: 'bin-dir can be executed from',
+    stops: ['bootstrap', 'restart', 'start', 'install'],
+    find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(binDir.mount?.noexec, {
+        kind: 'noexec',
+        problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
+        next: `mount it without noexec (mount -o remount,exec ${binDir.mount?.point}, and in /etc/fstab), or choose another bin-dir`,
+    }),
+};
+/**
+ * Checks that the data disks in /etc/fstab are mounted. A later mount would hide the new data, and bring back
+ * the old.
+ */
+const mountCheck = {
+    name: 'disks are mounted',
+    stops: ['bootstrap', 'start'],
+    find: ({ host: { unmounted = [] } }) => unmounted.map((point) => ({
+        kind: 'disk-not-mounted',
+        problem: `${point} is listed in /etc/fstab, but is not mounted`,
+        next: `mount it (mount ${point}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
+    })),
+};
+/** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
+const snapshotMountCheck = {
+    name: 'the disk for snapshots is mounted',
+    stops: spaceCheck.stops,
+    find: ({ host: { snapshotDir: { unmounted: point } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(point !== undefined && snapshotOf !== undefined, {
+        kind: 'disk-not-mounted',
+        problem: `${point} is listed in /etc/fstab, but is not mounted`,
+        next: `mount it (mount ${point}) and run again, or choose another snapshot-dir`,
+    }),
+};
+const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
+const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
+/** Returns notes on data that is kept in memory or on a network file system. Neither blocks a plan. */
+const storageNotes = (host, { dataDir, walDir }) => [
+    { path: dataDir, mount: host.dataDir.mount },
+    { path: walDir, mount: host.walDir?.mount },
+].flatMap(({ path, mount }) => {
+    if (mount === undefined)
+        return [];
+    if (IN_MEMORY.test(mount.type))
+        return [
+            `${host.member}: ${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`,
+        ];
+    return OVER_NETWORK.test(mount.type)
+        ? [
+            `${host.member}: ${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`,
+        ]
+        : [];
+});
+
+
+/***/ }),
+
+/***/ 76481:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   LE: function() { return /* binding */ remedyWithoutData; },
+/* harmony export */   ie: function() { return /* binding */ isUp; },
+/* harmony export */   mP: function() { return /* binding */ surplusFinding; }
+/* harmony export */ });
+/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(68763);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98872);
+
+
+const surplusFinding = (desired, observed, row) => ({
+    kind: 'not-in-hosts',
+    about: { kind: 'listed', row },
+    problem: 'is in the member list but not in hosts',
+    next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
+    ...((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyAtOldPort */ .Wd)(desired, row) ?? remedyWithoutData(observed, row)),
+});
+/**
+ * Advises `prune` for a listed member that has never started, or is down and has no data on the host with its
+ * name. Returns undefined for any other, whose line in `hosts` may be missing by mistake.
+ */
+const remedyWithoutData = (observed, row) => {
+    const advice = { set: { prune: 'true' } };
+    if (row.name === '') {
+        return {
+            next: 'set prune to true to remove it from the member list; to keep it, add its host to hosts, with the address that is listed',
+            advice,
+        };
+    }
+    const host = observed.hosts.find(({ member }) => member === row.name);
+    if (!host || host.hasMemberData || (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_0__/* .holdsDataOfUnit */ .g8)(host) || isUp(observed, row))
+        return undefined;
+    return {
+        next: 'it is down, and its name is in hosts with another address and no data: set prune to true to remove it, or write the listed address',
+        advice,
+    };
+};
+const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ member }) => member === name) === true ||
+    cluster?.answering?.includes(id) === true ||
+    hosts.some(({ peers }) => peers?.includes(id) === true);
+
+
+/***/ }),
+
+/***/ 87924:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   ED: function() { return /* binding */ refusalWithoutSource; },
+/* harmony export */   I: function() { return /* binding */ divergenceWarnings; },
+/* harmony export */   I_: function() { return /* binding */ agreeingMajority; },
+/* harmony export */   Tu: function() { return /* binding */ countVoters; },
+/* harmony export */   V6: function() { return /* binding */ snapshotSources; },
+/* harmony export */   W6: function() { return /* binding */ planBackup; },
+/* harmony export */   Z$: function() { return /* binding */ snapshotClusterFindings; },
+/* harmony export */   pb: function() { return /* binding */ restoreReleaseWarnings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
+/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
+/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94772);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74593);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
+/* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(86439);
+/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16905);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80575);
+/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(5792);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
+/* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(45612);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
+/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77449);
+/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(58699);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(31317);
+/* harmony import */ var _stages_retention_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51789);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(98872);
+/* harmony import */ var _old_data_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7886);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const REFUSED = 'no snapshot can be taken';
+const PURPOSE = 'take a snapshot';
+/**
+ * Plans a snapshot on a healthy follower, else on the leader, and the deletions of `remove-old-data`. Neither
+ * a member that is down nor NOSPACE blocks it. If the members' data differs, it uses the majority's, and is
+ * blocked without one.
+ */
+const planBackup = (desired, observed) => {
+    const { cluster } = observed;
+    const agreeing = cluster && agreeingMajority(cluster);
+    const refusal = agreeing ? undefined : (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .refusalOfDivergence */ .SM)(observed);
+    if (refusal !== undefined)
+        return refusal;
+    const old = (0,_members_outdated_list_js__WEBPACK_IMPORTED_MODULE_9__/* .membersWithOutdatedList */ .Y)(observed);
+    const healthy = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(({ member }) => agreeing?.includes(member.name) ?? true);
+    const sources = (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_8__/* .preferringIntactData */ .EM)(healthy);
+    // A member whose raft works with old members may have missed writes.
+    const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name));
+    const source = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_12__/* .followerFirst */ .dj)(upToDate) ?? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_12__/* .followerFirst */ .dj)(sources);
+    if (cluster === undefined || source === undefined) {
+        const ifDown = 'there is no healthy member to take a snapshot from';
+        return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown });
+    }
+    const findings = [
+        ...snapshotClusterFindings(observed, cluster),
+        ...snapshotHostFindings(desired, observed, source),
+    ];
+    if (findings.length > 0)
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(REFUSED, { findings });
+    const { name } = source.member;
+    const snapshotOn = {
+        member: name,
+        reason: !source.leads
+            ? 'it is a follower'
+            : sources.length > 1
+                ? 'all others use an outdated member list'
+                : 'no other member is healthy',
+    };
+    const { removals, ...kept } = (0,_old_data_js__WEBPACK_IMPORTED_MODULE_15__/* .planOldDataRemoval */ .P)(desired, observed);
+    const warnings = [
+        ...kept.warnings,
+        ...backupWarnings(observed, cluster),
+        ...divergenceWarnings(cluster, agreeing ?? []),
+        ...restoreReleaseWarnings(source.status.version),
+        ...old.map(({ member, says }) => `${member} ${says}; ${_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_2__/* .OLD_MEMBERS_ADVICE */ .Hw}`),
+    ];
+    const compared = observed.source;
+    const notes = [
+        ...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
+        ...(compared?.kind === 'unknown' ? [`the data of ${name} cannot be compared: ${compared.reason}`] : []),
+        ...(0,_stages_retention_js__WEBPACK_IMPORTED_MODULE_16__/* .otherClustersNotes */ .x)(observed),
+    ];
+    return {
+        kind: 'ready',
+        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_14__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerdict: false }),
+        summary: `take a snapshot of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterNamed */ .Q)(cluster.clusterId)} on ${name}, without a restart`,
+        units: [],
+        clusterId: cluster.clusterId,
+        ...(notes.length > 0 && { notes }),
+        ...(warnings.length > 0 && { warnings }),
+    };
+};
+const countVoters = ({ members }) => members.filter(({ isLearner }) => !isLearner).length;
+/**
+ * Returns the members that agree with each other in a diverged cluster, if they are more than half of its
+ * voters. Returns undefined if another member may have writes that they lack, as when most members have lost
+ * their disks and started anew.
+ */
+const agreeingMajority = (cluster) => {
+    const { divergence, statuses = [] } = cluster;
+    const majority = divergence?.sides.find(({ members }) => 2 * members.length > countVoters(cluster))?.members;
+    if (majority === undefined || divergence?.shownBy === 'log')
+        return undefined;
+    if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer)
+        return majority;
+    const newest = (isInside) => {
+        const side = statuses.filter(({ member }) => majority.includes(member) === isInside);
+        return BigInt((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .highestRevision */ .se)(side.map(({ revision = '0' }) => revision)));
+    };
+    return newest(true) > newest(false) ? majority : undefined;
+};
+const divergenceWarnings = ({ divergence }, agreeing) => {
+    if (divergence === undefined)
+        return [];
+    const outvoted = divergence.sides
+        .flatMap(({ members }) => members)
+        .filter((name) => !agreeing.includes(name));
+    return [
+        `${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .DIVERGED */ .TL}: ${(0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .describeDivergence */ .SB)(divergence)}; the backup skips ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
+    ];
+};
+/** Warns if a restore will need another release than the one that the cluster runs. */
+const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .canBumpRevision */ .qK)(version), `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .BUMPS_SINCE */ .pL[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(version)]} or later`);
+/**
+ * Returns the voters that see a leader. A learner serves no snapshot
+ * (server/etcdserver/api/v3rpc/interceptor.go).
+ */
+const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((member) => {
+    const host = hosts.find((one) => one.member === member.name);
+    const status = cluster.statuses?.find((one) => one.member === member.name);
+    const isElsewhere = cluster.elsewhere?.some((one) => one.member === member.name) === true;
+    const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_20__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === true;
+    return host === undefined || status?.raft === undefined || isElsewhere || isLearner
+        ? []
+        : [{ member, host, status, leads: status.isLeader }];
+});
+/**
+ * Returns the refusal of an operation that no member can serve, with findings on who rejects our certificate
+ * and who is down. Its summary is `ifDenied` if any member rejects it, else `ifDown`.
+ */
+const refusalWithoutSource = ({ members }, observed, { purpose, ifDenied, ifDown }) => {
+    const denied = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .authenticationFindings */ .NJ)(observed, purpose);
+    const down = members.flatMap(({ name }) => (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .deniesAccess */ .$l)(observed, name) ? [] : downFinding(observed, name));
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] });
+};
+const downFinding = ({ hosts, silent = [] }, name) => {
+    const state = hosts.find(({ member }) => member === name)?.service.activeState;
+    const reason = silent.find(({ member }) => member === name)?.reason;
+    const problem = state === undefined
+        ? 'its host could not be reached'
+        : state === 'active'
+            ? `does not answer, or sees no leader${reason === undefined ? '' : `: ${reason}`}`
+            : `its service is ${state}`;
+    return {
+        kind: 'member-down',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(name),
+        problem,
+        next: 'bring it back first',
+        down: state !== undefined,
+    };
+};
+/**
+ * Reports what blocks a snapshot on any host: members of several clusters, the alarm CORRUPT, and
+ * authentication that rejects us. `purpose` names the work in that last message.
+ */
+const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
+    ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
+        kind: 'several-clusters',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member),
+        problem: `belongs to ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterNamed */ .Q)(clusterId)}, and the others to ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterNamed */ .Q)(cluster.clusterId)}`,
+        next: 'list only the members of one cluster in hosts',
+    })),
+    ...(0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_5__/* .alarmFindings */ .u)({ ...cluster, alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [] }),
+    ...(0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .authenticationFindings */ .NJ)(observed, purpose),
+];
+/** Checks whether a release is known to send a snapshot of a deleted database file. */
+const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
+const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), [
+    ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
+    ...(host.deleted?.isRewritable && !sendsDeletedDatabase(version)
+        ? (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_8__/* .deletedDataFindings */ .EZ)(desired, observed, host)
+        : []),
+    ...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_11__/* .snapshotToolFindings */ .Z6)({ ...desired, release: { ...desired.release, kept: true } }, { host, version }, `run deploy with version ${version}, which installs it`),
+]);
+/** Neither an alarm reported here nor a member that is down or silent blocks a backup. */
+const backupWarnings = ({ hosts, silent = [] }, { alarms = [] }) => [
+    ...hosts
+        .filter(({ member, service }) => service.activeState !== 'active' && !silent.some((one) => one.member === member))
+        .map(({ member, service }) => `${member} is down: its service is ${service.activeState}`),
+    ...silent.map(({ member, reason }) => `${member} does not answer: ${reason}`),
+    ...alarms.map((alarm) => `the cluster has raised ${(0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .describeAlarm */ .Dd)(alarm)}`),
+];
+
+
+/***/ }),
+
+/***/ 7886:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   J: function() { return /* binding */ chooseOldData; },
+/* harmony export */   P: function() { return /* binding */ planOldDataRemoval; }
+/* harmony export */ });
+/* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25974);
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49024);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+
+
+
+
+
+/**
+ * Returns the set-aside data to restore from, and the other members' copies. Of the copies set aside together
+ * with `folder`, it chooses the one with the highest raft index. `member` limits the search to one host.
+ * Throws Failure if no copy is readable, or if `folder` fits several clusters.
+ */
+const chooseOldData = (found, { folder, member }) => {
+    const refuse = (why, next) => {
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: `cannot restore from ${folder}`, why, next });
+    };
+    const listed = member === undefined ? found : found.filter((one) => one.member === member);
+    const named = listed.filter(({ name, path }) => folder === name || folder === path);
+    const first = named.find(({ clusterId }) => clusterId !== '') ??
+        named[0] ??
+        refuse(member === undefined ? 'no host has this data' : `${member} does not have this data`, 'set restore-from to a name or a path that operation snapshots lists');
+    const copies = listed
+        .filter((one) => named.includes(one) || (one.time === first.time && one.clusterId === first.clusterId))
+        .filter(({ index }) => index !== '');
+    if (copies.some(({ clusterId }) => clusterId !== '' && clusterId !== first.clusterId))
+        refuse('the hosts have data of several clusters under this name', `choose one: ${first.member}:${first.path}`);
+    const [chosen, ...others] = copies.toSorted((a, b) => Number(BigInt(b.index) - BigInt(a.index)));
+    return chosen
+        ? { chosen, others }
+        : refuse('it has only a WAL, or its database cannot be read', 'use other data or a snapshot');
+};
+/**
+ * Returns why no set-aside data may be deleted now, such as a member that is down or an unfinished change;
+ * undefined if it may. In such a state, old data may be the only right copy.
+ */
+const whyOldDataMustStay = ({ hosts, cluster, source, oldData }) => {
+    const unfinished = hosts.find(({ restoring, unconfirmed }) => restoring ?? unconfirmed);
+    if (unfinished)
+        return `${unfinished.restoring ? 'a restore' : 'a change'} is unfinished on ${unfinished.member}`;
+    const down = hosts.find(({ service }) => service.activeState !== 'active');
+    if (down)
+        return `${down.member} is down`;
+    if (oldData?.unread.length)
+        return `${oldData.unread.join(', ')} could not be inspected`;
+    if (cluster?.divergence)
+        return 'the members hold different data';
+    const isAlone = cluster?.members.length === 1;
+    return isAlone || source?.kind === 'same' ? undefined : 'the data of the members could not be compared';
+};
+/** Plans `remove-old-data`: the deletions on each host, and warnings about what is old enough and stays. */
+const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
+    if (maxAgeMs === undefined || observed.oldData === undefined)
+        return { removals: [], warnings: [] };
+    const { found, services, now } = observed.oldData;
+    const expired = found.filter((one) => (0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__/* .ageAt */ .h_)(one, now) > maxAgeMs);
+    const reason = expired.length > 0 ? whyOldDataMustStay(observed) : undefined;
+    if (reason)
+        return { removals: [], warnings: [`remove-old-data deletes nothing, because ${reason}`] };
+    const removals = Object.entries(services).flatMap(([member, serviceName]) => {
+        const own = expired.filter((one) => one.member === member && !one.isShared);
+        const size = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_3__/* .inMebibytes */ .Ko)(own.reduce((sum, one) => sum + one.size, 0));
+        const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(own.length, 'folder')} with ${size}, renamed more than ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(maxAgeMs)} ago`;
+        return own.length === 0 ? [] : { member, serviceName, paths: own.map(({ path }) => path).sort(), reason };
+    });
+    const warnings = expired
+        .filter(({ isShared }) => isShared)
+        .map(({ member, path }) => `${member}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(path)} stays, because another service has used that directory too; remove it manually if nobody needs it`);
+    return { removals, warnings };
+};
+
+
+/***/ }),
+
+/***/ 30612:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   C6: function() { return /* binding */ directoryDifferences; },
+/* harmony export */   g6: function() { return /* binding */ differencesOf; },
+/* harmony export */   mR: function() { return /* binding */ releaseDifferences; }
+/* harmony export */ });
+/* unused harmony exports certificateDifferences, processDifferences */
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
+/* harmony import */ var _pki_review_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57054);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(60121);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+/* harmony import */ var _unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
+
+
+
+
+
+
+
+
+
+/** Compares the CA, certificate and key of a member with the inputs. */
+const certificateDifferences = (desired, member, host, now) => [
+    ...caDifferences(desired, host.files.ca),
+    ...leafDifferences(desired, member, host, now),
+    ...servedCertificateDifferences(desired, member, host),
+    ...keyDifferences(desired, host.files.serverKey),
+];
+const caDifferences = ({ certificates, layout }, file) => {
+    const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca;
+    if (file === undefined)
+        return [{ aspect: 'ca', detail: `there is no ${path}` }];
+    // Without `ca-cert` nothing is asked of the CA.
+    if (certificates.caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .sameCaBundle */ .L6)(file.text, certificates.caPem))
+        return [];
+    return [{ aspect: 'ca', detail: `${path} ${describeCaMismatch(file.text, certificates)}` }];
+};
+const describeCaMismatch = (text, { caPem, caChange }) => {
+    const [lacks, surplus] = [(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .droppedCaNames */ .FF)(caPem, text), (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .droppedCaNames */ .FF)(text, caPem)];
+    if (caChange === undefined || lacks.length + surplus.length === 0) {
+        return 'holds other CA certificates than ca-cert';
+    }
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(lacks.length > 0, `does not hold ${lacks.join(', ')} yet`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(surplus.length > 0, `still holds ${surplus.join(', ')}`),
+    ].join(', and ');
+};
+const leafDifferences = ({ members, certificates, layout }, member, { files: { ca, serverCertificate: certificate } }, now) => {
+    const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate;
+    if (certificate === undefined)
+        return [{ aspect: 'certificate', detail: `there is no ${path}` }];
+    const foreseen = (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplaceForeseenCertificate */ .JY)(certificate, { members, certificates }, member);
+    if (foreseen)
+        return foreseen.map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
+    const trustedPem = certificates.caPem || (ca?.text ?? '');
+    return (0,_pki_review_js__WEBPACK_IMPORTED_MODULE_3__/* .reviewCertificate */ ._)({
+        pem: certificate.text,
+        caPem: certificates.caChange?.step === 'trust' ? trustedPem : (certificates.issuerPem ?? trustedPem),
+        trustedPem,
+        wanted: (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .memberCertificateRequest */ .vK)({ member, members, certificates }),
+        now,
+        renewBeforeMs: certificates.renewBeforeMs,
+    }).map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
+};
+/**
+ * Returns a difference if etcd exited over its key, aborts handshakes, or serves another certificate than the
+ * one on disk. etcd reads that file at each handshake (client/pkg/transport/listener.go), so the key does not
+ * fit or another server answers. A new key and certificate fix the first and expose the second.
+ */
+const servedCertificateDifferences = ({ layout }, { clientUrl, peerUrl }, { files, handshake, service, pairRefused }) => {
+    if (pairRefused !== undefined) {
+        return [
+            {
+                aspect: 'certificate',
+                detail: `etcd exited because it cannot use its key with ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate}: ${pairRefused}`,
+            },
+        ];
+    }
+    if (handshake === undefined)
+        return [];
+    const url = service.activeState === 'active' ? clientUrl : peerUrl;
+    if (handshake.kind === 'broken') {
+        const detail = `${url} aborts every TLS handshake: its key and ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate} may not match`;
+        return [{ aspect: 'certificate', detail }];
+    }
+    const serial = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(files.serverCertificate?.text ?? '')?.serial.replace(/^0+/, '');
+    if (serial === undefined || serial === handshake.serial)
+        return [];
+    const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate} has ${serial}`;
+    return [{ aspect: 'certificate', detail }];
+};
+const keyDifferences = ({ layout }, key) => {
+    const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverKey;
+    if (key === undefined)
+        return [{ aspect: 'certificate', detail: `there is no ${path}` }];
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(key.mode !== '600', { aspect: 'modes', detail: `${path} has mode 0${key.mode}, expected 0600` }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(key.owner !== layout.serviceUser, {
+            aspect: 'modes',
+            detail: `${path} belongs to ${key.owner}, expected ${layout.serviceUser}`,
+        }),
+    ];
+};
+const directoryDifferences = ({ layout }, host) => [
+    ...privateDirectoryDifferences(layout.dataDir, host.dataDir, layout.serviceUser),
+    ...(host.walDir === undefined
+        ? []
+        : privateDirectoryDifferences(layout.walDir, host.walDir, layout.serviceUser)),
+];
+const privateDirectoryDifferences = (path, directory, owner) => {
+    if (!directory.exists)
+        return [{ aspect: 'data', detail: `there is no ${path}` }];
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(directory.mode !== '700', {
+            aspect: 'directories',
+            detail: `${path} has mode 0${directory.mode}, expected 0700`,
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(directory.owner !== owner, {
+            aspect: 'directories',
+            detail: `${path} belongs to ${directory.owner}, expected ${owner}`,
+        }),
+    ];
+};
+/**
+ * Compares the running process with the files on the host, which may have changed since it started. A stopped
+ * service is a difference too, except during a bootstrap.
+ */
+const processDifferences = (desired, host, asked) => {
+    const { process, service } = host;
+    const { release, layout } = desired;
+    const isBootstrap = asked.phase !== 'cluster';
+    const etcd = host.binaries.etcd;
+    const name = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout);
+    const differs = (detail, aspect = 'process') => ({ aspect, detail });
+    if (isBootstrap && process === undefined)
+        return [];
+    if (!isBootstrap && service.activeState !== 'active') {
+        return [differs(`${name} is ${service.activeState} (${service.subState})`)];
+    }
+    const otherBinary = process !== undefined && process.exeSha256 !== '' && process.exeSha256 !== etcd?.sha256;
+    const otherVersion = asked.served !== undefined && asked.served !== release.version;
+    // If the unit is rewritten anyway, the next start brings the right flags.
+    const flags = process === undefined || unitNeedsRestart(asked)
+        ? []
+        : (0,_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .flagChanges */ .Ut)(process.argv, asked.wanted, { isBootstrap });
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(etcd?.version === release.version && (otherBinary || otherVersion), differs(`runs a different binary than the one at ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')}`)),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(flags.length > 0, differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags')),
+        // A bootstrap rewrites and reloads the unit once the member is active.
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(service.needsReload && asked.phase !== 'formed' && !unitNeedsRestart(asked), differs(`systemd has not read the latest ${name}, and it may run with an older one`)),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(!isBootstrap && process?.caChangedSince === true, differs('runs with the CA it read before ca.pem was last changed')),
+    ];
+};
+const unitNeedsRestart = ({ unit }) => unit.some(({ needsNoRestart }) => needsNoRestart === undefined);
+/** etcdutl was split off etcdctl in 3.5.0 (etcd CHANGELOG-3.5); releases before it have none. */
+const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 };
+/**
+ * Compares the binaries in `bin-dir` with the requested release, unless the present one is kept. The
+ * differences have the aspect `tools` or, if etcd itself differs, `release`: the binaries are switched
+ * together.
+ */
+const releaseDifferences = ({ release, layout }, host) => {
+    if (release.kept === true)
+        return [];
+    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .parseVersion */ .ot)(release.version);
+    const withEtcdutl = version !== undefined && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareVersions */ .Zy)(version, FIRST_WITH_ETCDUTL) >= 0;
+    const names = ['etcd', 'etcdctl', ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(withEtcdutl, 'etcdutl')];
+    const aspect = host.binaries.etcd?.version === release.version ? 'tools' : 'release';
+    return names.flatMap((name) => {
+        const binary = host.binaries[name];
+        const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, name);
+        if (binary === undefined)
+            return [{ aspect, detail: `there is no ${path}` }];
+        // A tool's version may be unknown, to save starting it. etcd itself is always asked.
+        if (binary.version === '' && name !== 'etcd')
+            return [];
+        if (binary.version === '')
+            return [{ aspect, detail: `${path} does not run` }];
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(binary.version !== release.version, {
+            aspect,
+            detail: `${path}: ${binary.version} -> ${release.version}`,
+        });
+    });
+};
+/**
+ * The remedy for each aspect, by the member's phase. An aspect that is not listed is ignored in that phase.
+ */
+const REMEDIES = {
+    starting: {
+        user: 'start',
+        release: 'start',
+        tools: 'start',
+        ca: 'start',
+        certificate: 'start',
+        modes: 'start',
+        unit: 'start',
+        flags: 'start',
+        process: 'start',
+    },
+    formed: {
+        // Only the next start needs the user.
+        user: 'nothing',
+        release: 'impossible',
+        tools: 'impossible',
+        ca: 'impossible',
+        certificate: 'impossible',
+        modes: 'impossible',
+        directories: 'impossible',
+        data: 'impossible',
+        unit: 'impossible',
+        flags: 'impossible',
+        process: 'impossible',
+    },
+    cluster: {
+        release: 'restart',
+        tools: 'nothing',
+        ca: 'restart',
+        certificate: 'nothing',
+        modes: 'nothing',
+        directories: 'nothing',
+        boot: 'nothing',
+        unit: 'restart',
+        flags: 'restart',
+        process: 'restart',
+    },
+};
+/**
+ * Returns the differences between a member's files and process and the inputs that matter in `phase`, each
+ * with what removes it, such as a restart.
+ */
+const differencesOf = (desired, member, host, { phase, unit: wanted, now, served }) => {
+    const isBootstrap = phase !== 'cluster';
+    const unit = (0,_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitDifferences */ .$n)(desired.layout, host, wanted, { isBootstrap });
+    const all = [
+        ...userDifferences(desired, host),
+        ...releaseDifferences(desired, host),
+        ...certificateDifferences(desired, member, host, now),
+        ...directoryDifferences(desired, host),
+        ...bootDifferences(desired, host),
+        // A bootstrap restarts no process for these, and writes them once the member is active.
+        ...unit.filter(({ needsNoRestart }) => !(isBootstrap && needsNoRestart !== undefined && host.process !== undefined)),
+        ...processDifferences(desired, host, { wanted, unit, phase, served }),
+    ];
+    return all.flatMap(({ aspect, detail, needsNoRestart }) => {
+        const removedBy = REMEDIES[phase][aspect];
+        if (removedBy === undefined)
+            return [];
+        return [
+            {
+                member: member.name,
+                aspect,
+                removedBy: needsNoRestart !== undefined && removedBy === 'restart' ? 'nothing' : removedBy,
+                detail,
+            },
+        ];
+    });
+};
+const userDifferences = ({ layout: { serviceUser } }, { userExists }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` });
+const bootDifferences = ({ layout }, { service: { unitFileState } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(unitFileState !== 'enabled', {
+    aspect: 'boot',
+    detail: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${unitFileState || 'not there'}, not enabled`,
+});
+
+
+/***/ }),
+
+/***/ 29529:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Pp: function() { return /* binding */ diffLines; },
+/* harmony export */   ZX: function() { return /* binding */ unitChange; },
+/* harmony export */   sc: function() { return /* binding */ sha256; }
+/* harmony export */ });
+/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
+/* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(45084);
+
+
+
+const unitChange = ({ layout }, { member, service }, after) => ({
+    member,
+    path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout),
+    before: service.unit === undefined ? '' : sha256(service.unit.text),
+    after: sha256(after),
+    diff: diffLines(service.unit?.text ?? '', after),
+});
+/** Equal lines shown around each change. */
+const CONTEXT = 2;
+/** Beyond this many pairs of lines, the texts are shown one after the other. No real unit is that long. */
+const MAX_PAIRS = 1_000_000;
+const MAX_LINES = 200;
+/**
+ * Compares two units line by line, cut off after `MAX_LINES`. `-` marks old lines, `+` new ones, and `...`
+ * omitted equal ones. Possible secrets are hidden (etcd/settings/hidden.ts).
+ */
+const diffLines = (before, after) => {
+    if (before === after)
+        return [];
+    const marked = markLines(splitAndRedactUnit(before), splitAndRedactUnit(after));
+    const near = (index) => marked.slice(Math.max(0, index - CONTEXT), index + CONTEXT + 1).some((line) => !line.startsWith(' '));
+    const shown = marked.flatMap((line, index) => {
+        if (near(index))
+            return [line];
+        return index === 0 || near(index - 1) ? ['...'] : [];
+    });
+    return shown.length > MAX_LINES
+        ? [...shown.slice(0, MAX_LINES), `... ${shown.length - MAX_LINES} more lines`]
+        : shown;
+};
+const splitLines = (text) => text === '' ? [] : text.replace(/\n$/, '').split('\n');
+/** Returns the lines of a unit twice: as they are, to compare, and with possible secrets hidden, to show. */
+const splitAndRedactUnit = (text) => {
+    const lines = splitLines(text);
+    return { lines, shown: (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__/* .redactUnitLines */ .x)(lines) };
+};
+/** Marks each line as removed, added or equal. Above `MAX_PAIRS` pairs of lines, none counts as equal. */
+const markLines = ({ lines: old, shown: oldShown }, { lines: young, shown: youngShown }) => {
+    if (old.length * young.length > MAX_PAIRS) {
+        return [...oldShown.map((line) => `-${line}`), ...youngShown.map((line) => `+${line}`)];
+    }
+    const width = young.length + 1;
+    const lengths = new Uint32Array((old.length + 1) * width);
+    const at = (i, j) => lengths[i * width + j] ?? 0;
+    for (let i = old.length - 1; i >= 0; i--) {
+        for (let j = young.length - 1; j >= 0; j--) {
+            lengths[i * width + j] =
+                old[i] === young[j] ? at(i + 1, j + 1) + 1 : Math.max(at(i + 1, j), at(i, j + 1));
+        }
+    }
+    const marks = [];
+    let [i, j] = [0, 0];
+    while (i < old.length || j < young.length) {
+        if (i < old.length && j < young.length && old[i] === young[j]) {
+            marks.push(` ${oldShown[i]}`);
+            i++;
+            j++;
+        }
+        else if (j >= young.length || (i < old.length && at(i + 1, j) >= at(i, j + 1)))
+            marks.push(`-${oldShown[i++]}`);
+        else
+            marks.push(`+${youngShown[j++]}`);
+    }
+    return marks;
+};
+/** Returns the SHA-256 of a text, in lower-case hex. */
+const sha256 = (text) => (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha256').update(text).digest('hex');
+
+
+/***/ }),
+
+/***/ 38491:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  _: function() { return /* binding */ refusalByGuards; }
+});
+
+// UNUSED EXPORTS: GUARDS
+
+// EXTERNAL MODULE: ./src/plan/guards/identity.ts
+var guards_identity = __webpack_require__(46754);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
+var unfinished_restore = __webpack_require__(87514);
+;// CONCATENATED MODULE: ./src/plan/guards/unfinished-work.ts
+
+
+
+/** Work that a timer on its host rolls back unless a run confirms it. */
+const TIMED_WORK = ['data-move', 'member-change', 'authentication-switch'];
+/** Finding kinds are public, and `restore` and `destroy` were released with the second spelling. */
+const unconfirmedKind = (operation) => operation !== 'restore' && operation !== 'destroy' ? 'unconfirmed-change' : 'change-unconfirmed';
+const DETECTORS = {
+    'data-move': ({ moving }, operation) => moving && {
+        kind: unconfirmedKind(operation),
+        problem: 'its data is being moved, and may not be where its unit says',
+        next: 'run deploy, which finishes the move or rolls it back, or wait until its host has done so',
+    },
+    'member-change': ({ unconfirmed, moving }, operation) => unconfirmed &&
+        !moving && {
+        kind: unconfirmedKind(operation),
+        problem: 'an earlier run left an unconfirmed change on it',
+        next: 'run deploy, which confirms the change or rolls it back, or wait a few minutes until its host rolls it back',
+    },
+    'authentication-switch': ({ unprovenSwitch }) => unprovenSwitch !== undefined && {
+        kind: 'switch-unproven',
+        problem: 'an earlier run enabled authentication there, and ended before it had verified the logins',
+        next: 'run deploy first, which finishes the change or rolls it back',
+    },
+};
+const refusalOfUnfinishedWork = (operation, { hosts }, isRefused) => {
+    const findings = hosts.flatMap((host) => TIMED_WORK.filter(isRefused)
+        .flatMap((kind) => DETECTORS[kind](host, operation) || [])
+        .map((finding) => ({ ...finding, about: (0,plan/* aboutMembers */.zp)(host.member), advice: plan/* DEPLOY_FIRST */.X2 })));
+    // A restore comes first, because it also blocks the deploy that the other findings advise.
+    return ((isRefused('restore') ? (0,unfinished_restore/* refusalOfUnfinishedRestore */.xf)(hosts) : undefined) ??
+        (0,blocked/* blockedIfAny */.mV)(`${operation} cannot start while an earlier deploy is unfinished`, findings));
+};
+
+;// CONCATENATED MODULE: ./src/plan/guards/guards.ts
+
+
+/** An operation that takes no member out of service must stay available during an incident. */
+const NON_DISRUPTIVE = {
+    restore: 'proceed',
+    'data-move': 'proceed',
+    'member-change': 'proceed',
+    'authentication-switch': 'proceed',
+    bootstrap: 'proceed',
+    downgrade: 'proceed',
+    'user-change': 'proceed',
+    'stopped-dependents': 'proceed',
+};
+/** An operation that takes members out of service needs the others to stay up, and each one to come back. */
+const DISRUPTIVE = {
+    restore: 'refuse',
+    'data-move': 'refuse',
+    'member-change': 'refuse',
+    // The timer that rolls back the authentication change needs its member to answer, and does not survive a
+    // reboot.
+    'authentication-switch': 'refuse',
+    bootstrap: 'proceed',
+    downgrade: 'proceed',
+    'user-change': 'proceed',
+    'stopped-dependents': 'proceed',
+};
+const GUARDS = {
+    deploy: {
+        identity: 'guard',
+        work: {
+            // Only with `cancel-restore` (restore/cancel.ts).
+            restore: 'finish',
+            'data-move': 'finish',
+            'member-change': 'finish',
+            'authentication-switch': 'finish',
+            bootstrap: 'finish',
+            downgrade: 'finish',
+            'user-change': 'finish',
+            'stopped-dependents': 'finish',
+        },
+    },
+    health: { identity: 'health', work: NON_DISRUPTIVE },
+    status: { identity: 'health', work: NON_DISRUPTIVE },
+    diagnose: { identity: 'guard', work: NON_DISRUPTIVE },
+    snapshots: { identity: 'nowhere', work: NON_DISRUPTIVE },
+    backup: { identity: 'guard', work: NON_DISRUPTIVE },
+    'restore-keys': { identity: 'guard', work: NON_DISRUPTIVE },
+    defrag: { identity: 'guard', work: DISRUPTIVE },
+    restart: { identity: 'guard', work: { ...DISRUPTIVE, downgrade: 'finish' } },
+    reboot: { identity: 'guard', work: { ...DISRUPTIVE, downgrade: 'finish' } },
+    // These two end the cluster, and must work on one that no deploy can repair.
+    restore: {
+        identity: 'restore',
+        work: { ...DISRUPTIVE, restore: 'finish', 'authentication-switch': 'proceed' },
+    },
+    destroy: {
+        identity: 'guard',
+        work: {
+            ...DISRUPTIVE,
+            restore: 'proceed',
+            'member-change': 'proceed',
+            'authentication-switch': 'proceed',
+        },
+    },
+};
+const refusalByGuards = (desired, state) => {
+    const { identity, work } = GUARDS[desired.operation];
+    return ((identity === 'guard' ? (0,guards_identity/* refusalOfOtherCluster */.yn)(desired, state) : undefined) ??
+        (0,guards_identity/* refusalOfForeignWork */.$G)(desired, state, (kind) => work[kind] === 'finish') ??
+        refusalOfUnfinishedWork(desired.operation, state, (kind) => work[kind] === 'refuse'));
+};
+
+
+/***/ }),
+
+/***/ 46754:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $G: function() { return /* binding */ refusalOfForeignWork; },
+/* harmony export */   N0: function() { return /* binding */ confirmFindings; },
+/* harmony export */   yn: function() { return /* binding */ refusalOfOtherCluster; }
+/* harmony export */ });
+/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1907);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96556);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78332);
+/* harmony import */ var _unfinished_restore_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87514);
+/** Enforces `expect-cluster-id`, whether or not the cluster is running. */
+
+
+
+
+
+
+
+/** Refuses hosts that belong to another cluster than the expected one. Hosts without a cluster pass. */
+const refusalOfOtherCluster = (desired, state) => {
+    const expected = desired.health.expectClusterId;
+    const found = clusterIdToActOn(desired, state);
+    if (expected === '' || found === undefined || found === expected)
+        return undefined;
+    // The ID changes in the middle of a restore, so the input may well be correct.
+    const isBeingRestored = state.hosts.some(({ unfinishedRestore: record }) => [record?.oldClusterId, record?.clusterId].includes(expected));
+    const unfinished = isBeingRestored && (0,_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_3__/* .refusalOfUnfinishedRestore */ .xf)(state.hosts);
+    if (unfinished)
+        return unfinished;
+    const problem = `${found || 'unknown'}, expected ${expected}`;
+    const [summary, next] = (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__/* .isRestoredFrom */ .$)(state.hosts, found, expected)
+        ? ['a restore has given the expected cluster a new ID', `set expect-cluster-id to ${found}`]
+        : ['the hosts belong to a different cluster than expected', 'check hosts, or correct expect-cluster-id'];
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_0__/* .blocked */ .Z5)(summary, {
+        findings: [{ kind: 'unexpected-cluster', about: { kind: 'cluster-id' }, problem, next }],
+    });
+};
+/** A cluster that is stopped, has expired certificates or denies access is identified by its data. */
+const clusterIdToActOn = ({ force }, { cluster, hosts, offlineData = [] }) => {
+    if (force && offlineData.some(({ of }) => of.clusterId === force.clusterId))
+        return force.clusterId;
+    const onDisks = hosts.flatMap(({ member, unfinishedRestore, dataOf }) => {
+        const data = dataOf ?? offlineData.find((entry) => entry.member === member)?.of;
+        return unfinishedRestore?.oldClusterId || data?.clusterId || [];
+    });
+    return cluster?.clusterId ?? (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_2__/* .mostCommon */ .fA)(onDisks, undefined);
+};
+/**
+ * Refuses to finish the work on a host that belongs to another cluster. Unfinished work is planned before the
+ * hosts are compared with the member list, so one wrongly listed host would otherwise be changed.
+ */
+const refusalOfForeignWork = ({ health: { expectClusterId } }, { cluster, hosts }, finishes) => {
+    const own = expectClusterId || cluster?.clusterId;
+    // During and after a restore, hosts of one cluster have different IDs.
+    if (!own || hosts.some(({ unfinishedRestore }) => unfinishedRestore))
+        return undefined;
+    const findings = hosts.flatMap(({ member, dataOf, moving, unconfirmed, unprovenSwitch }) => {
+        const other = dataOf?.clusterId;
+        if (!other || other === own || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_4__/* .isRestoredFrom */ .$)(hosts, own, other))
+            return [];
+        const wouldChange = (moving && finishes('data-move')) ||
+            (unconfirmed && finishes('member-change')) ||
+            (unprovenSwitch === other && finishes('authentication-switch'));
+        if (!wouldChange)
+            return [];
+        return {
+            kind: 'unexpected-cluster',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(member),
+            problem: `has the data and an unfinished change of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterNamed */ .Q)(other)}, not of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_5__/* .clusterNamed */ .Q)(own)}`,
+            next: 'remove it from hosts, and finish that change with a deploy of its own cluster',
+        };
+    });
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_0__/* .blockedIfAny */ .mV)('a host belongs to another cluster', findings);
+};
+const confirmFindings = (confirm, clusterId) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(confirm !== '' && confirm !== clusterId, {
+    kind: 'confirm-mismatch',
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutInput */ .qj)('confirm'),
+    problem: `is set to cluster ${confirm}, but the hosts have cluster ${clusterId}`,
+    next: 'check hosts, and set service-name if they have several clusters',
+});
+
+
+/***/ }),
+
+/***/ 87514:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   OC: function() { return /* binding */ committedHosts; },
+/* harmony export */   kQ: function() { return /* binding */ withUnfinishedRestore; },
+/* harmony export */   wS: function() { return /* binding */ unfinishedRestoresOn; },
+/* harmony export */   xf: function() { return /* binding */ refusalOfUnfinishedRestore; }
+/* harmony export */ });
+/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/** Reports an unfinished restore in the plans of other operations. */
+
+
+
+
+const UNFINISHED = 'a restore is unfinished';
+const unfinishedRestoresOn = (hosts) => hosts.flatMap(({ unfinishedRestore }) => unfinishedRestore ?? []);
+const memberNamesOf = (hosts) => hosts.map(({ member }) => member);
+const refusalOfUnfinishedRestore = (hosts) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)(UNFINISHED, unfinishedRestoreFindings(hosts));
+/**
+ * Adds an unfinished restore to a plan. A ready plan only gets a warning, since a backup of the old cluster
+ * is most valuable then. A blocked plan gets a finding in place of those on stopped members, whose advice
+ * would be wrong, or of all if no cluster answers.
+ */
+const withUnfinishedRestore = (plan, observed) => {
+    const [finding] = unfinishedRestoreFindings(observed.hosts);
+    if (finding === undefined)
+        return plan;
+    const names = memberNamesOf(observed.hosts.filter(({ restoring }) => restoring));
+    if (plan.kind === 'ready') {
+        const warning = `${UNFINISHED} on ${names.join(', ')}: ${finding.next}`;
+        return { ...plan, warnings: [...(plan.warnings ?? []), warning] };
+    }
+    if (observed.cluster === undefined)
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(UNFINISHED, { findings: [finding] });
+    const isExplained = ({ about, down }) => down === true && about.kind === 'members' && about.names.every((name) => names.includes(name));
+    return { ...plan, findings: [finding, ...plan.findings.filter((other) => !isExplained(other))] };
+};
+const unfinishedRestoreFindings = (hosts) => {
+    const names = memberNamesOf(hosts.filter(({ restoring }) => restoring));
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(names.length > 0, {
+        kind: 'restore-unfinished',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...names),
+        problem: 'is in the middle of a restore: etcd may still run there, but may be unable to start',
+        ...(committedHosts(hosts).length > 0 ? _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .FINISH_COMMITTED_RESTORE */ .Cp : _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .CANCEL_OR_FINISH_RESTORE */ .CK),
+    });
+};
+/**
+ * Returns the hosts that have committed an unfinished restore: their record says so, or they already have the
+ * restored cluster.
+ */
+const committedHosts = (hosts) => {
+    const newIds = unfinishedRestoresOn(hosts).map(({ clusterId }) => clusterId);
+    return hosts.filter(({ unfinishedRestore, restored, dataOf }) => (unfinishedRestore && unfinishedRestore.phase !== 'begun') ??
+        [restored?.clusterId, dataOf?.clusterId].some((id) => newIds.includes(id)));
+};
+
+
+/***/ }),
+
+/***/ 29292:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   _: function() { return /* binding */ isTakeOverByInputs; },
+/* harmony export */   f: function() { return /* binding */ placesToSearchFor; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87380);
+/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68763);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7234);
+/**
+ * Decides from a first observation whether the cluster may be another tool's, so that the hosts must be
+ * searched.
+ */
+
+
+
+
+
+
+const hostHasOurUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_3__/* .managerOf */ .dM)(host) === 'etcd-deploy';
+const hasOtherUnit = (host) => host.service.loadState === 'loaded' && !hostHasOurUnit(host);
+/**
+ * Checks whether another tool's members get our unit although `layout: own` is not set. Their binary and
+ * certificate must be at our paths already. Also, one member must have our unit, or an input such as
+ * `service-user` or `bin-dir` must be given.
+ */
+const isTakeOverByInputs = (desired, hosts) => {
+    const { layout, ownLayout } = desired;
+    const theirs = hosts.filter(hasOtherUnit);
+    const gives = (...inputs) => inputs.some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .isGiven */ .qR)(desired, input));
+    const isAtOurPlaces = ({ files, binaries, service: { dropIns = [] } }) => files.serverCertificate !== undefined &&
+        binaries.etcd !== undefined &&
+        !dropIns.includes((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn);
+    const hasOurUser = theirs.every(({ dataDir }) => dataDir.owner === layout.serviceUser);
+    const isAsked = hosts.some(hostHasOurUnit) ||
+        gives('service-user') ||
+        (hasOurUser && gives('bin-dir', 'ca-dir', 'hardening'));
+    return (!ownLayout && !layout.inheritsDirectories && isAsked && theirs.length > 0 && theirs.every(isAtOurPlaces));
+};
+/**
+ * Checks whether a port but no `service-name` is given, and an etcd outside the observed service has a
+ * member's address and port.
+ */
+const isOtherServiceMeant = (desired, observed, given) => given.serviceName === undefined &&
+    (given.peerPort ?? given.clientPort) !== undefined &&
+    (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .dormantOthers */ .n$].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w)(observed, member)).some(({ relation }) => relation === 'member')));
+/**
+ * Returns the service name, ports and directories by which to search the hosts for the members; undefined if
+ * the observation shows no need for a search.
+ */
+const placesToSearchFor = (desired, observed, given) => {
+    const { hosts } = observed;
+    if (isOtherServiceMeant(desired, observed, given))
+        return given;
+    if (!(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(desired.operation) && isTakeOverByInputs(desired, hosts))
+        return undefined;
+    if (hosts.some(hostHasOurUnit))
+        return hosts.some(hasOtherUnit) ? { ...given, serviceName: desired.layout.serviceName } : undefined;
+    const hasEtcd = (host) => hasOtherUnit(host) || host.foreignEtcd.length > 0 || (host.dormantEtcd ?? []).length > 0;
+    return hosts.some(hasEtcd) ? given : undefined;
+};
+
+
+/***/ }),
+
+/***/ 6728:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  VB: function() { return /* binding */ firstStep; },
+  Cs: function() { return /* binding */ makePlan; },
+  nY: function() { return /* binding */ planRun; }
+});
+
+// UNUSED EXPORTS: sortObserved
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
+var peer_names = __webpack_require__(729);
+// EXTERNAL MODULE: ./src/plan/adopted/hidden-edits.ts
+var hidden_edits = __webpack_require__(6651);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/guards/guards.ts + 1 modules
+var guards = __webpack_require__(38491);
+// EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
+var unfinished_restore = __webpack_require__(87514);
+// EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
+var outdated_list = __webpack_require__(45612);
+// EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
+var common_name = __webpack_require__(77251);
+// EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
+var members_networks = __webpack_require__(91455);
+// EXTERNAL MODULE: ./src/cluster/data/history.ts
+var data_history = __webpack_require__(1907);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+;// CONCATENATED MODULE: ./src/plan/bootstrap/cluster-state.ts
+/** Enforces the inputs `cluster-state` and `expect-cluster-id` before a bootstrap or a change. */
+
+
+
+
+const refusalOfClusterState = ({ etcd, health }, observed, situation) => {
+    const refuse = (summary, next) => (0,blocked/* blocked */.Z5)(summary, {
+        findings: situation.evidence.map(({ member, clause }) => ({
+            kind: 'ruled-out-by-inputs',
+            about: (0,plan_plan/* aboutMembers */.zp)(member),
+            problem: clause,
+            next,
+        })),
+    });
+    if (situation.kind === 'existing') {
+        return etcd.clusterState === 'new'
+            ? refuse('cluster-state is new, but there is a cluster already', 'set cluster-state to auto, or give other hosts')
+            : undefined;
+    }
+    const there = situation.kind === 'fresh' ? 'there is no cluster' : 'its bootstrap was never finished';
+    if (etcd.clusterState === 'existing') {
+        return refuse(`cluster-state is existing, but ${there}`, 'set cluster-state to auto to bootstrap, or check hosts');
+    }
+    if (health.expectClusterId === '' || observed.cluster !== undefined)
+        return undefined;
+    const destroyed = (0,data_history/* firstDestroyedMember */.O)(observed.hosts);
+    return destroyed?.clusterId === health.expectClusterId
+        ? refuse(`expect-cluster-id is set to cluster ${destroyed.clusterId}, which was destroyed`, `run operation restore to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${(0,src_text/* visibleLine */.P8)(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`)
+        : refuse(`expect-cluster-id is set to cluster ${health.expectClusterId}, but ${there}`, 'leave expect-cluster-id out to bootstrap, or check hosts');
+};
+
+// EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
+var bootstrap_evidence = __webpack_require__(29733);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var cluster_places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
+var tls = __webpack_require__(16887);
+// EXTERNAL MODULE: ./src/plan/checks/checks.ts + 1 modules
+var checks = __webpack_require__(80575);
+// EXTERNAL MODULE: ./src/plan/checks/environment.ts
+var environment = __webpack_require__(42204);
+// EXTERNAL MODULE: ./src/plan/checks/identity.ts
+var identity = __webpack_require__(61591);
+// EXTERNAL MODULE: ./src/plan/checks/links.ts
+var links = __webpack_require__(19180);
+// EXTERNAL MODULE: ./src/plan/checks/surplus-members.ts
+var surplus_members = __webpack_require__(76481);
+// EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
+var text_diff = __webpack_require__(29529);
+// EXTERNAL MODULE: ./src/plan/differences/unit.ts
+var differences_unit = __webpack_require__(6784);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var plan_findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
+var planned_work = __webpack_require__(32459);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
+var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var state_hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+// EXTERNAL MODULE: ./src/plan/state/moved-members.ts
+var moved_members = __webpack_require__(65644);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
+var release_and_token = __webpack_require__(18860);
+// EXTERNAL MODULE: ./src/plan/members/plan-members.ts
+var plan_members = __webpack_require__(12762);
+// EXTERNAL MODULE: ./src/plan/members/who-joins-and-leaves.ts
+var who_joins_and_leaves = __webpack_require__(93752);
+;// CONCATENATED MODULE: ./src/plan/members/move-data.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns the members whose data or WAL must move to the requested directories; none without `move-data`. If
+ * there are any, it adds members that an interrupted run has moved and left stopped, which must serve before
+ * another is stopped.
+ */
+const findDataMoves = (desired, observed) => {
+    const { cluster } = observed;
+    if (cluster === undefined || desired.moveData !== true)
+        return [];
+    const to = { data: desired.layout.dataDir, log: (0,cluster_places/* walFolder */.F9)(desired.layout) };
+    const found = desired.members.flatMap((member) => {
+        const host = (0,state_hosts/* hostOf */.w)(observed, member);
+        // Moving the data of another tool's member would write our unit. Its differences name `layout: own`.
+        const from = (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted ? undefined : currentDirectories(host);
+        if (from === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) === undefined)
+            return [];
+        const moves = movesBetween(from, to);
+        const waits = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host);
+        return (0,plan_findings/* when */.z)(moves.length > 0 || waits, { member, moves });
+    });
+    return found.some(({ moves }) => moves.length > 0) ? found : [];
+};
+/**
+ * Refuses a run without `move-data` (the caller checks that) if running members have other directories than
+ * requested, and these differ between members or members are added or removed. Undefined if
+ * `membershipChange` finds a change all the same.
+ */
+const refusalWithoutMoveData = (desired, observed) => {
+    const { cluster } = observed;
+    if (cluster === undefined)
+        return undefined;
+    const { members, leaving = [], prune, layout } = desired;
+    const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w)(observed, member).process !== undefined);
+    if (elsewhere.length === 0 || (0,who_joins_and_leaves/* membershipChange */.pA)(desired, observed))
+        return undefined;
+    const changesMembers = prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !(0,member_list/* listedAt */.PL)(cluster, peerUrl));
+    const dataDirs = members
+        .filter(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl))
+        .flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w)(observed, member))?.data ?? []);
+    const isSplit = new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !(0,state_hosts/* hostOf */.w)(observed, member).hasMemberData);
+    if (!changesMembers && !isSplit)
+        return undefined;
+    const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`;
+    const findings = elsewhere.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w)(observed, member), true).map((finding) => ({
+        about: (0,plan_plan/* aboutMembers */.zp)(member.name),
+        ...finding,
+        ...(isSplit && finding.advice?.set?.['move-data'] !== undefined && { next }),
+    })));
+    return (0,blocked/* blockedIfAny */.mV)('members keep their data in directories that differ from the inputs', findings);
+};
+/** Checks that a host has the complete data of its own member, so that it may be started. */
+const hasOwnData = (desired, cluster, member, host) => host.hasMemberData &&
+    host.damaged === undefined &&
+    host.dataOf?.clusterId === cluster.clusterId &&
+    host.dataOf.memberId === (0,member_list/* listedAt */.PL)(cluster, member.peerUrl)?.id &&
+    (0,identity/* foreignDataFindings */.jJ)(desired, member, host, cluster).length === 0;
+const currentDirectories = (host) => {
+    const settings = (0,settings_settings/* serviceSettings */.xw)(host);
+    if (settings?.get('data-dir').from !== 'flag')
+        return undefined;
+    return { data: settings.value('data-dir'), log: settings.value('wal-dir') };
+};
+/** A WAL inside the data directory moves with the data. */
+const movesBetween = (from, to) => {
+    const inside = `${to.data}/member/wal`;
+    const [now, then] = [from.log || inside, to.log || inside];
+    return [
+        ...(from.data === to.data ? [] : [[`${from.data}/member`, `${to.data}/member`]]),
+        ...(now === then ? [] : [[now, then]]),
+    ];
+};
+/** Plans or refuses the step that moves data, one member at a time. It also applies other unit changes. */
+const planDataMoves = (desired, observed, relocated) => {
+    const names = relocated.map(({ member }) => member.name);
+    const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
+    const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* listedAt */.PL)(observed.cluster, peerUrl) !== undefined);
+    const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w)(observed, member));
+    const runs = (0,version/* lowestVersion */.fN)(hosts.map((host) => (0,versions/* servedVersion */.a)(host, observed.cluster)));
+    const findings = [
+        ...hosts.flatMap((host) => missingDataFindings(desired, host)),
+        ...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* reworkFindings */.tJ)(desired, observed, member) : []),
+        ...relocated.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w)(observed, one.member))),
+        ...learnerDuringMoveFindings(observed.cluster),
+        ...listedElsewhereFindings(desired, observed),
+        // The members are started again on the release that they had.
+        ...(runs === ''
+            ? []
+            : (0,release_and_token/* unknownFlagFindings */.z$)(desired, runs, 'move the data first, and set it in a run after that')),
+        ...relocated.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w)(observed, member)))),
+        ...(0,plan_members/* memberChangeFindings */.dg)(desired, observed, {
+            staying,
+            joining: [],
+            leaving: [],
+            findings: [],
+            asked: '',
+        }),
+        ...notInHostsDuringMoveFindings(desired, observed, observed.cluster),
+        ...(0,plan_members/* downtimeFindings */.Cj)(desired, observed, names),
+    ];
+    if (findings.length > 0)
+        return (0,blocked/* blocked */.Z5)('the data of members cannot be moved now', { findings });
+    const { clusterId } = observed.cluster;
+    const units = relocated.map(({ member }) => {
+        const host = { ...(0,state_hosts/* hostOf */.w)(observed, member), hasMemberData: true };
+        return { member: member.name, settled: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, host, observed.cluster) };
+    });
+    return {
+        kind: 'ready',
+        clusterId,
+        units,
+        files: units
+            .map(({ member, settled }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w)(observed, { name: member }), settled))
+            .filter(({ before, after }) => before !== after),
+        stages: (0,planners/* stagesFor */.vP)({
+            ...planned_work/* NO_WORK */.I,
+            desired,
+            observed,
+            skipsVerdict: true,
+            relocated,
+        }),
+        ...(0,plan_plan/* summaryOf */.YG)(clusterId, `move the data of ${moving.join(' and ')}${moving.length > 1 ? ', one at a time' : ''}`),
+        notes: [
+            'each member is stopped while its data is moved; if it then fails to start, its host moves the data back',
+        ],
+    };
+};
+const WITH_OLD_DIRECTORIES = { asBefore: ['data-dir', 'wal-dir'], isFirst: true };
+const ADDRESS_FIRST = {
+    next: 'its name is in hosts with another address: first deploy with the old data-dir and wal-dir, then move the data',
+    advice: WITH_OLD_DIRECTORIES,
+};
+/** The health checks of a data move would stop at a listed member that is not in `hosts`. */
+const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.members
+    .filter((row) => !(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl) === row))
+    .map((row) => ({
+    kind: 'unreached-during-move',
+    about: { kind: 'listed', row },
+    problem: 'is in the member list but not in hosts, and data is moved only while every member can be checked',
+    next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
+    ...((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,member_list/* seemsMeantBy */.u5)(member, row)) && ADDRESS_FIRST),
+    ...(desired.prune === true ? { advice: WITH_OLD_DIRECTORIES } : (0,surplus_members/* remedyWithoutData */.LE)(observed, row)),
+    ...(0,member_list/* remedyAtOldPort */.Wd)(desired, row),
+}));
+/**
+ * Reports members that do not listen at their listed peer URL, because their restart at a new address was
+ * reverted. The others cannot connect to them.
+ */
+const listedElsewhereFindings = (desired, observed) => desired.members
+    .filter((member) => (0,member_list/* listedAt */.PL)(observed.cluster, member.peerUrl))
+    .filter((member) => (0,links/* linksMendedBy */.cQ)(desired, observed, member) === 'all')
+    .map(({ name, peerUrl }) => ({
+    kind: 'old-address-during-move',
+    about: (0,plan_plan/* aboutMembers */.zp)(name),
+    problem: `is listed at ${peerUrl} but does not listen there yet, and data is moved only while all members reach each other`,
+    next: 'first deploy with the old data-dir and wal-dir, which restarts it there',
+    advice: WITH_OLD_DIRECTORIES,
+}));
+/**
+ * A learner remains if an earlier step could not promote or remove it. The health checks of a data move would
+ * stop at it.
+ */
+const learnerDuringMoveFindings = ({ members }) => members
+    .filter(({ isLearner }) => isLearner)
+    .map((row) => ({
+    kind: 'learner-during-move',
+    about: { kind: 'listed', row },
+    problem: 'is a learner, and data is moved only while every member votes',
+    next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
+    advice: WITH_OLD_DIRECTORIES,
+}));
+/**
+ * An existing target directory is not reported if the member is stopped and its data is not at the old path,
+ * because that directory may then be the data itself.
+ */
+const moveTargetExistsFindings = ({ member, moves }, { process, unitHolds = [], dataFolders = [] }) => {
+    const isAtSource = (from) => process !== undefined || unitHolds.some((dir) => from === dir || from === `${dir}/member`);
+    return moves
+        .filter(([from, to]) => dataFolders.includes(to) && isAtSource(from))
+        .slice(0, 1)
+        .map(([from, to]) => ({
+        kind: 'move-target-exists',
+        about: (0,plan_plan/* aboutMembers */.zp)(member.name),
+        problem: `${to} already exists, so ${from} cannot be moved there`,
+        next: `choose another directory, or rename what is in the way: mv -T ${to} ${to}.kept-1`,
+    }));
+};
+const missingDataFindings = ({ layout }, { member, hasMemberData, unitHolds }) => (0,plan_findings/* when */.z)(!hasMemberData && unitHolds !== undefined && unitHolds.length === 0, {
+    kind: 'no-data-to-move',
+    about: (0,plan_plan/* aboutMembers */.zp)(member),
+    problem: `has no data in its old directory or in ${layout.dataDir}`,
+    next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
+    advice: WITH_OLD_DIRECTORIES,
+});
+/**
+ * Plans the step that corrects the member list for members that already serve at a new address; undefined if
+ * there are none. An interrupted run or a manual change leaves them so. Nothing is restarted.
+ */
+const planAddressCorrection = (desired, observed, moved) => {
+    const unlisted = moved.filter(({ member, row, up }) => {
+        const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w)(observed, member));
+        if (!up || settings === undefined)
+            return false;
+        // Its host has reverted a restart with TLS, or the run ended before that restart.
+        if ((0,moved_members/* changesOnlyScheme */.NV)({ member, row })) {
+            const listeners = (0,tls/* urlsInEffect */.bv)(settings.known, 'listen-peer-urls');
+            return listeners.some((url) => (0,cluster_member/* isPlainUrl */.Aj)(url) === (0,cluster_member/* isPlainUrl */.Aj)(member.peerUrl));
+        }
+        const isIn = (flag) => (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls: settings.urls(flag) }, member.peerUrl);
+        // A member with TLS that listens on all addresses may not have a certificate for the new one yet.
+        const isPlain = (0,cluster_member/* isPlainUrl */.Aj)(member.peerUrl) && isIn('initial-advertise-peer-urls');
+        return isPlain ? (0,settings_settings/* listensAt */.Ag)(settings, member.peerUrl) : isIn('listen-peer-urls');
+    });
+    if (unlisted.length === 0)
+        return undefined;
+    const { clusterId } = observed.cluster;
+    return {
+        kind: 'ready',
+        clusterId,
+        units: [],
+        stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, unlisted, skipsVerdict: true }),
+        ...(0,plan_plan/* summaryOf */.YG)(clusterId, `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`),
+        notes: ['no member is restarted for that'],
+    };
+};
+
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
+;// CONCATENATED MODULE: ./src/plan/members/unfinished.ts
+
+
+
+
+
+
+
+
+/**
+ * Plans to end the moves of data that hosts have on record; undefined without moves. This comes first,
+ * because a member's unit and its data may be in different places.
+ */
+const planUnfinishedMoves = (desired, observed) => {
+    const names = observed.hosts.flatMap(({ member, moving }) => (moving ? [member] : []));
+    if (names.length === 0)
+        return undefined;
+    return {
+        kind: 'ready',
+        units: [],
+        stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
+        summary: `finish or roll back the move of the data of ${names.join(' and ')}, which an earlier run began`,
+        notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
+    };
+};
+/**
+ * Plans to promote or remove learners, and to replace or remove lost members, because a restart's health
+ * checks need every listed member to vote and serve. Other members join and leave later. Undefined if there
+ * is nothing to do, `membershipChange` finds no change, or a running voter is to be pruned.
+ */
+const planLearnersAndLostMembers = (asked, seen, now) => {
+    const { cluster } = seen;
+    if (cluster === undefined)
+        return undefined;
+    const learner = learnerOf(asked, seen);
+    const observed = withDataInUnitDirectories(seen);
+    const { leaving = [], ...inputs } = asked;
+    const desired = {
+        ...inputs,
+        layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(asked, (0,state_hosts/* hostOf */.w)(seen, learner)) : asked.layout,
+        members: asked.members.filter((member) => {
+            const memberId = (0,state_hosts/* hostOf */.w)(seen, member).dataOf?.memberId;
+            return (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId);
+        }),
+    };
+    const change = (0,who_joins_and_leaves/* membershipChange */.pA)({ ...desired, leaving }, observed);
+    if (change === undefined)
+        return undefined;
+    const later = change.leaving.filter(({ up, votes }) => up && votes);
+    const first = change.leaving.filter((entry) => entry.listed && !later.includes(entry));
+    if (change.joining.length + first.length === 0 || later.some(({ reached }) => !reached))
+        return undefined;
+    const waiting = later.map(({ member }) => member);
+    const target = {
+        ...desired,
+        members: [...desired.members, ...waiting],
+        leaving: first.flatMap(({ member, reached }) => (reached ? [member] : [])),
+    };
+    const step = { ...change, staying: [...change.staying, ...waiting], leaving: first };
+    const planned = (0,plan_members/* planMembers */.vl)(target, observed, step, now);
+    return ((learner && distrustsCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) || planned);
+};
+/** etcd has one learner at a time. */
+const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl)?.isLearner);
+const distrustsCa = ({ plan }) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted');
+/**
+ * Plans a change of members again, with the CAs in a learner's CA file instead of `ca-cert`. Returns
+ * undefined if that is blocked too, or needs a new certificate, which only the key of the old CA could sign.
+ */
+const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
+    const caPem = (0,state_hosts/* hostOf */.w)(observed, learner).files.ca?.text;
+    if (caPem === undefined)
+        return undefined;
+    const certificates = { ...desired.certificates, caPem, issuerPem: caPem };
+    const planned = (0,plan_members/* planMembers */.vl)({ ...desired, certificates }, observed, change, now);
+    return planned.plan.kind === 'ready' && (0,planners/* certifiedIn */.p8)(planned.plan.stages).length === 0 ? planned : undefined;
+};
+/** An observation sets `hasMemberData` only for the directories of the inputs. */
+const withDataInUnitDirectories = (observed) => ({
+    ...observed,
+    hosts: observed.hosts.map((host) => ((0,current_member/* holdsDataOfUnit */.g8)(host) ? { ...host, hasMemberData: true } : host)),
+});
+
+// EXTERNAL MODULE: ./src/pki/der.ts
+var der = __webpack_require__(52787);
+// EXTERNAL MODULE: ./src/plan/change/quorum.ts
+var change_quorum = __webpack_require__(23623);
+// EXTERNAL MODULE: ./src/plan/differences/differences.ts
+var differences_differences = __webpack_require__(30612);
+// EXTERNAL MODULE: ./src/plan/release/raft-snapshots.ts
+var raft_snapshots = __webpack_require__(55310);
+// EXTERNAL MODULE: ./src/plan/stages/change.ts
+var change = __webpack_require__(58699);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var state_adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/old-unit.ts
+var old_unit = __webpack_require__(28903);
+// EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts
+var obstacles = __webpack_require__(97921);
+;// CONCATENATED MODULE: ./src/plan/new-layout/unlike-members.ts
+
+
+
+
+
+
+/**
+ * Reports another tool's members if they lack a common service name or client port. Our layout has one of
+ * each, so no input describes such a cluster.
+ */
+const unlikeMemberFindings = ({ members }, observed) => {
+    const theirs = members.flatMap((member) => {
+        const host = (0,state_hosts/* hostOf */.w)(observed, member);
+        const { adopted } = host;
+        const urls = observed.cluster?.members.find(({ name }) => name === member.name)?.clientUrls ?? [];
+        if (adopted === undefined || (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy' || urls.length === 0)
+            return [];
+        return { name: member.name, unit: (0,cluster_places/* unitName */.Cq)(adopted.layout), ports: [...new Set(urls.map(cluster_member/* portOf */.HM))] };
+    });
+    const areAlike = theirs.every((one) => theirs.every(({ unit, ports }) => unit === one.unit && ports.some((port) => one.ports.includes(port))));
+    const each = theirs.map(({ name, unit, ports }) => `${name} has ${unit} and ${ports.join(' or ')}`);
+    return (0,plan_findings/* when */.z)(!areAlike, {
+        about: plan_plan/* ABOUT_CLUSTER */.Dw,
+        kind: 'layout-with-unlike-members',
+        problem: `its members differ in service name or client port: ${each.join(', ')}`,
+        next: "this action's layout has the same service name, ports and directories on all hosts: first make them the same with the tool that set the members up, or leave layout out to keep them as they are",
+    });
+};
+
+;// CONCATENATED MODULE: ./src/plan/new-layout/new-layout.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** A host that has left keeps the unit that it had. */
+const isLayoutPending = ({ members }, observed) => members.some((member) => (0,state_hosts/* hostOf */.w)(observed, member).destination);
+/**
+ * Plans or refuses the restarts in a new layout, with their target. `current` is today's cluster in that
+ * layout; the step is refused unless `request` has the same members and addresses. If an obstacle blocks the
+ * restarts while an earlier change is unconfirmed, plans to confirm or revert that instead.
+ */
+const planNewLayout = (current, request, observed, now) => {
+    const version = observed.cluster?.statuses?.[0]?.version ?? '';
+    const target = { ...current, release: { ...current.release, version } };
+    const plan = (0,blocked/* blockedIfAny */.mV)(REFUSED, unlikeMemberFindings(request, observed)) ??
+        (0,blocked/* blockedIfAny */.mV)(REFUSED, (0,obstacles/* clusterObstacles */.rr)(request, observed)) ??
+        planLayoutRestarts(target, observed, now);
+    if (plan.kind === 'ready')
+        return { plan, desired: target };
+    const { members, leaving } = request;
+    const desired = { ...target, members, ...(leaving && { leaving }) };
+    // A member that an interrupted run has left half-way is an obstacle only until it is reverted.
+    const isInterrupted = observed.hosts.some(({ unconfirmed }) => unconfirmed);
+    return { plan: isInterrupted ? planLeftovers(desired, observed) : plan, desired };
+};
+const REFUSED = 'the layout of the members cannot be changed now';
+const planLeftovers = (desired, observed) => ({
+    kind: 'ready',
+    units: [],
+    stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
+    summary: 'confirm or roll back what an earlier run left unconfirmed',
+});
+/**
+ * Plans to create the user, binaries and certificates of the new layout, and to restart the members in that
+ * layout one at a time. Refuses the step if there is any obstacle.
+ */
+const planLayoutRestarts = (target, observed, now) => {
+    const moves = target.members.flatMap((member) => layoutMoveOf(target, observed, member, now) ?? []);
+    const changes = moves.map(({ change }) => change);
+    const voters = (0,change_quorum/* judgeQuorum */.BI)(target, observed, changes, changes);
+    const evidence = target.members.map((member) => (0,bootstrap_evidence/* evidenceOf */.X1)(target, observed, member));
+    const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
+        (0,blocked/* blockedIfAny */.mV)(REFUSED, [
+            ...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), findings)),
+            ...(0,release_and_token/* unknownFlagFindings */.z$)(target, target.release.version, 'change the layout first, and set it in a run after that'),
+            ...(0,checks/* restartFindings */.Es)(target, observed),
+            ...(0,links/* linkFindings */.To)(target, observed, new Map(), []),
+            ...(0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(target, observed, changes).findings,
+            ...voters.findings,
+        ]);
+    if (refusal)
+        return refusal;
+    const { clusterId } = observed.cluster;
+    const destinations = moves.map(({ destination }) => destination);
+    const snapshotOn = (0,change/* snapshotBeforeRoll */.Pt)((0,change/* snapshotMember */.Bj)(target, changes, false));
+    return {
+        kind: 'ready',
+        clusterId,
+        stages: (0,planners/* stagesFor */.vP)({
+            ...planned_work/* NO_WORK */.I,
+            desired: target,
+            observed,
+            changes,
+            destinations,
+            snapshotOn,
+            skipsVerdict: true,
+        }),
+        ...(0,plan_plan/* summaryOf */.YG)(clusterId, `restart ${(0,src_text/* count */.U9)(changes.length, 'member')} in a new layout, one at a time`),
+        quorum: voters.quorum,
+        units: changes.map(({ member, unit }) => ({ member: member.name, settled: unit })),
+        files: changes.map(({ host, unit }) => (0,text_diff/* unitChange */.ZX)(target, host, unit)),
+        notes: [...new Set(changes.flatMap(({ notes }) => notes))],
+        warnings: changes.flatMap(({ warnings }) => warnings),
+    };
+};
+/** Returns undefined if the member keeps its layout. */
+const layoutMoveOf = (target, observed, member, now) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    if (!(0,state_adopted/* isAdopted */.YP)(host) || host.destination === undefined)
+        return undefined;
+    const { destination } = host;
+    const unit = (0,differences_unit/* unitForExistingMember */.$9)(target, member, host, observed.cluster);
+    const aspects = [
+        'user',
+        'release',
+        'tools',
+        ...((0,obstacles/* keepsTlsFiles */.xA)(target, host) ? [] : ['ca', 'certificate', 'modes']),
+    ];
+    const differences = (0,differences_differences/* differencesOf */.g6)(target, member, destination, { phase: 'starting', unit, now }).filter(({ aspect }) => aspects.includes(aspect));
+    const works = new Set(['restart', 'install']);
+    const change = {
+        member,
+        host,
+        down: false,
+        cutOff: false,
+        leads: observed.cluster?.statuses?.some((status) => status.member === member.name && status.isLeader) ?? false,
+        mendsLinks: undefined,
+        version: target.release.version,
+        parts: new Map([['layout', describeMove(target, host)]]),
+        correct: [],
+        tools: [],
+        renew: [],
+        findings: [
+            ...(0,obstacles/* memberObstacles */.HK)(target, host, destination),
+            ...(0,checks/* checkHost */.RC)({ desired: target, observed, host: { ...destination, userExists: true }, works }),
+            ...(0,environment/* environmentFindings */.c9)(target, member, (0,old_unit/* withoutOldUnit */.oO)(host, target.layout)),
+        ],
+        unit,
+        rewritten: true,
+        notes: (0,plan_findings/* when */.z)(!(0,obstacles/* keepsTlsFiles */.xA)(target, host), describeCertificates(target)),
+        warnings: (0,old_unit/* oldUnitWarnings */.Z_)(host, target.layout, unit),
+    };
+    return { change, destination: { member, host: destination, differences } };
+};
+const describeMove = ({ layout: to }, host) => {
+    const { adopted } = host;
+    const { layout: from } = adopted;
+    const places = [
+        ['service', (0,cluster_places/* unitName */.Cq)(from), (0,cluster_places/* unitName */.Cq)(to)],
+        ['user', from.serviceUser, to.serviceUser],
+        ['program', (0,cluster_places/* toolPath */.Ou)(from, 'etcd'), (0,cluster_places/* toolPath */.Ou)(to, 'etcd')],
+        ['certificates', from.caDir, to.caDir],
+    ];
+    return [
+        ...(0,plan_findings/* when */.z)((0,current_member/* managerOf */.dM)(host) === 'other-tool', `this action's unit replaces ${adopted.units[0]?.path}`),
+        ...places.flatMap(([what, before, after]) => (before === after ? [] : `${what}: ${before} -> ${after}`)),
+        ...(0,old_unit/* obsoleteFiles */.jR)(host, to).map((path) => `${path} is removed`),
+    ];
+};
+const describeCertificates = ({ layout, certificates: { subject, sans } }) => `${(0,cluster_places/* tlsFilePaths */.kT)(layout).serverCertificate} gets the subject ${(0,der/* formatName */.nD)(subject)}` +
+    `${sans.length === 0 ? '' : `, and also covers ${sans.join(', ')}`}; the old keys and certificates stay on the hosts`;
+
+;// CONCATENATED MODULE: ./src/plan/step.ts
+/** Returns a step with which the run ends. */
+const finalStep = (plan, desired) => ({
+    plan,
+    target: { ...desired, waypoints: [], isFinal: true },
+    logLines: [],
+});
+/** Marks a step as one after which the run observes the hosts and plans again. */
+const asInterim = (step) => ({ ...step, target: { ...step.target, isFinal: false } });
+const interimStep = (plan, desired) => asInterim(finalStep(plan, desired));
+const hasWork = ({ plan }) => plan.kind === 'ready' && plan.stages.length > 0;
+const isIdle = ({ plan }) => plan.kind === 'ready' && plan.stages.length === 0;
+
+// EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
+var tls_steps = __webpack_require__(14780);
+// EXTERNAL MODULE: ./src/plan/members/new-address.ts
+var new_address = __webpack_require__(78604);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
+var added_tls = __webpack_require__(38451);
+// EXTERNAL MODULE: ./src/plan/state/present-members.ts
+var present_members = __webpack_require__(78332);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
+var kept_inputs = __webpack_require__(35171);
+;// CONCATENATED MODULE: ./src/plan/phases/parts.ts
+/**
+ * The parts of a request, and the current value of each. The target of a phase that makes a change has the
+ * requested value for the parts that the phase owns, and the current value for the others.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * The part that each field of a request belongs to. The target of a phase that does not own the part lacks
+ * the requested value. `every` marks fields that all phases get: how a run works, and what goes into
+ * whichever certificate a phase writes. A new field of `Desired` is a compile error until it is listed here.
+ */
+const PART_OF_FIELD = {
+    layout: 'layout',
+    layouts: 'layout',
+    givenLayout: 'layout',
+    ownLayout: 'layout',
+    leftOut: 'layout',
+    // While a new layout is pending, flags wait for its unit. Otherwise every phase gets them.
+    etcd: 'layout',
+    members: 'members',
+    leaving: 'members',
+    prune: 'members',
+    moveData: 'directories',
+    release: 'release',
+    certificates: 'every',
+    tls: 'every',
+    users: 'every',
+    authentication: 'every',
+    etcdUser: 'every',
+    operation: 'every',
+    mode: 'every',
+    force: 'every',
+    restore: 'every',
+    reboot: 'every',
+    destroy: 'every',
+    cancelRestore: 'every',
+    allowDowngrade: 'every',
+    allowV2Loss: 'every',
+    maxFsyncMs: 'every',
+    maxSnapshotAgeMs: 'every',
+    removeOldDataMs: 'every',
+    endpoints: 'every',
+    ssh: 'every',
+    health: 'every',
+    roll: 'every',
+    snapshot: 'every',
+    defrag: 'every',
+    expectPlan: 'every',
+};
+const withCurrent = (part, request, current) => {
+    const others = Object.entries(request).filter(([field]) => PART_OF_FIELD[field] !== part);
+    return { ...Object.fromEntries(others), ...current };
+};
+const CURRENT = {
+    addresses: (request, observed) => {
+        const moved = (0,moved_members/* findMovedMembers */.Qh)(request, observed);
+        return moved.length === 0 ? {} : (0,members_networks/* withSourcesKept */.Xh)((0,new_address/* withOldAddresses */.iT)(request, moved), observed);
+    },
+    members: ({ members, leaving = [] }, observed) => {
+        const { cluster } = observed;
+        if (cluster === undefined)
+            return { members };
+        const serves = ({ peerUrl }) => {
+            const row = (0,member_list/* listedAt */.PL)(cluster, peerUrl);
+            return row !== undefined && (0,surplus_members/* isUp */.ie)(observed, row);
+        };
+        return {
+            members: [...members.filter(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl)), ...leaving.filter(serves)],
+        };
+    },
+    directories: (request, { hosts }) => {
+        const kept = (leftOut) => (0,kept_inputs/* keptDirectories */.WG)({ ...request, leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
+        const found = kept(cluster_desired/* KEPT_INPUTS */.fe);
+        // An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
+        const directories = (0,cluster_places/* walFolder */.F9)(found) === (0,cluster_places/* walFolder */.F9)(request.layout) ? kept(['data-dir']) : found;
+        return { layout: { ...request.layout, ...directories } };
+    },
+    // An empty version keeps whatever each member runs.
+    release: ({ release }, { hosts, cluster }) => {
+        const running = new Set(hosts.flatMap((host) => (0,versions/* servedVersion */.a)(host, cluster) || []));
+        const [version = ''] = release.version !== '' && running.size === 1 ? running : [];
+        return { release: { ...release, version } };
+    },
+};
+/**
+ * Returns `request` with the current value for each part that is not owned. The layout is left as it is,
+ * because it differs from the current one only while a new one is pending (see `inCurrentLayout`).
+ */
+const targetFor = (isOwned, request, observed) => {
+    const reset = (target, part) => isOwned(part) ? target : withCurrent(part, target, CURRENT[part](target, observed));
+    // Addresses come first, because a member is found in the member list by its address.
+    return ['addresses', 'members', 'directories', 'release'].reduce(reset, request);
+};
+/**
+ * Returns a request for a new layout without that layout, and without the release and flags that follow it.
+ * Undefined if any member has this action's unit: such a member is observed through its process while it
+ * waits for other paths, so its files can be read but not rewritten.
+ */
+const inCurrentLayout = (request, { hosts }) => {
+    const adopted = hosts.filter(state_adopted/* isAdopted */.YP);
+    const [model] = adopted;
+    if (model === undefined || hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'))
+        return undefined;
+    const { inherited, ...etcd } = request.etcd;
+    const asTheyRun = (members) => members.map((member) => withCurrentListeners(member, adopted.find((host) => host.member === member.name) ?? model));
+    const appliesNow = (input) => (0,cluster_desired/* isGiven */.qR)(request, input) && (input.startsWith('certificate-') || input === 'local-http-listener');
+    return withCurrent('layout', request, {
+        layout: model.adopted.layout,
+        layouts: Object.fromEntries(adopted.map((host) => [host.member, host.adopted.layout])),
+        leftOut: cluster_desired/* KEPT_INPUTS */.fe.filter((input) => !appliesNow(input)),
+        etcd: { ...etcd, args: [] },
+        release: { ...request.release, version: '' },
+        members: asTheyRun(request.members),
+        ...(request.leaving && { leaving: asTheyRun(request.leaving) }),
+    });
+};
+/** Returns a member with the schemes that `host` advertises. Other listeners come with the new layout. */
+const withCurrentListeners = (member, host) => {
+    const settings = (0,added_tls/* startFlagsOf */.VP)(host);
+    const inUse = (url, flag) => (0,cluster_member/* withScheme */.GV)(url, (0,tls/* urlsInEffect */.bv)(settings, flag).every(cluster_member/* isPlainUrl */.Aj) ? 'http' : 'https');
+    const { listen, ...withoutListen } = member;
+    // Behind NAT, `listen=` says how to reach the member.
+    const isBehindNat = (0,addresses/* standInAddress */.ek)(member) !== undefined &&
+        !(0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').some(({ address }) => address === member.address);
+    return {
+        ...(isBehindNat ? member : withoutListen),
+        clientUrl: inUse(member.clientUrl, 'advertise-client-urls'),
+        peerUrl: inUse(member.peerUrl, 'initial-advertise-peer-urls'),
+    };
+};
+
+;// CONCATENATED MODULE: ./src/plan/phases/phase.ts
+
+
+
+
+
+
+const runState = (asked, observed, options) => {
+    const request = (0,release_and_token/* withBegunToken */.LM)(asked, observed);
+    const inLayout = isLayoutPending(request, observed) ? inCurrentLayout(request, observed) : request;
+    const applicable = inLayout ?? request;
+    return {
+        ...options,
+        request,
+        applicable,
+        isReadOnly: inLayout === undefined,
+        givenToken: asked.etcd.clusterToken,
+        observed,
+        addressChanges: (0,moved_members/* findMovedMembers */.Qh)(applicable, observed),
+    };
+};
+const planPhase = (phase, state) => {
+    if (phase.owns === undefined)
+        return phase.plan(state);
+    const { owns } = phase;
+    const movesNow = appliesAddresses(owns, state);
+    const moving = movesNow ? state.addressChanges : [];
+    const observed = (0,new_address/* withNewAddresses */.h7)(state.observed, moving);
+    const request = owns.includes('layout') ? state.request : state.applicable;
+    const isOwned = (part) => (part === 'addresses' ? movesNow : owns.includes(part));
+    return phase.plan({ ...state, observed, moving, target: targetFor(isOwned, request, observed) });
+};
+/** The two exceptions to `owns`. */
+const appliesAddresses = (owns, { observed, addressChanges }) => {
+    // No member moves before all have a certificate for their new address.
+    if (owns.includes('addresses'))
+        return (0,new_address/* movedWithoutCertificate */.db)(observed, addressChanges).length === 0;
+    // A member whose host has lost its old address can start only at the new one.
+    return addressChanges.some((change) => !(0,new_address/* hasOldAddress */.UT)(observed, change));
+};
+/** Returns a target with the token and tuning flags that members keep when their units are written. */
+const withFlagsKept = (target, { givenToken, observed }) => (0,release_and_token/* withKeptFlags */.q6)(target, { etcd: { ...target.etcd, clusterToken: givenToken } }, observed);
+/** Pairs a plan or a refusal with its target, as a step that does not end the run. */
+const stepFor = (plan, target) => plan && interimStep(plan, target);
+/** The same, for a planner that returns its own target. */
+const stepWithOwnTarget = (planned) => planned && interimStep(planned.plan, planned.desired);
+
+;// CONCATENATED MODULE: ./src/plan/phases/changes.ts
+
+
+
+
+
+
+
+
+
+
+const changeLayout = (input) => {
+    const { request, applicable, isReadOnly, target, observed, now } = input;
+    if (!isLayoutPending(request, observed))
+        return undefined;
+    if (!isReadOnly && (0,tls_steps/* needsTlsBeforeLayout */.s2)(applicable, observed))
+        return undefined;
+    return stepWithOwnTarget(planNewLayout(withFlagsKept(target, input), request, observed, now));
+};
+/** `planMembers` gives new members the running release, and needs the requested one for its checks. */
+const withRequestedRelease = ({ target, request }) => ({
+    ...target,
+    release: request.release,
+});
+/** The health checks of an address change or a data move need every listed member to vote and serve. */
+const settleLearnersAndLostMembers = (input) => {
+    const { target, observed, addressChanges, now } = input;
+    const isInTheWay = (addressChanges.length > 0 && addressChanges.every(({ up }) => up)) ||
+        findDataMoves(target, observed).length > 0;
+    return isInTheWay
+        ? stepWithOwnTarget(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
+        : undefined;
+};
+/** It adds and removes no member, but its checks and its digest cover all that are requested. */
+const moveData = (input) => {
+    const { observed } = input;
+    const relocated = findDataMoves(input.target, observed);
+    if (relocated.length === 0)
+        return undefined;
+    const target = withFlagsKept(input.target, input);
+    return stepFor(planDataMoves(target, observed, relocated), target);
+};
+const changeMembers = (input) => {
+    const { observed, now } = input;
+    const target = withRequestedRelease(input);
+    const change = (0,who_joins_and_leaves/* membershipChange */.pA)(target, observed);
+    if (change === undefined)
+        return undefined;
+    const evidence = target.members.map((member) => (0,bootstrap_evidence/* evidenceOf */.X1)(target, observed, member));
+    const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence });
+    if (refusal)
+        return finalStep(refusal, target);
+    const planned = (0,plan_members/* planMembers */.vl)(target, observed, change, now);
+    // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
+    const learnerFirst = distrustsCa(planned) && learnerOf(target, observed) && planLearnersAndLostMembers(target, observed, now);
+    return stepWithOwnTarget(learnerFirst || planned);
+};
+
+// EXTERNAL MODULE: ./src/plan/adopted/not-ours.ts
+var not_ours = __webpack_require__(64516);
+// EXTERNAL MODULE: ./src/plan/certificates/outdated-ca.ts
+var outdated_ca = __webpack_require__(17247);
+// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
+var authentication = __webpack_require__(16905);
+// EXTERNAL MODULE: ./src/plan/locate/places.ts
+var places = __webpack_require__(75480);
+// EXTERNAL MODULE: ./src/plan/locate/search.ts
+var search = __webpack_require__(29292);
+// EXTERNAL MODULE: ./src/plan/state/survivors.ts
+var survivors = __webpack_require__(19018);
+;// CONCATENATED MODULE: ./src/plan/members/needs-our-unit.ts
+/** Refuses the changes of members that cannot be made under the unit of another tool. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them';
+const NOT_IN_THEIR_LAYOUT = 'this cannot be done in the layout of an adopted cluster';
+const fitsPort = (urls, port) => port === undefined || (0,cluster_member/* hasUrlWithPort */.Ly)(urls, port);
+/** Says where an adopted member runs, as a phrase, if it lacks a port that the inputs set. */
+const otherPortsOf = ({ givenLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
+    fitsPort([member.clientUrl, ...current.clientUrls], givenLayout.clientPort)
+    ? undefined
+    : `at ${member.peerUrl} and ${member.clientUrl}`;
+/**
+ * Says where another tool's service runs on a member's host, as a phrase, if that is not where the inputs ask
+ * for it. `hosts` does not select such a member, so its config file is unread.
+ */
+const otherAddressOf = (desired, observed, member) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    // The unit of a stopped member counts only if there is data, unlike that of an unused package.
+    const settings = (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData ? (0,settings_settings/* serviceSettings */.xw)(host) : undefined;
+    const { configFile } = settings ?? {};
+    if (configFile?.isRead === false && !(0,search/* isTakeOverByInputs */._)(desired, observed.hosts))
+        return `at the URLs in ${configFile.source}, which are not those of the inputs`;
+    const now = (0,settings_settings/* atAddressIn */.nK)(settings, member);
+    const urls = [now.peerUrl, now.clientUrl];
+    const isOther = (url, at) => (0,cluster_member/* withScheme */.GV)(url, 'https') !== [member.peerUrl, member.clientUrl][at];
+    // With one of these inputs, members with TLS get this action's unit, and with it the new URLs.
+    const getsOurUnit = ['service-user', 'bin-dir', 'ca-dir', 'hardening'].some((input) => (0,cluster_desired/* isGiven */.qR)(desired, input));
+    // Plain HTTP on loopback is the etcd that a package has started, and no member.
+    const isElsewhere = urls.every((url) => url.startsWith('https:'))
+        ? !getsOurUnit && urls.some(isOther)
+        : urls.some((url, at) => (0,cluster_member/* isPlainUrl */.Aj)(url) && !(0,places/* isLocalUrl */.Lr)(url) && isOther(url, at));
+    return isElsewhere ? `at ${urls.join(' and ')}` : undefined;
+};
+/** Reports another tool's member that runs at another address or port than requested. */
+const otherUrlFindings = (desired, observed, member) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    const current = (0,current_member/* currentMemberOn */.Pv)(host);
+    if (current?.managedBy !== 'other-tool')
+        return [];
+    const place = (0,state_adopted/* isAdopted */.YP)(host)
+        ? otherPortsOf(desired, member, current)
+        : otherAddressOf(desired, observed, member);
+    // Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
+    const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => (0,cluster_member/* isPlainUrl */.Aj)(url));
+    const canGetOurUnit = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* fitsOwnLayout */.N)(host);
+    return (0,plan_findings/* when */.z)(place !== undefined, {
+        kind: 'adopted-at-other-urls',
+        about: (0,plan_plan/* aboutMembers */.zp)(member.name),
+        problem: `another tool has set up its ${(0,cluster_places/* unitName */.Cq)(host.adopted?.layout ?? desired.layout)} ${place}`,
+        next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
+        ...(canGetOurUnit && { advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }),
+    });
+};
+/**
+ * Refuses work on another tool's members that needs this action's unit: a new address or port, and a
+ * `force-new-cluster` that their unit cannot run. Returns undefined if the run asks for neither.
+ */
+const refusalInOtherLayout = (desired, observed) => {
+    const isFound = observed.hosts.some(state_adopted/* isAdopted */.YP);
+    const elsewhere = desired.members
+        .filter((member) => !isFound || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w)(observed, member)))
+        .flatMap((member) => otherUrlFindings(desired, observed, member));
+    // Other checks explain a foreign etcd on only some hosts of a cluster that was not found.
+    if (elsewhere.length >= (isFound ? 1 : desired.members.length))
+        return (0,blocked/* blocked */.Z5)(NOT_IN_THEIR_LAYOUT, { findings: elsewhere });
+    if (!isFound)
+        return undefined;
+    // A drop-in is all that a single member on loopback needs to get peers.
+    const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed).filter(({ member, row }) => (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted &&
+        !(0,moved_members/* changesOnlyScheme */.NV)({ member, row }) &&
+        !(row.peerUrls.every(places/* isLocalUrl */.Lr) && !(0,places/* isLocalUrl */.Lr)(member.peerUrl)));
+    const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member);
+    const why = survivor && (0,survivors/* whyNotForceable */.ZA)(survivor);
+    const findings = [
+        ...moved.map(({ member, row }) => ({
+            kind: 'adopted-member-moves',
+            about: (0,plan_plan/* aboutMembers */.zp)(member.name),
+            problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
+            ...((0,state_adopted/* allFitOwnLayout */.Xg)(observed.hosts)
+                ? { next: OWN_FIRST, advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }
+                : {
+                    next: `put the listed address back into its settings and into hosts; or, to finish the move, run etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`,
+                }),
+        })),
+        ...(survivor && why
+            ? [
+                {
+                    kind: 'adopted-not-forceable',
+                    about: (0,plan_plan/* aboutMembers */.zp)(survivor.member),
+                    problem: `cannot be started with force-new-cluster under its adopted unit, because ${why}`,
+                    next: 'rebuild it by hand (docs/existing-clusters.md#rebuild-from-one-member), or restore a snapshot',
+                },
+            ]
+            : []),
+    ];
+    return (0,blocked/* blockedIfAny */.mV)(NOT_IN_THEIR_LAYOUT, findings);
+};
+
+// EXTERNAL MODULE: ./src/plan/checks/addresses.ts
+var checks_addresses = __webpack_require__(96881);
+// EXTERNAL MODULE: ./src/plan/recovery/start-elsewhere.ts
+var start_elsewhere = __webpack_require__(84422);
+;// CONCATENATED MODULE: ./src/plan/recovery/cannot-start.ts
+
+
+
+
+
+
+
+
+/**
+ * Returns a blocked plan if members cannot start because etcd may not write to their data or, without a
+ * quorum, their hosts have lost their addresses. Call it before other checks, which would take such members
+ * for lost.
+ */
+const refusalIfCannotStart = (desired, observed) => {
+    const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member));
+    const isLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed);
+    const findings = hosts.flatMap((host) => [
+        ...unwritableDataFindings(host.adopted?.layout ?? desired.layout, host),
+        // With a quorum, now or after one start, the member list can be given the new address.
+        ...(isLost ? addressFindings(host) : []),
+    ]);
+    return (0,blocked/* blockedIfAny */.mV)('members still have their data, but a problem on their hosts keeps them from starting', findings);
+};
+/**
+ * Checks whether starting one member at its new address restores the quorum. The other members of that quorum
+ * must still have their addresses.
+ */
+const regainsQuorumAtNewAddress = (desired, observed) => {
+    const standing = (0,survivors/* findSurvivors */.jD)(desired, observed);
+    const atOwnAddress = standing?.holders.filter(({ member }) => {
+        const host = observed.hosts.find((candidate) => candidate.member === member);
+        return host !== undefined && missingAddresses(host).length === 0;
+    });
+    return (standing !== undefined &&
+        (atOwnAddress ?? []).length + 1 >= standing.quorum &&
+        (0,start_elsewhere/* stoppedMembersToMove */.j)(desired, observed).length > 0);
+};
+const unwritableDataFindings = ({ dataDir, walDir }, { member, locked }) => {
+    if (locked === undefined)
+        return [];
+    const { path, user, owner } = locked;
+    const folders = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)].join(' ');
+    return [
+        {
+            kind: 'data-not-writable',
+            about: (0,plan_plan/* aboutMembers */.zp)(member),
+            problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
+            next: `run chown -R ${user}: ${folders} there`,
+        },
+    ];
+};
+const addressFindings = (host) => {
+    const missing = missingAddresses(host);
+    const asSource = host.adopted && !host.files.peerCertificate
+        ? ''
+        : `, make it the host's source address, because its certificate covers no other (ip route replace NETWORK dev DEVICE src ${missing[0]})`;
+    const move = host.adopted && !(0,state_adopted/* fitsOwnLayout */.N)(host)
+        ? 'give one member at a time its new URLs, in its settings and with etcdctl member update'
+        : `${host.adopted ? 'deploy with layout set to own, and ' : ''}run again with the old and the new addresses of all members in certificate-sans: the members then move to the new ones, one at a time`;
+    return (0,plan_findings/* when */.z)(missing.length > 0, {
+        kind: 'address-lost',
+        about: (0,plan_plan/* aboutMembers */.zp)(host.member),
+        problem: `its member listens on ${missing.join(' and ')}, which its host does not have any more (it has ${(0,checks_addresses/* routableAddresses */.B_)(host).join(', ')}), and without a quorum no member can be given another address`,
+        next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE)${asSource}, and start etcd; then ${move}`,
+    });
+};
+/** Returns the listen addresses that the host of a stopped member with data lacks, as far as is known. */
+const missingAddresses = (host) => host.hasMemberData && host.service.activeState !== 'active'
+    ? (0,checks_addresses/* unbindableAddresses */.dx)(host, (0,settings_settings/* unitSettings */.Ys)(host)?.known ?? [])
+    : [];
+
+;// CONCATENATED MODULE: ./src/plan/phases/checks.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const addressesAreUsable = ({ request, observed }) => stepFor((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(request, observed)), request);
+/** A run with members in containers ends here, because it can only refuse or find nothing to change. */
+const containersStayUnchanged = ({ request, observed }) => {
+    const planned = (0,not_ours/* planContainers */.s4)(request, observed);
+    return planned && finalStep(planned.plan, planned.desired);
+};
+const caIsValid = ({ request, observed, now }) => stepFor((0,outdated_ca/* refusalOfExpiredCa */.nc)(request, observed, now), request);
+const tlsIsPossible = ({ request, observed, now }) => stepFor((0,tls_steps/* refusalOfTls */.NV)(request, observed, now), request);
+const adoptedClusterIsComplete = ({ applicable, isReadOnly, observed }) => isReadOnly ? undefined : stepFor((0,not_ours/* refusalOfIncompleteAdopted */.T3)(applicable, observed), applicable);
+const membersCanStart = ({ applicable, observed }) => stepFor(refusalIfCannotStart(applicable, observed), applicable);
+const layoutAllowsRequest = ({ request, isReadOnly, observed }) => isReadOnly ? undefined : stepFor(refusalInOtherLayout(request, observed), request);
+const dataIsConsistent = ({ applicable, observed }) => stepFor((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(applicable, observed), applicable);
+const addressesCanChange = ({ applicable, observed, addressChanges }) => stepFor((0,new_address/* refusalOfMoving */.Qn)(applicable, observed, addressChanges), applicable);
+const dataIsInPlace = ({ applicable, observed, addressChanges }) => stepFor(refusalWithoutMoveData(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), applicable);
+/** Refuses a step after which members would reject each other's common name at their peer ports. */
+const withPeerNamesChecked = (step, asked, observed, stop) => {
+    if (asked.operation !== 'deploy' || step.plan.kind === 'blocked')
+        return step;
+    const isBeforeNewLayout = asked.ownLayout && step.target.layouts;
+    const findings = [
+        ...(0,common_name/* peerNameFindings */.W8)(asked, observed),
+        ...(isBeforeNewLayout ? (0,common_name/* peerNameFindings */.W8)(step.target, observed) : []),
+        ...(0,common_name/* clientNameFindings */.Tm)(asked, observed),
+    ];
+    const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* NAMES_REFUSED */.E3, findings.length === 0 && hasWork(step) ? (0,common_name/* nameListFindings */.WK)(asked, step.target) : findings);
+    if (refusal)
+        return finalStep(refusal, asked);
+    if (stop === undefined)
+        return step;
+    const explained = { ...step, plan: (0,common_name/* explainNameStep */.$x)(step.plan, stop, asked) };
+    return hasWork(step) ? asInterim(explained) : explained;
+};
+/** Refuses a run that would end among members that reject its login. */
+const withLoginChecked = (step, observed) => {
+    const { plan, target } = step;
+    if (plan.kind === 'ready' && !target.isFinal)
+        return step;
+    const refusal = (0,authentication/* refusalOfLockedOut */.yq)(observed, plan.kind === 'ready' && (0,planners/* certifiedIn */.p8)(plan.stages).length > 0);
+    return refusal ? finalStep(refusal, target) : step;
+};
+
+// EXTERNAL MODULE: ./src/plan/data/backup.ts
+var backup = __webpack_require__(87924);
+// EXTERNAL MODULE: ./src/cluster/observed.ts
+var cluster_observed = __webpack_require__(96556);
+// EXTERNAL MODULE: ./src/cluster/sizes.ts
+var sizes = __webpack_require__(49024);
+// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
+var raft_members = __webpack_require__(94772);
+// EXTERNAL MODULE: ./src/plan/checks/alarms.ts
+var alarms = __webpack_require__(86439);
+// EXTERNAL MODULE: ./src/plan/checks/database.ts
+var database = __webpack_require__(5792);
+// EXTERNAL MODULE: ./src/plan/checks/old-data-advice.ts
+var old_data_advice = __webpack_require__(14790);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/stages/defrag.ts
+var defrag = __webpack_require__(53728);
+// EXTERNAL MODULE: ./src/plan/state/database.ts
+var state_database = __webpack_require__(20460);
+// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
+var risks = __webpack_require__(49689);
+;// CONCATENATED MODULE: ./src/plan/data/defrag.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Reports what keeps every member from being taken out of service: the others are not all there, or do not
+ * let the action in. `work` completes "it needs the role root to", and `done` "no member is".
+ */
+const wholeClusterFindings = (desired, observed, { work, done }) => {
+    const { cluster } = observed;
+    const denied = (0,authentication/* authenticationFindings */.NJ)(observed, work);
+    if (cluster === undefined) {
+        const next = 'check the services on the hosts (operation: health shows more), or check hosts';
+        const mute = {
+            kind: 'no-member-answers',
+            about: plan_plan/* ABOUT_CLUSTER */.Dw,
+            problem: 'no member answers',
+            next,
+        };
+        return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed, done)];
+    }
+    return [
+        ...(0,member_list/* membershipDifferences */.j6)(desired, cluster).map(({ kind, about, detail }) => ({
+            kind,
+            about,
+            problem: detail,
+            ...(['learner', 'never-started'].includes(kind)
+                ? { next: 'run deploy first, which finishes adding it', advice: plan_plan/* DEPLOY_FIRST */.X2 }
+                : kind === 'peer-url-differs'
+                    ? {
+                        next: 'if a deploy was changing its address or giving it TLS, run that again first; otherwise correct its line in hosts',
+                    }
+                    : {
+                        next: `list exactly the members of the cluster in hosts: no member is ${done} while another one may be down`,
+                    }),
+        })),
+        ...denied,
+        ...silentFindings(desired, observed, done),
+        // While a member is out of service, the others must be able to work without it.
+        ...(0,outdated_list/* membersWithOutdatedList */.Y)(observed).map(({ member, says }) => ({
+            kind: 'old-members',
+            about: (0,plan_plan/* aboutMembers */.zp)(member),
+            problem: says,
+            next: raft_members/* OLD_MEMBERS_ADVICE */.Hw,
+            advice: plan_plan/* DEPLOY_FIRST */.X2,
+        })),
+    ];
+};
+const defragFindings = (desired, observed, members) => {
+    const { cluster } = observed;
+    const whole = wholeClusterFindings(desired, observed, { work: 'defragment members', done: 'defragmented' });
+    if (cluster === undefined)
+        return whole;
+    return [
+        ...whole,
+        ...fullDatabaseFindings(desired, observed),
+        ...(0,alarms/* alarmFindings */.u)({
+            ...cluster,
+            alarms: (cluster.alarms ?? []).filter(({ alarm }) => alarm !== 'NOSPACE'),
+        }),
+        ...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, members)),
+        ...defragDowntimeFindings(desired, members),
+    ];
+};
+const fullDatabaseFindings = ({ defrag }, observed) => {
+    const { cluster } = observed;
+    if (defrag.recoverSpace || !(0,state_database/* isFull */.uq)(observed))
+        return [];
+    const raised = (cluster?.alarms ?? []).filter(({ alarm }) => alarm === 'NOSPACE');
+    return raised.map(({ memberId }) => {
+        const listed = cluster?.members.find(({ id }) => id === memberId);
+        const name = listed?.name || memberId;
+        const { dbSize = 0 } = cluster?.statuses?.find(({ member }) => member === name) ?? {};
+        const quota = (0,risks/* quotaOfMember */.i)(observed, name);
+        const cause = listed
+            ? `its database is full: ${(0,sizes/* inMebibytes */.Ko)(dbSize)}${quota === Infinity ? '' : ` of a quota of ${(0,sizes/* inMebibytes */.Ko)(quota)}`}`
+            : 'is no longer a member, but its alarm is still raised';
+        return {
+            kind: 'database-full',
+            about: (0,plan_plan/* aboutMembers */.zp)(name),
+            problem: `${cause}, and the cluster accepts no writes (the alarm NOSPACE)`,
+            next: 'run defrag with recover-space: true, which compacts the history, defragments every member and disarms the alarm; plan-defrag with the same input shows the steps first',
+            advice: { set: { 'recover-space': 'true' } },
+        };
+    });
+};
+/** No member is replaced under the alarm NOSPACE either, so this is the only way out if one is lost. */
+const BY_HAND = '; if it cannot come back soon, free the space on the others with etcdctl (docs/defragmentation.md)';
+/** Reports members that returned no status, except those that only reject our certificate. */
+const silentFindings = ({ members }, { cluster, silent = [], hosts }, done) => members
+    .filter(({ name }) => !cluster?.statuses?.some(({ member }) => member === name))
+    .filter(({ name }) => !(0,authentication/* deniesAccess */.$l)({ silent }, name))
+    .map(({ name }) => {
+    const state = hosts.find(({ member }) => member === name)?.service.activeState ?? 'unknown';
+    const why = silent.find(({ member }) => member === name)?.reason;
+    return {
+        kind: 'member-down',
+        about: (0,plan_plan/* aboutMembers */.zp)(name),
+        problem: state === 'active'
+            ? `does not answer${why === undefined ? '' : ` (${why})`}`
+            : `its service is ${state}`,
+        next: `check its journal and bring it back first: no member is ${done} while another one is down${(0,state_database/* isFull */.uq)({ cluster }) ? BY_HAND : ''}`,
+        down: true,
+    };
+});
+const defragHostFindings = (desired, observed, { name }, members) => {
+    const layout = (0,cluster_desired/* layoutOf */.aH)(desired, { name });
+    const host = observed.hosts.find(({ member }) => member === name);
+    const about = (0,plan_plan/* aboutMembers */.zp)(name);
+    if (host === undefined || !members.includes(name))
+        return [];
+    // etcd may exit if it cannot create the new database file.
+    if (host.process && host.deleted?.isRewritable === false)
+        return (0,plan_findings/* withSubject */.t)(about, (0,database/* deletedDataFindings */.EZ)(desired, observed, host));
+    if (!host.hasMemberData) {
+        const next = 'set data-dir to its data directory: the new database is written beside the old one, and needs space there';
+        return [{ kind: 'data-missing', about, problem: `its data is not in ${layout.dataDir}`, next }];
+    }
+    // Nobody knows how much a compaction leaves, so a recovery is refused only if nothing would fit.
+    const compacts = (0,state_database/* recoversFromNoSpace */.zy)(desired, observed);
+    const [free, least] = [host.dataDir.availableBytes, (0,sizes/* spaceForDefragment */.Zn)(0)];
+    const most = spaceOfMember(observed, name);
+    if (free >= (compacts ? least : most))
+        return [];
+    const needed = compacts
+        ? `at least ${(0,sizes/* inMebibytes */.Ko)(least)}, and up to ${(0,sizes/* inMebibytes */.Ko)(most)},`
+        : (0,sizes/* inMebibytes */.Ko)(most);
+    const problem = `${layout.dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and ${needed} are needed: etcd writes the new database beside the old one`;
+    return [
+        {
+            kind: 'no-space',
+            about,
+            problem,
+            next: `free up space there${(0,old_data_advice/* oldDataAdvice */.s)(host, layout, host.dataDir)}`,
+        },
+    ];
+};
+/** Returns the free bytes that a member needs to defragment all that its database has in use now. */
+const spaceOfMember = ({ cluster }, name) => (0,sizes/* spaceForDefragment */.Zn)(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0);
+/** Warns of each disk on which the new database fits only if the compaction frees enough. */
+const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceOfMember(observed, member), `${member}: ${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`));
+/** Warns of databases that will still be near their quota after `members` are defragmented. */
+const stillFullWarnings = ({ defrag }, observed, members) => {
+    const full = (0,risks/* fullDatabases */.MA)(observed);
+    const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member));
+    const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }) => !(0,sizes/* isNearQuota */.Bw)(dbSizeInUse, (0,risks/* quotaOfMember */.i)(observed, member));
+    const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status));
+    const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* ANY_GAIN_SHARE */.fj) * dbSize;
+    const next = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
+        ? `run operation: defrag with defrag-threshold: ${sizes/* ANY_GAIN */.zt}`
+        : sizes/* NEAR_QUOTA_ADVICE */.zx;
+    const unused = defrag.recoverSpace
+        ? '; recover-space deletes history only once the alarm NOSPACE is raised'
+        : '';
+    return (0,plan_findings/* when */.z)(left.length > 0, `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`);
+};
+const defragDowntimeFindings = ({ members: all, roll }, members) => (0,plan_findings/* when */.z)(members.length > 0 && (0,cluster_member/* faultTolerance */.c8)(all.length) === 0 && !roll.allowDowntime, {
+    kind: 'downtime-not-allowed',
+    about: (0,plan_plan/* aboutMembers */.zp)(...members),
+    problem: `does not respond while it is defragmented, and with ${(0,src_text/* count */.U9)(all.length, 'voter')} that may stop reads and writes`,
+    ...plan_plan/* ALLOW_DOWNTIME */.Or,
+});
+/**
+ * Plans the defragmentation of databases with enough unused space, or refuses it. With `recover-space`, a
+ * full database is also compacted, and its alarm disarmed.
+ */
+const planDefrag = (desired, observed) => {
+    const { cluster, hosts } = observed;
+    const refusal = (0,blocked/* refusalOfDivergence */.SM)(observed);
+    if (refusal)
+        return refusal;
+    const stages = (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false });
+    const members = (0,stage/* membersIn */.Jp)(stages, 'defragment');
+    const findings = defragFindings(desired, observed, members);
+    if (findings.length > 0)
+        return (0,blocked/* blocked */.Z5)('no member can be defragmented now', { findings });
+    const named = (0,cluster_observed/* clusterNamed */.Q)(cluster?.clusterId ?? '');
+    const notes = (cluster?.statuses ?? [])
+        .filter(({ member }) => !members.includes(member))
+        .map((status) => `${status.member} is skipped: ${(0,state_database/* estimateDefragGain */.R9)(desired.defrag.threshold, status).clause}`);
+    const warnings = (0,state_database/* recoversFromNoSpace */.zy)(desired, observed)
+        ? tightDiskWarnings(desired, observed)
+        : stillFullWarnings(desired, observed, members);
+    const limit = `defrag-threshold: ${(0,defrag/* describeThreshold */.d9)(desired.defrag.threshold)}`;
+    return {
+        kind: 'ready',
+        stages,
+        summary: members.length === 0
+            ? `nothing to change: no database of ${named} has enough unused space to defragment (${limit})`
+            : `${(0,state_database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${named}, one at a time`,
+        units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
+        clusterId: cluster?.clusterId,
+        quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
+        ...(notes.length > 0 && { notes }),
+        ...(warnings.length > 0 && { warnings }),
+    };
+};
+/**
+ * Returns the quorum of this many voters, with the plan's note on what a defragmentation interrupts. A member
+ * that is defragmented keeps writing its log, but serves no client.
+ */
+const defragQuorumPlan = (voters) => {
+    const [quorum, tolerance] = [(0,cluster_member/* quorumOf */.NI)(voters), (0,cluster_member/* faultTolerance */.c8)(voters)];
+    const held = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`;
+    const note = tolerance > 0 ? held : `quorum ${quorum}: reads and writes may stop for as long as each takes`;
+    return { voters, quorum, tolerance, note: `${(0,src_text/* count */.U9)(voters, 'voter')}, ${note}` };
+};
+
+// EXTERNAL MODULE: ./src/plan/recovery/stopped.ts
+var stopped = __webpack_require__(1666);
+// EXTERNAL MODULE: ./src/time/format.ts
+var format = __webpack_require__(56622);
+// EXTERNAL MODULE: ./src/plan/checks/frozen.ts
+var checks_frozen = __webpack_require__(7191);
+// EXTERNAL MODULE: ./src/plan/stages/restart-turns.ts
+var restart_turns = __webpack_require__(95969);
+// EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
+var dependents = __webpack_require__(13817);
+// EXTERNAL MODULE: ./src/plan/restart/comeback.ts
+var comeback = __webpack_require__(94740);
+// EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
+var restart_neighbours = __webpack_require__(50295);
+;// CONCATENATED MODULE: ./src/plan/restart/restart.ts
+/** Plans `restart` and `reboot`. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Plans a restart of the members, or a reboot of their hosts, or refuses it. */
+const planRestart = (desired, observed, now) => {
+    const refusal = (0,blocked/* refusalOfDivergence */.SM)(observed) ??
+        (0,blocked/* blockedIfAny */.mV)('this action cannot start members in containers, nor tell that they would come back', (0,not_ours/* containerFindings */.Cx)(observed)) ??
+        (0,blocked/* blockedIfAny */.mV)('not every host has an etcd service', absentServiceFindings(desired, observed));
+    if (refusal)
+        return refusal;
+    const turns = (0,restart_turns/* restartTurns */.Ab)(desired, observed);
+    const names = turns.map(({ member }) => member);
+    const stages = plannedRestartStages(desired, observed, names);
+    if ((0,stage/* membersIn */.Jp)(stages, 'thaw').length > 0)
+        return planThaw(observed, stages);
+    // The stages before the first restart need all members.
+    const revived = stages[0]?.kind === 'restart' ? (0,restart_turns/* frozenMembersIn */.X3)(turns) : [];
+    const canBeChecked = observed.cluster !== undefined || revived.length > 0;
+    const findings = [
+        ...unsettledFindings(desired, observed),
+        ...(names.length > 0 && canBeChecked ? turnFindings(desired, observed, names, now) : []),
+    ];
+    if (!findings.every((finding) => isFixedByReviving(revived, finding)))
+        return (0,blocked/* blocked */.Z5)(`no ${desired.reboot ? 'host can be rebooted' : 'member can be restarted'} now`, {
+            findings,
+        });
+    const remarks = Object.entries(restartRemarks(desired, observed, turns));
+    return {
+        kind: 'ready',
+        stages,
+        summary: summariseRestart(desired, observed, turns, stages),
+        units: [],
+        clusterId: observed.cluster?.clusterId,
+        quorum: names.length > 0 ? restartQuorumPlan(desired) : undefined,
+        ...Object.fromEntries(remarks.filter(([, lines]) => lines.length > 0)),
+    };
+};
+const isFixedByReviving = (revived, { kind, about }) => kind === 'no-member-answers'
+    ? revived.length > 0
+    : kind === 'member-down' && revived.includes((0,plan_plan/* subjectName */.wn)(about));
+const planThaw = ({ cluster }, stages) => ({
+    kind: 'ready',
+    stages: stages.filter(({ kind }) => kind === 'thaw' || kind === 'verify'),
+    summary: `resume ${(0,src_text/* count */.U9)((0,stage/* membersIn */.Jp)(stages, 'thaw').length, 'suspended member')} to restore the quorum`,
+    units: [],
+    clusterId: cluster?.clusterId,
+    warnings: [
+        'this run restarts no member, because the checks before a restart need a quorum; if you still need a restart afterwards, run operation restart again',
+    ],
+});
+/** Reports the hosts that have nothing to restart, which is not the same as a member that is down. */
+const absentServiceFindings = (desired, { hosts }) => hosts
+    .filter(({ service }) => service.loadState === 'not-found')
+    .map(({ member }) => ({
+    kind: 'no-service',
+    about: (0,plan_plan/* aboutMembers */.zp)(member),
+    problem: `it has no service ${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).serviceName}`,
+    next: 'if its member is not set up yet, run deploy; otherwise check hosts and service-name',
+}));
+/** Raft snapshots are saved only for the sake of a restart. */
+const plannedRestartStages = (desired, observed, names) => {
+    const stages = (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }).filter(({ kind }) => kind !== 'save-snapshots' || names.length > 0);
+    return stages.every(({ kind }) => kind === 'verify') ? [] : stages;
+};
+/** Reports what fails the run even without a turn: the cluster is not whole, or a host is going down. */
+const unsettledFindings = (desired, observed) => [
+    ...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
+    ...(0,alarms/* alarmFindings */.u)(observed.cluster),
+    ...(0,restart_neighbours/* downServiceFindings */.AC)(desired, observed),
+    ...observed.hosts.flatMap(({ member }) => (0,plan_findings/* when */.z)((0,restart_turns/* bootFactsOf */.Js)(observed, member).isShuttingDown, {
+        kind: 'host-shutting-down',
+        about: (0,plan_plan/* aboutMembers */.zp)(member),
+        problem: 'its host is shutting down',
+        next: 'wait until it is back',
+    })),
+];
+/** Reports what keeps these members from having their turns. */
+const turnFindings = (desired, observed, names, now) => {
+    const { members, roll, reboot, operation } = desired;
+    const owed = (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
+    const obstacle = owed?.next.some((name) => names.includes(name)) && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
+    // A member that is down has its finding, and no process to compare its files with.
+    const running = observed.hosts.flatMap(({ member, process }) => process && names.includes(member) ? member : []);
+    return [
+        ...running.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,comeback/* comebackFindings */.K)(desired, observed, name, now))),
+        ...(reboot ? (0,restart_neighbours/* neighbourFindings */.so)(observed, names) : []),
+        ...observed.hosts
+            .filter(({ member }) => names.includes(member) && roll.beforeMember === '')
+            .flatMap((host) => (0,restart_neighbours/* strandedServiceFindings */.J4)(desired, host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member))),
+        ...(0,links/* linkFindings */.To)(desired, observed, new Map(), (0,checks_frozen/* frozenHosts */.c6)(observed).map(({ member }) => member)),
+        ...(0,risks/* fullDatabases */.MA)(observed).map((name) => ({
+            kind: 'near-quota',
+            about: (0,plan_plan/* aboutMembers */.zp)(name),
+            problem: 'its database holds 80 % or more of its quota',
+            next: sizes/* NEAR_QUOTA_ADVICE */.zx,
+        })),
+        ...(obstacle
+            ? [
+                {
+                    ...obstacle,
+                    kind: 'raft-snapshots-needed',
+                    problem: `${obstacle.problem}; and ${owed?.reason}`,
+                },
+            ]
+            : []),
+        ...(0,plan_findings/* when */.z)((0,cluster_member/* faultTolerance */.c8)(members.length) === 0 && !roll.allowDowntime, {
+            kind: 'downtime-not-allowed',
+            about: (0,plan_plan/* aboutMembers */.zp)(...names),
+            problem: `is down during its ${operation}, and with ${(0,src_text/* count */.U9)(members.length, 'voter')} that stops writes`,
+            ...plan_plan/* ALLOW_DOWNTIME */.Or,
+        }),
+    ];
+};
+/** Returns the plan's sentences on members that are left alone, and on what else the turns bring about. */
+const restartRemarks = (desired, observed, turns) => {
+    const { reboot, operation } = desired;
+    const hasTurn = (name) => turns.some(({ member }) => member === name);
+    const inTurn = observed.hosts.filter(({ member }) => hasTurn(member));
+    const spared = observed.hosts.flatMap(({ member }) => hasTurn(member) ? [] : (0,restart_turns/* bootFactsOf */.Js)(observed, member));
+    const neighbours = reboot
+        ? inTurn.map((host) => (0,restart_neighbours/* neighbourRemarks */.HT)(host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member)))
+        : [];
+    const owed = turns.length > 0 ? (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed) : undefined;
+    const obstacle = owed && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
+    const edited = turns.flatMap(({ member, edits }) => (edits ? (0,restart_turns/* describeEdits */.XP)(member, edits) : []));
+    return {
+        clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
+        notes: [
+            ...spared.flatMap((facts) => {
+                const [note, { member, need }] = [(0,restart_turns/* recentNote */.an)(facts), facts];
+                if (note?.hadEffect)
+                    return `${member}: had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, note.ageMs))} ago, in a run that did not finish`;
+                return need?.answer === 'no' ? `${member}: needs no reboot: ${need.reason}` : [];
+            }),
+            ...inTurn.flatMap((host) => {
+                const change = (0,restart_turns/* pendingRelease */.J4)(observed, host);
+                return change ? `${host.member}: runs etcd ${change.from}, and will start as ${change.to}` : [];
+            }),
+            ...(reboot ? [] : edited),
+        ],
+        warnings: [
+            // Edits are what a restart is for, but whoever reboots may not know of them.
+            ...(reboot ? edited : []),
+            ...cannotTell(desired, observed, turns).map(restart_turns/* unknownNeedWarning */.Xu),
+            ...observed.hosts
+                .map(({ member }) => (0,restart_turns/* bootFactsOf */.Js)(observed, member))
+                .flatMap(({ member, stillDown }) => stillDown
+                ? `${member}: these services have been down since its reboot, and must be running before the run continues: ${(0,dependents/* listUnits */.EN)(stillDown.map(({ unit }) => unit))}`
+                : []),
+            ...neighbours.flatMap(({ warnings }) => warnings),
+            ...(obstacle ? [(0,raft_snapshots/* describeSnapshotObstacle */.to)(owed, obstacle)] : []),
+        ],
+    };
+};
+/** Returns the facts of the hosts that get no turn because they cannot tell whether they need a reboot. */
+const cannotTell = ({ reboot, members }, observed, turns) => members
+    .filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
+    .map(({ name }) => (0,restart_turns/* bootFactsOf */.Js)(observed, name))
+    .filter((facts) => facts.need?.answer !== 'no' && !(0,restart_turns/* recentNote */.an)(facts)?.hadEffect);
+const summariseRestart = (desired, observed, turns, stages) => {
+    const { operation, members, reboot } = desired;
+    const named = (0,cluster_observed/* clusterNamed */.Q)(observed.cluster?.clusterId);
+    const unknown = cannotTell(desired, observed, turns).map(({ member }) => member);
+    const doubt = unknown.length > 0 ? `; ${unknown.join(', ')} cannot tell whether a reboot is needed` : '';
+    if (turns.length > 0) {
+        const share = `${turns.length} of ${(0,src_text/* count */.U9)(members.length, reboot ? 'host' : 'member')}`;
+        return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${named}, one at a time${doubt}`;
+    }
+    return stages.length === 0
+        ? `nothing to change: no host of ${named} needs a reboot${doubt}`
+        : `finish ${(0,stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${named}: no member is left${doubt}`;
+};
+const restartQuorumPlan = ({ members: { length: voters }, reboot, operation }) => {
+    const [quorum, tolerance] = [(0,cluster_member/* quorumOf */.NI)(voters), (0,cluster_member/* faultTolerance */.c8)(voters)];
+    const effect = tolerance > 0
+        ? `1 down at a time, quorum ${quorum} held`
+        : `quorum ${quorum}: writes stop for as long as each ${operation} takes`;
+    const limit = reboot ? `; each host has ${(0,format/* formatAge */.nV)(reboot.timeoutMs)} to come back (reboot-timeout)` : '';
+    return { voters, quorum, tolerance, note: `${(0,src_text/* count */.U9)(voters, 'voter')}, ${effect}${limit}` };
+};
+
+;// CONCATENATED MODULE: ./src/plan/phases/other-operations.ts
+
+
+
+
+
+/** The planners of operations that leave the members' configuration as it is. */
+const OPERATION_PLANNERS = {
+    deploy: undefined,
+    health: undefined,
+    status: undefined,
+    diagnose: undefined,
+    backup: backup/* planBackup */.W6,
+    defrag: planDefrag,
+    restart: planRestart,
+    reboot: planRestart,
+    snapshots: undefined,
+    restore: undefined,
+    'restore-keys': undefined,
+    destroy: undefined,
+};
+/** Plans such an operation as the only step of a run; undefined for any other. */
+const planOtherOperation = (asked, observed, now) => {
+    const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed, now);
+    return plan && finalStep((0,stopped/* withAdviceToDeploy */.dF)(plan, asked, observed, now), asked);
+};
+
+// EXTERNAL MODULE: ./src/pki/issue.ts
+var issue = __webpack_require__(79863);
+// EXTERNAL MODULE: ./src/plan/certificates/foreseen-certificate.ts
+var foreseen_certificate = __webpack_require__(60121);
+// EXTERNAL MODULE: ./src/plan/certificates/trust.ts
+var certificates_trust = __webpack_require__(22618);
+// EXTERNAL MODULE: ./src/plan/change/member.ts
+var change_member = __webpack_require__(74080);
+// EXTERNAL MODULE: ./src/plan/change/summary.ts
+var summary = __webpack_require__(66844);
+// EXTERNAL MODULE: ./src/plan/steps/waypoints.ts
+var steps_waypoints = __webpack_require__(19691);
+;// CONCATENATED MODULE: ./src/plan/members/certificates-first.ts
+/** Steps that only renew certificates, without a restart, because the member list cannot change before. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Plans a step that only replaces the certificates that all members reject, if members are also to be added
+ * or removed. Membership can change only once the rejected members answer again. Returns undefined if the
+ * step is not needed or cannot help, and refuses if the hosts are not ready.
+ */
+const planRejectedCertificatesFirst = (asked, observed, now) => {
+    const members = asked.members.filter((member) => isVoterWithData(observed, member));
+    const listed = observed.cluster?.members ?? members;
+    if (members.length === asked.members.length && members.length === listed.length)
+        return undefined;
+    // New certificates help only if enough members have data for a quorum.
+    const standing = observed.cluster === undefined ? (0,survivors/* findSurvivors */.jD)(asked, observed) : undefined;
+    if (observed.cluster === undefined && (standing === undefined || !(0,survivors/* hasDataForQuorum */.dd)(standing)))
+        return undefined;
+    return planOnlyRenewals({ ...asked, members }, observed, now, ({ cutOff }) => cutOff);
+};
+const isVoterWithData = (observed, member) => {
+    const { hasMemberData, damaged } = (0,state_hosts/* hostOf */.w)(observed, member);
+    const { cluster } = observed;
+    const votes = cluster === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl)?.isLearner === false;
+    return hasMemberData && damaged === undefined && votes;
+};
+/**
+ * Plans a step that only renews the certificates which a joining member would reject, also of members that
+ * leave afterwards. Returns undefined if there are none, or no renewal helps now: the join is then refused
+ * (`joinSourceFindings`).
+ */
+const planCertificatesBeforeJoins = (asked, observed, now) => {
+    const { cluster, networks } = observed;
+    if (cluster === undefined || networks === undefined || asked.layouts)
+        return undefined;
+    const { leaving, prune, ...inputs } = asked;
+    const everyone = { ...inputs, members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked) };
+    const coming = asked.members.filter((one) => typeof (0,who_joins_and_leaves/* hostRole */.$A)(asked, observed, cluster, one) === 'object');
+    const voters = (0,new_address/* withOldAddresses */.iT)(everyone, (0,moved_members/* findMovedMembers */.Qh)(everyone, observed)).members.filter((member) => isVoterWithData(observed, member));
+    const members = voters.filter((member) => (0,state_hosts/* hostOf */.w)(observed, member).process !== undefined);
+    const hosts = members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
+    // A stopped member that stays is started first.
+    const waits = voters.some((one) => !members.includes(one) && !leaving?.some(({ name }) => name === one.name));
+    if (coming.length === 0 || waits || (0,steps_waypoints/* caChangeSteps */.k)(asked, hosts, now) !== undefined)
+        return undefined;
+    const desired = { ...inputs, members };
+    const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renew }) => {
+        const { ips } = (0,issue/* memberCertificateRequest */.vK)({ ...desired, member }).sans;
+        const routes = (0,members_networks/* uncoveredRoutes */.kE)(observed, member, (0,foreseen_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), coming);
+        return renew.length > 0 && routes.some(({ from }) => ips.includes(from));
+    });
+    return plan && { plan, desired };
+};
+/** Plans nothing but the renewals for which `isUrgent` holds; undefined if none of them can be done now. */
+const planOnlyRenewals = (desired, observed, now, isUrgent) => {
+    const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
+    const trust = (0,certificates_trust/* judgeTrust */.g)(desired, hosts, now);
+    const changes = desired.members
+        .map((member) => (0,change_member/* memberChange */.f)(desired, { ...observed, hosts }, member, { trust, now }))
+        .filter((change) => isUrgent(change) && change.findings.length === 0)
+        .map((change) => ({ ...change, parts: new Map(), rewritten: false, correct: [], tools: [] }));
+    if (changes.length === 0 || trust.findings.length > 0)
+        return undefined;
+    const { findings, notes } = (0,change_quorum/* judgeReadiness */.qs)(desired, observed, changes, { snapshotOn: undefined, rolls: 1 });
+    if (findings.length > 0)
+        return (0,blocked/* blocked */.Z5)('the hosts are not ready for new certificates', { findings });
+    const clusterId = observed.cluster?.clusterId;
+    return {
+        kind: 'ready',
+        stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, changes, skipsVerdict: true }),
+        ...(0,summary/* summariseChange */.N)({ clusterId, changes, rolling: [], upgrade: undefined }),
+        clusterId,
+        notes,
+        units: [],
+    };
+};
+
+// EXTERNAL MODULE: ./src/plan/state/database-ahead.ts
+var database_ahead = __webpack_require__(65656);
+// EXTERNAL MODULE: ./src/plan/recovery/lost-quorum.ts
+var lost_quorum = __webpack_require__(39679);
+;// CONCATENATED MODULE: ./src/plan/recovery/force.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns a blocked plan if `force-new-cluster` is set to a name that no member in `hosts` has. The members'
+ * names are known only after the first observation.
+ */
+const refusalOfUnknownSurvivor = ({ force, members }) => {
+    const names = members.map(({ name }) => name);
+    if (force === undefined || names.includes(force.member))
+        return undefined;
+    const finding = {
+        kind: 'survivor-unknown',
+        about: (0,plan_plan/* aboutInput */.qj)('force-new-cluster'),
+        problem: `names ${force.member}, which is not a member in hosts`,
+        next: `set it to one of ${names.join(', ')}, or remove it`,
+    };
+    return (0,blocked/* blocked */.Z5)('it is not clear from which member to rebuild the cluster', { findings: [finding] });
+};
+/**
+ * Reports the first reason not to rebuild from the chosen member: the cluster is the wrong one, a quorum can
+ * still return, the member cannot be used, or another has newer data.
+ */
+const survivorFindings = (desired, { member, clusterId, gone }, standing, { hosts }) => {
+    const { holders, quorum, majorities } = standing;
+    const survivor = holders.find((entry) => entry.member === member);
+    const [best] = holders;
+    if (clusterId !== standing.clusterId) {
+        return [
+            {
+                kind: 'confirm-mismatch',
+                about: (0,plan_plan/* aboutInput */.qj)('confirm'),
+                problem: `is set to cluster ${clusterId}, but the data on these hosts belongs to ${(0,cluster_observed/* clusterNamed */.Q)(standing.clusterId)}`,
+                next: 'check hosts and confirm',
+            },
+        ];
+    }
+    // An interrupted run may have made it the only member already. This run completes that.
+    const isAlone = quorum === 1 && survivor !== undefined;
+    const others = majorities.find(({ members }) => members.some((name) => name !== member));
+    if (others !== undefined || ((0,survivors/* hasDataForQuorum */.dd)(standing) && !isAlone)) {
+        const enough = others ?? { members: holders.map((entry) => entry.member), quorum };
+        return [
+            {
+                kind: 'force-not-needed',
+                about: (0,plan_plan/* aboutMembers */.zp)(...enough.members),
+                problem: `still hold their data, and ${enough.quorum} of them are a quorum: the cluster can recover without losing data`,
+                next: 'remove force-new-cluster and run again; if a member has damaged data, move it aside on that host first',
+                advice: { set: { 'force-new-cluster': '', confirm: '', 'gone-members': '' } },
+            },
+        ];
+    }
+    if (best === undefined || survivor === undefined) {
+        const damaged = hosts.find((entry) => entry.member === member)?.damaged;
+        return [
+            {
+                kind: damaged === undefined ? 'data-missing' : 'data-damaged',
+                about: (0,plan_plan/* aboutMembers */.zp)(member),
+                problem: damaged === undefined ? 'holds no data of that cluster' : `its data is damaged (${damaged})`,
+                next: best
+                    ? `set force-new-cluster to ${best.member}, which has the most recent data`
+                    : 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
+            },
+        ];
+    }
+    if (survivor.members.length === 0) {
+        return [
+            {
+                kind: 'member-list-unknown',
+                about: (0,plan_plan/* aboutMembers */.zp)(member),
+                problem: 'its database does not list the other members, so it is unknown which could come back',
+                next: 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
+            },
+        ];
+    }
+    const settings = (0,settings_settings/* unitSettings */.Ys)(hosts.find((entry) => entry.member === member));
+    const file = settings?.configFile;
+    if (file !== undefined) {
+        return [
+            {
+                kind: 'config-file',
+                about: (0,plan_plan/* aboutMembers */.zp)(member),
+                problem: `reads its settings only from ${file.source}, so it would ignore --force-new-cluster`,
+                next: 'write them as flags into its unit, or restore a snapshot: see docs/backup.md#restore-a-snapshot',
+            },
+        ];
+    }
+    const ahead = (0,database_ahead/* databaseAheadFinding */._)(desired, { survivor: best, holders, gone });
+    if (ahead)
+        return [ahead];
+    return (0,plan_findings/* when */.z)((0,survivors/* hasNewerLog */.yf)(best, survivor), {
+        kind: 'survivor-not-newest',
+        about: (0,plan_plan/* aboutMembers */.zp)(member),
+        problem: `holds older data (${(0,lost_quorum/* describeExtent */.EF)(survivor)}) than ${best.member} (${(0,lost_quorum/* describeExtent */.EF)(best)})`,
+        next: `set force-new-cluster to ${best.member}; if that member's data is damaged, move it aside there first`,
+    });
+};
+const ADVICE = {
+    unlinked: 'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/backup.md#restore-a-snapshot',
+};
+/**
+ * Reports other members and etcds that make `force-new-cluster` unsafe. Every old member must be on a host
+ * where it can be stopped, or be named in `gone-members`, and data of other clusters is never touched.
+ */
+const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, possibleMembers, others, unread, answering }) => [
+    ...answering.map((name) => ({
+        kind: 'unlisted-member-answers',
+        about: (0,plan_plan/* aboutMembers */.zp)(name),
+        problem: 'is not listed in hosts, and something answers at its peer address: it is not gone, and may have a quorum with others',
+        next: 'add its host to hosts; if something else answers there, stop that',
+    })),
+    ...unread.map((name) => ({
+        kind: 'data-unreadable',
+        about: (0,plan_plan/* aboutMembers */.zp)(name),
+        problem: 'holds data of a member that could not be read, and may be the most recent',
+        next: 'run again; if the data is damaged, move it aside on that host first',
+    })),
+    // A member that seems never to have started may have, so the user must confirm that it is gone.
+    ...[...missing, ...unstarted, ...possibleMembers]
+        .filter((name) => !gone.includes(name) &&
+        !answering.includes(name) &&
+        !observed.hosts.some(({ member }) => member === name))
+        .map((name) => ({
+        kind: 'member-may-return',
+        about: (0,plan_plan/* aboutMembers */.zp)(name),
+        problem: 'is a member, and its host is not listed in hosts: it could come back with its data',
+        next: 'add its host to hosts; if it is permanently lost, list it in gone-members',
+    })),
+    ...others.map(({ member, of }) => ({
+        kind: 'data-of-other-cluster',
+        about: (0,plan_plan/* aboutMembers */.zp)(member),
+        problem: `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(of.clusterId)}`,
+        next: 'leave its host out of hosts',
+    })),
+    ...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
+        const { kind, clause, next = ADVICE[kind] ?? 'leave its host out of hosts', } = (0,bootstrap_evidence/* evidenceOf */.X1)(desired, observed, member);
+        if ((0,state_hosts/* hostOf */.w)(observed, member).hasMemberData)
+            return [];
+        const about = (0,plan_plan/* aboutMembers */.zp)(member.name);
+        if (kind === 'foreign' || kind === 'unlinked')
+            return [{ kind: bootstrap_evidence/* FINDING_KINDS */.mH[kind], about, problem: clause, next }];
+        // Data of the old cluster in another place would come back with the next boot.
+        const rest = (0,bootstrap_evidence/* dormantEvidence */.HI)(desired, observed, member);
+        return rest === undefined
+            ? []
+            : [{ kind: 'other-etcd', about, problem: rest.clause, next: rest.next ?? next }];
+    }),
+];
+/**
+ * Plans `force-new-cluster`, or blocks it if unsafe; undefined if it is not set, or there is a quorum. The
+ * other members are disabled first, or they could form a quorum of the old cluster and acknowledge writes
+ * that are lost later. They rejoin in a later plan of the same run.
+ */
+const planForceNewCluster = (asked, observed) => {
+    const { force } = asked;
+    const standing = force && (0,survivors/* findSurvivors */.jD)(asked, observed);
+    if (force === undefined || standing === undefined)
+        return undefined;
+    const findings = [
+        ...survivorFindings(asked, force, standing, observed),
+        ...asked.members.flatMap((member) => member.name === force.member ? (0,checks/* reworkFindings */.tJ)(asked, observed, member) : []),
+        ...otherMemberFindings(asked, observed, force, standing),
+    ];
+    if (findings.length > 0) {
+        return {
+            desired: asked,
+            plan: (0,blocked/* blocked */.Z5)(`the cluster cannot be rebuilt from ${force.member} now`, { findings }),
+        };
+    }
+    const survivor = observed.hosts.find(({ member }) => member === force.member);
+    const version = asked.release.version || (survivor?.binaries.etcd?.version ?? '');
+    const desired = { ...asked, release: { ...asked.release, version } };
+    const extent = (0,lost_quorum/* describeExtent */.EF)(standing.holders.find(({ member }) => member === force.member));
+    return {
+        desired,
+        plan: {
+            kind: 'ready',
+            clusterId: standing.clusterId,
+            units: [],
+            stages: (0,planners/* stagesFor */.vP)({
+                ...planned_work/* NO_WORK */.I,
+                desired,
+                observed,
+                skipsVerdict: true,
+                force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
+            }),
+            ...(0,plan_plan/* summaryOf */.YG)(standing.clusterId, `rebuild it from ${force.member}, and rename and keep the data of the other members`),
+            notes: [(0,lost_quorum/* describeLostWrites */._b)(standing.missing), 'the other hosts then rejoin with empty data'],
+        },
+    };
+};
+
+// EXTERNAL MODULE: ./src/plan/users/plan-users.ts + 2 modules
+var plan_users = __webpack_require__(28112);
+;// CONCATENATED MODULE: ./src/plan/phases/repairs.ts
+/**
+ * The phases that bring a cluster back into a state in which it can be changed. Those that write to members
+ * skip their turn if `isReadOnly`. `changeLayout` then refuses, and advises a run without the new layout.
+ */
+
+
+
+
+
+
+
+
+
+
+
+const finishDataMoves = ({ request, observed }) => stepFor(planUnfinishedMoves(request, observed), request);
+const revertAuthenticationSwitch = ({ request, observed }) => stepFor((0,plan_users/* planUnprovenSwitch */.dW)(observed), request);
+/** With a new layout ahead, the run would stop before the other members have rejoined. */
+const forceNewCluster = ({ request, observed }) => isLayoutPending(request, observed) ? undefined : stepWithOwnTarget(planForceNewCluster(request, observed));
+/** The quorum may need a stopped member whose old address is gone. */
+const startAtNewAddress = (input) => {
+    const { applicable, isReadOnly, observed, now } = input;
+    if (isReadOnly)
+        return undefined;
+    return stepFor((0,start_elsewhere/* planStartElsewhere */.Q)(withFlagsKept(applicable, input), observed, now), applicable);
+};
+/** A member that is to get a new address still counts as the voter that it is. */
+const startStoppedMembers = ({ applicable, observed, addressChanges, now }) => stepFor((0,stopped/* planStart */.gC)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now), applicable);
+const renewRejectedCertificates = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepFor(planRejectedCertificatesFirst(applicable, observed, now), applicable);
+const renewCertificatesBeforeJoins = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepWithOwnTarget(planCertificatesBeforeJoins(applicable, observed, now));
+const replaceMemberWithStaleRaft = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepWithOwnTarget((0,outdated_list/* planOutdatedListRepair */.T)(applicable, observed, now));
+const correctMemberList = ({ applicable, observed, addressChanges }) => stepFor(planAddressCorrection(applicable, observed, addressChanges), applicable);
+
+// EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
+var bootstrap = __webpack_require__(84688);
+// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts + 1 modules
+var other_etcds = __webpack_require__(87380);
+;// CONCATENATED MODULE: ./src/plan/bootstrap/situation.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Reports hosts that have lost the data of their members, with advice for every host. An empty host counts as
+ * lost if the cluster lists it, or if no cluster answers. Returns undefined if no host has lost data, or if
+ * some host shows anything else, such as another etcd.
+ */
+const reportLostMembers = (desired, observed, evidence) => {
+    const { cluster } = observed;
+    const standing = cluster === undefined ? (0,survivors/* findSurvivors */.jD)(desired, observed) : undefined;
+    const all = evidence.flatMap((entry) => {
+        const member = desired.members.find(({ name }) => name === entry.member);
+        const listed = cluster && member && (0,member_list/* listedAt */.PL)(cluster, member.peerUrl);
+        const empty = entry.kind === 'bare' || entry.kind === 'marked';
+        const gone = entry.kind === 'lost' || entry.kind === 'unlinked';
+        if (member === undefined)
+            return [];
+        const host = (0,state_hosts/* hostOf */.w)(observed, member);
+        const [deleted] = gone ? [] : (0,database/* deletedDataFindings */.EZ)(desired, observed, host);
+        const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing) ??
+            (deleted && { kind: deleted.kind, clause: 'runs without its database file', next: deleted.next });
+        return [
+            {
+                evidence: entry,
+                member,
+                listed,
+                runs: host.process !== undefined,
+                lost: gone || empty,
+                unusable,
+            },
+        ];
+    });
+    const holds = ({ evidence: { kind } }) => kind === 'member' || kind === 'started';
+    // A cluster that answers knows its members. Other hosts have no part in its quorum.
+    const hosts = all.filter(({ listed }) => cluster === undefined || listed !== undefined);
+    if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holds(host)))
+        return undefined;
+    const held = hosts.filter((host) => holds(host) && host.unusable === undefined).length;
+    const quorum = standing?.quorum ?? (0,cluster_member/* quorumOf */.NI)(hosts.length);
+    const remaining = held === 0 ? 'none' : held < quorum ? 'minority' : 'quorum';
+    return {
+        summary: SUMMARY[remaining](hosts.length - held, held, quorum),
+        findings: all
+            .filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holds(host))
+            .map((host) => ({
+            kind: host.unusable?.kind ?? bootstrap_evidence/* FINDING_KINDS */.mH[host.evidence.kind],
+            about: (0,plan_plan/* aboutMembers */.zp)(host.evidence.member),
+            problem: (host.unusable?.clause ?? host.evidence.clause) + membershipClause(cluster, host),
+            next: host.lost
+                ? adviceToHostWithoutData(remaining, desired, host)
+                : adviceToHostWithData(remaining, desired, host),
+            ...(!host.lost && (0,change_quorum/* differentCaCause */.Pn)(desired, (0,state_hosts/* hostOf */.w)(observed, host.member), observed.hosts)),
+        })),
+    };
+};
+const SUMMARY = {
+    none: () => 'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
+    minority: (lost, held, quorum) => `${describeLostCount(lost, held)}, and the ${held} that ${held === 1 ? 'does is' : 'do are'} fewer than the quorum of ${quorum}; no new cluster is bootstrapped in its place`,
+    quorum: (lost, held, quorum) => `${describeLostCount(lost, held)}; the ${held} that ${held === 1 ? 'does is' : 'do are'} enough for the quorum of ${quorum}, and nothing is changed while one is missing`,
+};
+const describeLostCount = (lost, held) => `${lost} of ${lost + held} hosts ${lost === 1 ? 'holds' : 'hold'} no data of ${lost === 1 ? 'its member' : 'their members'}`;
+const membershipClause = (cluster, { listed }) => {
+    if (cluster === undefined)
+        return '';
+    return listed === undefined
+        ? `, and is not a member of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)}`
+        : `, and is member ${listed.id} of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)}`;
+};
+const adviceToHostWithoutData = (remaining, { layout }, { evidence, listed, runs }) => {
+    const { serviceName } = layout;
+    if (evidence.kind === 'unlinked') {
+        return remaining === 'quorum'
+            ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run systemctl stop ${serviceName} there, and run again: the member is replaced`
+            : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/backup.md#restore-a-snapshot';
+    }
+    if (runs)
+        return 'leave it running and check its journal: it may be about to create its log; then run again';
+    const mayBeNew = evidence.kind !== 'lost' && listed === undefined;
+    const back = `bring its disk back (is it mounted?) and run systemctl start ${serviceName} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`;
+    if (remaining === 'none') {
+        return `${back}; otherwise restore a snapshot (docs/backup.md#restore-a-snapshot); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`;
+    }
+    return remaining === 'minority'
+        ? `${back}; if it is permanently lost, see docs/lost-quorum.md`
+        : `${back}; if it is permanently lost, make sure that all others are healthy, and run again: the member is replaced`;
+};
+const adviceToHostWithData = (remaining, { layout }, { runs, unusable }) => {
+    const keep = `keep ${layout.dataDir} as it is`;
+    if (unusable?.next !== undefined)
+        return `${keep}, and ${unusable.next}`;
+    if (remaining !== 'quorum' || unusable !== undefined)
+        return `${keep}: it may be the only copy of what was written`;
+    return runs ? 'no action is needed there' : `run systemctl start ${layout.serviceName} there`;
+};
+const whyDataIsUnusable = ({ member, hasMemberData, dataOf, damaged }, clusterId, standing) => {
+    if (!hasMemberData)
+        return undefined;
+    if (damaged !== undefined)
+        return { kind: 'data-damaged', clause: `holds damaged data (${damaged})` };
+    if (dataOf === undefined || clusterId === undefined)
+        return undefined;
+    if (dataOf.clusterId !== clusterId) {
+        const clause = `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(dataOf.clusterId)}`;
+        return { kind: 'data-of-other-cluster', clause, next: 'leave its host out of hosts' };
+    }
+    const counts = standing?.holders.some((entry) => entry.member === member) ?? true;
+    return counts || standing?.unread.includes(member) === true
+        ? undefined
+        : { kind: 'data-of-non-voter', clause: `holds data of member ${dataOf.memberId}, which has no vote` };
+};
+/**
+ * Classifies the hosts as a whole: without a cluster (`fresh`), in an `unfinished` bootstrap, with an
+ * `existing` cluster, or in a contradictory state (`mixed`), which comes with findings. Only the first two
+ * can lead to a bootstrap.
+ */
+const judgeSituation = (desired, observed) => {
+    const evidence = desired.members.map((member) => (0,bootstrap_evidence/* evidenceOf */.X1)(desired, observed, member));
+    const every = (...kinds) => evidence.every(({ kind }) => kinds.includes(kind));
+    const some = (kind) => evidence.some((entry) => entry.kind === kind);
+    // If no cluster answers, any advice may end in a bootstrap, so its stricter rule applies.
+    const others = observed.cluster === undefined ? other_etcds/* othersBeforeBootstrap */.b7 : undefined;
+    const all = withDormantEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], others);
+    if (observed.cluster?.elsewhere?.length) {
+        return mixedSituation('the hosts belong to several clusters', withMembership(desired, observed, all), SEVERAL_CLUSTERS_ADVICE);
+    }
+    // No member can be lost if there was never a cluster, or only the start of one.
+    const lost = every('bare', 'marked') || every('started', 'marked')
+        ? undefined
+        : reportLostMembers(desired, observed, all);
+    if (lost !== undefined)
+        return { kind: 'mixed', ...lost };
+    if (every('bare', 'marked')) {
+        if (observed.cluster !== undefined)
+            return { kind: 'existing', evidence };
+        // A marked host was checked for other etcds before it got its marker.
+        const found = withDormantEtcds(desired, observed, evidence, ['bare'], other_etcds/* othersBeforeBootstrap */.b7);
+        return found === evidence
+            ? { kind: 'fresh', evidence }
+            : mixedSituation(OTHER_ETCD_SUMMARY, found, OTHER_ETCD_ADVICE);
+    }
+    if (every('started', 'marked')) {
+        const lost = lostDataDespiteMarker(desired, observed, evidence);
+        return lost ?? { kind: 'unfinished', evidence };
+    }
+    if (every('member', 'started'))
+        return { kind: 'existing', evidence };
+    // The data directory that was asked for is not the one the members use: a difference like any other.
+    if (every('bare', 'marked', 'foreign') && observed.cluster)
+        return { kind: 'existing', evidence };
+    const unfit = unfitNewHosts(desired, observed, all);
+    if (unfit !== undefined)
+        return unfit;
+    if (some('other-bootstrap') && !some('member')) {
+        return mixedSituation('an unfinished bootstrap with different inputs was found', evidence, OTHER_BOOTSTRAP_ADVICE);
+    }
+    return some('member') || some('started') || some('other-bootstrap')
+        ? mixedSituation('some hosts hold etcd data and others do not belong to the same cluster', withMembership(desired, observed, all), situation_ADVICE)
+        : mixedSituation(OTHER_ETCD_SUMMARY, all, OTHER_ETCD_ADVICE);
+};
+/**
+ * Returns a `mixed` situation if data, a marker or another etcd keeps new hosts from joining a running
+ * cluster. Undefined if no cluster answers, or the host of a listed member has a problem too.
+ */
+const unfitNewHosts = (desired, observed, evidence) => {
+    const { cluster } = observed;
+    if (cluster === undefined)
+        return undefined;
+    const isListed = (entry) => desired.members.some(({ name, peerUrl }) => name === entry.member && (0,member_list/* listedAt */.PL)(cluster, peerUrl));
+    const unfit = evidence.filter((entry) => !isListed(entry) && !['bare', 'lost'].includes(entry.kind));
+    if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
+        return undefined;
+    const described = unfit.map((entry) => {
+        const host = (0,state_hosts/* hostOf */.w)(observed, { name: entry.member });
+        const { dataOf, process } = host;
+        if (entry.kind === 'foreign' && (0,current_member/* holdsDataOfUnit */.g8)(host))
+            return { ...entry, next: adviceOnFormerMember((0,bootstrap_evidence/* layoutInUnit */.CR)(desired, host)) };
+        if (dataOf === undefined || dataOf.clusterId === cluster.clusterId)
+            return entry;
+        const runs = process === undefined ? '' : ', which its etcd still runs with and may serve to clients';
+        const clause = `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(dataOf.clusterId)}${runs}`;
+        return {
+            ...entry,
+            clause,
+            next: adviceOnFormerMember((0,cluster_desired/* layoutOf */.aH)(desired, { name: entry.member })),
+            findingKind: 'data-of-other-cluster',
+        };
+    });
+    return mixedSituation(`${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} answers, but ${(0,src_text/* count */.U9)(unfit.length, 'host')} cannot join it`, withMembership(desired, observed, described), situation_ADVICE);
+};
+const adviceOnFormerMember = (layout) => {
+    const folders = [`${layout.dataDir}/member`, (0,cluster_places/* walFolder */.F9)(layout)].filter((path) => path !== '');
+    // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
+    const ending = 'old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)';
+    const renames = [ending, ...folders.map((path) => `mv ${path} ${path}.$old`)].join(' && ');
+    return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`;
+};
+const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts';
+/**
+ * Marks each host's entry in `evidence` as `foreign` (another etcd is in the way) if its kind is in `kinds`
+ * and the host has a conflicting stopped etcd. A new, empty member would take that etcd's place. Returns the
+ * same array if nothing is marked.
+ */
+const withDormantEtcds = (desired, observed, evidence, kinds, others) => {
+    const found = evidence.map((entry) => {
+        const member = desired.members.find(({ name }) => name === entry.member);
+        const rest = member === undefined || !kinds.includes(entry.kind)
+            ? undefined
+            : (0,bootstrap_evidence/* dormantEvidence */.HI)(desired, observed, member, others);
+        return rest === undefined ? entry : { ...rest, clause: `${entry.clause}; and ${rest.clause}` };
+    });
+    return found.some((entry, index) => entry !== evidence[index]) ? found : evidence;
+};
+/**
+ * Returns a `mixed` situation if hosts have the bootstrap marker and no data, although the members once
+ * formed a cluster. A run that dies late leaves the markers, so hosts that later lose their data seem never
+ * to have started. Starting a majority of them empty would destroy every write that the minority has.
+ */
+const lostDataDespiteMarker = (desired, observed, evidence) => {
+    const empty = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member);
+    const lost = desired.members.filter(({ name, peerUrl }) => {
+        // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
+        const listed = observed.cluster && (0,member_list/* listedAt */.PL)(observed.cluster, peerUrl);
+        return empty.includes(name) && listed !== undefined && listed.clientUrls.length > 0;
+    });
+    const withData = desired.members.filter(({ name }) => !empty.includes(name));
+    // Type=notify: a unit is active only once its member has had a quorum (etcd server/etcdmain/etcd.go).
+    const wasReady = withData.some((member) => (0,state_hosts/* hostOf */.w)(observed, member).service.activeState === 'active');
+    const minority = withData.length < (0,cluster_member/* quorumOf */.NI)(desired.members.length);
+    if (lost.length === 0 && !(wasReady && minority))
+        return undefined;
+    return mixedSituation('the members have been a cluster before, and some hosts have lost its data since', withMembership(desired, observed, evidence), situation_ADVICE);
+};
+/**
+ * The default advice for each kind of evidence. It never stops an etcd or removes data, because the reader
+ * may be wrong about what they are.
+ */
+const situation_ADVICE = {
+    bare: 'bring its data directory back, or leave it out of hosts',
+    marked: 'bring its data directory back, or leave it out of hosts',
+    lost: 'bring its disk back (is it mounted?)',
+    unlinked: 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save)',
+    started: 'keep its data: it may be the only copy of what was written',
+    'other-bootstrap': 'keep its data until it is clear what it belongs to',
+    member: 'keep its data: it may be the only copy of what was written; list only the members of one cluster in hosts, or choose another host',
+    foreign: 'leave it as it is, and choose another host',
+};
+const OTHER_ETCD_ADVICE = {
+    ...situation_ADVICE,
+    bare: 'no action is needed there',
+    marked: 'no action is needed there',
+};
+const OTHER_BOOTSTRAP_ADVICE = {
+    ...OTHER_ETCD_ADVICE,
+    started: 'keep its data until it is clear whether that cluster was ever used',
+    'other-bootstrap': 'run again with the original hosts and cluster-token to finish it; to abandon it, see "A bootstrap with other inputs" in docs/troubleshooting.md',
+};
+const SEVERAL_CLUSTERS_ADVICE = {
+    ...situation_ADVICE,
+    started: 'list only the members of one cluster in hosts',
+    member: 'list only the members of one cluster in hosts',
+};
+const mixedSituation = (summary, evidence, defaults) => ({
+    kind: 'mixed',
+    summary,
+    findings: evidence.map(({ member, kind, clause, next, findingKind, advice }) => ({
+        kind: findingKind ?? bootstrap_evidence/* FINDING_KINDS */.mH[kind],
+        about: (0,plan_plan/* aboutMembers */.zp)(member),
+        problem: clause,
+        next: next ?? defaults[kind],
+        ...(advice && { advice }),
+    })),
+});
+/**
+ * Appends to each host's description which cluster it is a member of, so that a reader can tell a lost disk
+ * from a host of another cluster. Appends nothing if no cluster answers.
+ */
+const withMembership = ({ members }, { cluster }, evidence) => {
+    if (cluster === undefined)
+        return evidence;
+    return evidence.map((entry) => {
+        const member = members.find(({ name }) => name === entry.member);
+        const listed = member && (0,member_list/* listedAt */.PL)(cluster, member.peerUrl);
+        const other = cluster.elsewhere?.find(({ member }) => member === entry.member);
+        if (other !== undefined)
+            return { ...entry, clause: `${entry.clause}, and is a member of ${(0,cluster_observed/* clusterNamed */.Q)(other.clusterId)}` };
+        const clause = listed
+            ? `is member ${listed.id} of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)}`
+            : `is not a member of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)}`;
+        return { ...entry, clause: `${entry.clause}, and ${clause}` };
+    });
+};
+
+// EXTERNAL MODULE: ./src/plan/change/change.ts
+var change_change = __webpack_require__(2646);
+;// CONCATENATED MODULE: ./src/plan/phases/roll.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** If this restart is refused, the membership change goes first, because it may remove the obstacle. */
+const restartBeforeMembersChange = (input) => {
+    const { applicable, target, observed, addressChanges, moving } = input;
+    const change = (0,who_joins_and_leaves/* membershipChange */.pA)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges));
+    if (!change || !(0,who_joins_and_leaves/* mustRestartFirst */.dJ)(target, observed, change, moving))
+        return undefined;
+    // Members that leave afterwards must reach the restarted ones too.
+    if ((0,members_networks/* networkFindings */.n)(target, observed).length > 0)
+        return undefined;
+    const step = planCluster(input);
+    return hasWork(step) ? asInterim(step) : undefined;
+};
+/** Members connect from their new addresses as soon as the first has moved. */
+const certifyNewAddresses = (input) => {
+    const uncertified = (0,new_address/* movedWithoutCertificate */.db)(input.observed, input.addressChanges);
+    if (uncertified.length === 0)
+        return undefined;
+    const step = planCluster(input);
+    return isIdle(step) ? finalStep((0,new_address/* refusalWithoutCertificate */.Al)(uncertified), input.request) : asInterim(step);
+};
+/** Ends the search unless `enableTls` has work. If nothing is left to do, its step is empty. */
+const bootstrapOrRoll = (input) => {
+    const { target, observed, moving } = input;
+    const step = planCluster(input);
+    const needsTls = step.target.isFinal && (0,tls_steps/* openTlsSteps */.rD)(target, observed).length > 0;
+    if (needsTls && isIdle(step))
+        return undefined;
+    // Once all have moved, certificates may lose the addresses that led to the old ones.
+    const hasSources = moving.length > 0 && target.members.some(({ sources }) => sources);
+    return needsTls || hasSources ? asInterim(step) : step;
+};
+const enableTls = (input) => {
+    const { target, observed, now } = input;
+    const [step] = (0,tls_steps/* openTlsSteps */.rD)(target, observed);
+    if (step === undefined)
+        return undefined;
+    // The previous phase had nothing to do, but only its target has the release and flags that members keep.
+    const { target: reached, logLines } = planCluster(input);
+    const { plan, desired } = (0,tls_steps/* planTlsStep */.FA)(reached, withoutLeavingHosts(target, observed), step, now);
+    return { ...interimStep(plan, desired), logLines };
+};
+/** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */
+const planCluster = (input) => {
+    const { target, moving, now, newToken = release_and_token/* NEW_TOKEN */.ny } = input;
+    const refuse = (plan) => finalStep(plan, target);
+    const observed = withoutLeavingHosts(target, input.observed);
+    const situation = judgeSituation(target, observed);
+    if (situation.kind === 'mixed')
+        return refuse((0,blocked/* blocked */.Z5)(situation.summary, { findings: situation.findings }));
+    const refusal = refusalOfClusterState(target, observed, situation);
+    if (refusal)
+        return refuse(refusal);
+    const chosen = (0,release_and_token/* resolveRelease */.CM)(target, observed, situation.kind);
+    if (!chosen.ok)
+        return refuse((0,blocked/* blocked */.Z5)('version is not set, and the hosts do not show which release to keep', chosen));
+    const { release } = chosen;
+    const logLines = (0,plan_findings/* when */.z)(chosen.logLine !== '' && input.request.release.version === '', chosen.logLine);
+    // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
+    const findings = target.release.version === '' ? (0,release_and_token/* unknownFlagFindings */.z$)(target, release.version) : [];
+    if (findings.length > 0)
+        return refuse((0,blocked/* blocked */.Z5)(`etcd ${release.version} would not start with etcd-args`, { findings }));
+    if (situation.kind === 'existing') {
+        const waypoints = (0,steps_waypoints/* waypointsTo */.T)({ ...withFlagsKept(target, input), release }, observed, now);
+        return { ...planNextWaypoint(waypoints, observed, { now, moved: moving }), logLines };
+    }
+    const notFresh = situation.kind === 'fresh' ? (0,who_joins_and_leaves/* refusalOfBootstrap */.A9)(target, input.observed) : undefined;
+    if (notFresh)
+        return refuse(notFresh);
+    const withRealToken = (0,release_and_token/* withNewToken */.sM)({ ...target, release }, newToken);
+    const plan = (0,bootstrap/* planBootstrap */.CI)({ ...target, release }, observed, { now, kind: situation.kind, withRealToken });
+    return { ...finalStep(plan, withRealToken), logLines };
+};
+const withoutLeavingHosts = ({ members }, observed) => ({
+    ...observed,
+    hosts: observed.hosts.filter((host) => members.some(({ name }) => name === host.member)),
+});
+/**
+ * Plans the change to the first waypoint (a release or a CA step on the way to the inputs) that is not
+ * reached yet, or to the last one if all are.
+ */
+const planNextWaypoint = (all, observed, options) => {
+    for (let index = 0;; index++) {
+        const [desired, waypoints] = [all[index], all.slice(index + 1)];
+        const plan = (0,change_change/* planChange */.A)(desired, observed, options, waypoints);
+        if (plan.kind === 'blocked')
+            return finalStep(plan, desired);
+        if (plan.stages.length === 0 && waypoints.length > 0)
+            continue;
+        if ((0,plan_plan/* bringsMembersBack */.U1)(plan))
+            return interimStep(plan, desired);
+        // Replan after the roll: it may unblock pending raft snapshots.
+        const savesNext = (0,stage/* membersIn */.Jp)(plan.stages, 'roll').length > 0 && (0,raft_snapshots/* snapshotsMustWait */.Y0)(desired, observed);
+        const isFinal = waypoints.length === 0 && !savesNext;
+        return { plan, target: { ...desired, waypoints, isFinal }, logLines: [] };
+    }
+};
+
+// EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
+var v2_keys = __webpack_require__(29126);
+;// CONCATENATED MODULE: ./src/plan/phases.ts
+
+
+
+
+
+
+
+
+
+
+/** A row with `owns` applies those parts of the request. The other rows only check or repair. */
+const PHASES = [
+    // Interrupted work comes first, because it makes members look lost, or locks this run out.
+    { plan: finishDataMoves },
+    { plan: revertAuthenticationSwitch },
+    // Refusals that also block recovery, because members may only look stopped.
+    { plan: addressesAreUsable },
+    { plan: containersStayUnchanged },
+    { plan: caIsValid },
+    { plan: tlsIsPossible },
+    { plan: adoptedClusterIsComplete },
+    { plan: membersCanStart },
+    { plan: layoutAllowsRequest },
+    // Recovery. Only a forced rebuild may go ahead with diverged or cloned data.
+    { plan: forceNewCluster },
+    { plan: dataIsConsistent },
+    { plan: startAtNewAddress },
+    { plan: startStoppedMembers },
+    { plan: renewRejectedCertificates },
+    { plan: renewCertificatesBeforeJoins },
+    { plan: replaceMemberWithStaleRaft },
+    // Requested changes. With plain HTTP, changeLayout waits until enableTls is done.
+    { plan: changeLayout, owns: ['layout'] },
+    { plan: addressesCanChange },
+    { plan: correctMemberList },
+    { plan: settleLearnersAndLostMembers, owns: ['members', 'directories'] },
+    { plan: moveData, owns: ['members', 'directories'] },
+    { plan: dataIsInPlace },
+    { plan: restartBeforeMembersChange, owns: ['addresses', 'release', 'directories'] },
+    { plan: changeMembers, owns: ['members', 'directories'] },
+    { plan: certifyNewAddresses, owns: ['members', 'release', 'directories'] },
+    { plan: bootstrapOrRoll, owns: ['members', 'addresses', 'release', 'directories'] },
+    { plan: enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
+];
+/** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
+const planNextStep = (inputs, observed, options) => {
+    const asked = (0,members_networks/* withSourcesKept */.Xh)(inputs, observed);
+    const step = planOtherOperation(asked, observed, options.now) ?? planDeployStep(asked, observed, options);
+    return (0,plan_users/* withUsersLast */.fK)((0,v2_keys/* withV2KeyChecks */.Vu)(withLoginChecked(step, observed), observed), observed);
+};
+const planDeployStep = (asked, observed, options) => {
+    // While the members' common name changes, every phase heads for the next waypoint of that change.
+    const stop = (0,common_name/* nextNameStep */.zZ)(asked, observed);
+    const state = runState(stop?.desired ?? asked, observed, options);
+    for (const phase of PHASES) {
+        const step = planPhase(phase, state);
+        if (step)
+            return withPeerNamesChecked(step, asked, observed, stop);
+    }
+    throw new Error('bootstrapOrRoll or enableTls must return a step, even an empty one');
+};
+
+;// CONCATENATED MODULE: ./src/plan/recovery/stuck-members.ts
+
+
+
+
+
+
+/** The findings that report a member as down without knowing the cause. */
+const DOWN_KINDS = ['member-down', 'no-quorum', 'restart-while-member-down', 'renewal-while-member-down'];
+/**
+ * Reports frozen members and deleted data files. A deploy without changes is refused if its health check is
+ * certain to fail. Other deploys only get warnings: they may repair another member, and a member that seems
+ * hung may answer again within `health-timeout`.
+ */
+const withStuckMembers = (plan, desired, observed) => {
+    if (plan.kind === 'blocked')
+        return { ...plan, findings: plan.findings.map((finding) => withFrozenCause(finding, desired, observed)) };
+    if (desired.operation !== 'deploy' && desired.operation !== 'backup')
+        return plan;
+    const handled = (0,stage/* membersIn */.Jp)(plan.stages, 'roll', 'certificates', 'take-out', 'remove', 'disband');
+    const isLeft = ({ member }) => !handled.includes(member);
+    const frozen = desired.operation === 'deploy' ? (0,checks_frozen/* frozenHosts */.c6)(observed).filter(isLeft) : [];
+    const deleted = observed.hosts
+        .filter(isLeft)
+        .flatMap((host) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), (0,database/* deletedDataFindings */.EZ)(desired, observed, host)));
+    const findings = [...frozen.map((host) => frozenMemberFinding(desired, observed, host)), ...deleted];
+    if (findings.length === 0)
+        return plan;
+    const isCertain = deleted.length > 0 || frozen.some(({ process }) => process?.suspended);
+    return plan.stages.length === 0 && isCertain
+        ? (0,blocked/* blocked */.Z5)('the cluster matches the inputs, but has a problem that deploy does not fix', { findings })
+        : { ...plan, warnings: [...(plan.warnings ?? []), ...findings.map(blocked/* describeFinding */.jb)] };
+};
+const frozenMemberFinding = (desired, observed, host) => ({
+    kind: 'member-down',
+    about: (0,plan_plan/* aboutMembers */.zp)(host.member),
+    problem: (0,checks_frozen/* describeFrozen */.Gb)(host),
+    ...(0,checks_frozen/* remedyForFrozen */.Kd)(desired, observed, host),
+    down: true,
+});
+const withFrozenCause = (finding, desired, observed) => {
+    const host = (0,checks_frozen/* frozenHosts */.c6)(observed).find(({ member }) => member === (0,plan_plan/* subjectName */.wn)(finding.about));
+    if (host === undefined || !DOWN_KINDS.includes(finding.kind))
+        return finding;
+    const problem = host.process?.suspended ? `${finding.problem}; ${(0,checks_frozen/* describeFrozen */.Gb)(host)}` : finding.problem;
+    return { ...finding, problem, ...(0,checks_frozen/* remedyForFrozen */.Kd)(desired, observed, host) };
+};
+
+// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
+var downgrade = __webpack_require__(59854);
+// EXTERNAL MODULE: ./src/plan/release/upgrade.ts
+var upgrade = __webpack_require__(77449);
+// EXTERNAL MODULE: ./src/plan/restore/cancel.ts
+var cancel = __webpack_require__(41826);
+// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
+var digest = __webpack_require__(29453);
+// EXTERNAL MODULE: ./src/plan/steps/forecast.ts
+var steps_forecast = __webpack_require__(51738);
+// EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
+var dropped_flags = __webpack_require__(92369);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags_flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/unit/unit.ts
+var unit = __webpack_require__(25427);
+// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
+var differences = __webpack_require__(52851);
+;// CONCATENATED MODULE: ./src/plan/warnings/open-peer-port.ts
+/**
+ * Warns of a peer port at which a client's certificate passes for a member's. That matters only with etcd's
+ * users and roles: without them, such a certificate may do everything at the client port too.
+ */
+
+
+
+
+
+
+
+
+const LIMITS = [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1];
+/**
+ * Returns the warning for a cluster with users whose peer port stays open to clients. There is none if
+ * `etcd-args` has decided that, or cannot change it.
+ */
+const openPeerPortWarnings = (desired, observed) => {
+    const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined || desired.users !== undefined;
+    if (!hasUsers || desired.etcd.args.some(({ name }) => LIMITS.includes(name)))
+        return [];
+    const name = nameToAllow(desired, observed);
+    // `etcd-args` takes no blanks.
+    return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`);
+};
+/**
+ * Returns the one common name that all members have, or get with `tls`; empty if there is none, or the flag
+ * would not help.
+ */
+const nameToAllow = (desired, { hosts }) => {
+    const members = hosts
+        .filter(({ hasMemberData }) => hasMemberData)
+        .map((host) => desired.tls && (0,state_adopted/* isAdopted */.YP)(host) && (0,added_tls/* needsTlsFiles */.g0)(host) ? (0,added_tls/* withAddedTlsFiles */.lK)(host, desired) : host);
+    if (hosts.some(({ runBy }) => runBy !== undefined))
+        return '';
+    if (!desired.layouts) {
+        const [first] = desired.members;
+        const flags = (0,flags_flags/* memberFlags */.mR)((0,cluster_desired/* desiredFor */.ER)(desired, first), first);
+        const isLimited = (limit) => (0,cluster_desired/* lastFlag */.p3)(flags, limit) !== undefined ||
+            members.some((host) => (0,settings_settings/* serviceSettings */.xw)(host)?.get(limit).from === 'variable');
+        return LIMITS.some(isLimited) ? '' : (0,peer_names/* commonNameIn */.cp)(desired.certificates.subject);
+    }
+    const fitsConfigFile = (0,peer_names/* takesNameList */.wP)(desired.release.version);
+    // A second pair may have another name.
+    const canBeLimited = members.every((host) => {
+        const settings = (0,settings_settings/* serviceSettings */.xw)(host);
+        const isPlain = [...LIMITS, 'peer-client-cert-file'].every((flag) => settings?.value(flag) === '');
+        return isPlain && (fitsConfigFile || settings?.configFile === undefined) && (0,state_adopted/* fitsOwnLayout */.N)(host);
+    });
+    const [name = '', ...others] = new Set(members.map(common_name/* peerNameOn */.t9));
+    return canBeLimited && others.length === 0 ? name : '';
+};
+
+// EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
+var weak_settings = __webpack_require__(34451);
+;// CONCATENATED MODULE: ./src/plan/warnings/weaknesses.ts
+/**
+ * Warns of what weakens a member. The warnings follow from the settings that it runs with, or will run with
+ * after the run. So they stay when an input is left out and its value is kept, and go when the weakness does.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+const ownLayoutWarnings = (desired, observed, member) => {
+    const argv = ['etcd', ...(0,flags_flags/* memberFlags */.mR)(desired, member).map(({ name, value }) => `--${name}=${value}`)];
+    const { variables = [] } = (0,environment/* nextStartOf */.fp)(desired, (0,state_hosts/* hostOf */.w)(observed, member)) ?? {};
+    const sandbox = !desired.etcd.hardening
+        ? [(0,weak_settings/* sandboxWarning */.Y5)(true)]
+        : (0,unit/* sandboxLines */.RR)(desired).includes('ProtectHome=yes')
+            ? []
+            : ['its sandbox does not protect home directories, because one of its directories is among them'];
+    return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).known), ...sandbox];
+};
+/**
+ * Returns warnings on the weaknesses that a member will have after a deploy, without its name. Only this
+ * action's unit is checked for a sandbox. A new member in another tool's layout gets no warning.
+ */
+const weaknessesOfMember = (desired, observed, member) => {
+    const host = (0,state_hosts/* hostOf */.w)(observed, member);
+    if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.ownLayout)
+        return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,versions/* servedVersion */.a)(host, observed.cluster)));
+    const running = (0,settings_settings/* runningSettings */.t)(host);
+    if (observed.hosts.some(({ runBy }) => runBy !== undefined))
+        return running ? (0,weak_settings/* settingWarnings */.YI)(running.known, true) : [];
+    // A new member in another tool's layout becomes like the others, which are warned of.
+    return desired.layout.adopted ? [] : ownLayoutWarnings(desired, observed, member);
+};
+const withWeaknesses = (plan, desired, observed) => {
+    if (desired.operation !== 'deploy')
+        return plan;
+    const ofMembers = desired.members.flatMap((member) => weaknessesOfMember((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member).map((text) => `${member.name}: ${text}`));
+    const warnings = [
+        ...ofMembers,
+        ...openPeerPortWarnings(desired, observed),
+        ...(0,authentication/* certificateNameWarnings */.AI)(desired, observed),
+    ];
+    return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
+};
+
+;// CONCATENATED MODULE: ./src/plan/make-plan.ts
+/*
+ * Plans a whole run: plan a step (phases.ts), forecast the observed state after it (steps/forecast.ts),
+ * and plan again until nothing is left. A forecast never blocks a repair.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
+const makePlan = (asked, observed, options) => planRun(asked, observed, options).plan;
+/** Returns the plan of a whole run, with the target and the log lines of its first step. */
+const planRun = (asked, seen, options) => {
+    const observed = (0,downgrade/* withoutOurDowngrade */.u$)(sortObserved(asked, seen));
+    const early = (0,guards/* refusalByGuards */._)(asked, observed) ??
+        (asked.operation === 'deploy' &&
+            (refusalOfUnknownSurvivor(asked) ?? (0,cancel/* planUnfinishedRestore */.p)(asked, observed)));
+    if (early)
+        return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] };
+    const first = planNextStep(asked, observed, options);
+    const checked = (0,release_and_token/* blockNewRisks */.G6)((0,lost_quorum/* withRecoveryOptions */.O_)(first.plan, asked, observed), asked, observed);
+    const plan = (0,unfinished_restore/* withUnfinishedRestore */.kQ)(withStuckMembers(checked, asked, observed), observed);
+    if (plan.kind === 'blocked')
+        return { ...first, plan: (0,hidden_edits/* withHiddenEdits */.s)(plan, observed) };
+    const step = {
+        plan: withClientNotes(withWeaknesses((0,dropped_flags/* withDroppedFlags */.u)(plan, asked, observed), asked, observed), asked, observed),
+        target: first.target,
+        observed,
+    };
+    return { ...first, plan: (0,hidden_edits/* withHiddenEdits */.s)(planToTheEnd(asked, step, options), observed) };
+};
+const withClientNotes = (plan, asked, observed) => {
+    const { clients = [] } = asked.certificates;
+    const notes = [
+        ...clients.map(({ name, folder }) => `${name} gets a client certificate at the end, in ${folder}`),
+        ...(0,tls_steps/* tlsNotes */.lR)(asked, observed),
+    ];
+    return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] };
+};
+/**
+ * Plans further steps from forecasts, and returns the plan of the whole run. It stops when nothing is left,
+ * no forecast is possible, or a step repeats. A refused step refuses the whole run, but is only a warning
+ * after a repair.
+ */
+const planToTheEnd = (inputs, first, options) => {
+    const steps = [first];
+    const endOpen = (openEnd) => ({ ...joinSteps(steps), openEnd });
+    for (let asked = inputs;;) {
+        const { plan, target, observed } = steps.at(-1);
+        const { cluster } = observed;
+        if (target.isFinal)
+            return joinSteps(steps);
+        if (cluster === undefined || (0,plan_plan/* bringsMembersBack */.U1)(plan) || (0,stage/* membersIn */.Jp)(plan.stages, 'force').length > 0)
+            return endOpen('the state of the members is known only once they serve again');
+        if (observed.hosts.some(({ moving }) => moving))
+            return endOpen('the data of a member is being moved');
+        if ((0,outdated_list/* membersWithOutdatedList */.Y)(observed).length > 0)
+            return endOpen('the members must agree on the member list first');
+        const forecast = sortObserved(asked, (0,steps_forecast/* observedAfter */.r)({ ...observed, cluster }, { ...plan, target }));
+        asked = (0,tls_steps/* inputsAfterTlsStep */.lG)(asked, target, forecast);
+        const next = planNextStep(asked, forecast, options);
+        if (next.plan.kind === 'blocked') {
+            return steps.some(isRepair)
+                ? withExpectedRefusal(joinSteps(steps), next.plan)
+                : refusalOfLaterStep(next.plan, steps);
+        }
+        if (next.plan.stages.length === 0)
+            return joinSteps(steps);
+        const step = { plan: next.plan, target: next.target, observed: forecast };
+        if (steps.some((earlier) => isSameWork(earlier, step)))
+            return endOpen('only the hosts can show whether these changes are enough');
+        steps.push(step);
+    }
+};
+const isSameWork = (a, b) => (0,digest/* workFingerprint */.Y3)(a.plan.stages) === (0,digest/* workFingerprint */.Y3)(b.plan.stages) &&
+    isSameWaypoint(a.target, b.target) &&
+    (0,cluster_desired/* lastFlag */.p3)(a.target.etcd.args, peer_names/* ALLOWED_CN */.Dz) === (0,cluster_desired/* lastFlag */.p3)(b.target.etcd.args, peer_names/* ALLOWED_CN */.Dz);
+/** Checks whether a step restores or replaces a member that is down, or completes an interrupted change. */
+const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }) => (0,stage/* membersIn */.Jp)(stages, 'revert-leftovers', 'revert-authentication', 'cancel-downgrade', 'take-out', 'readdress')
+    .length > 0 ||
+    cluster?.members.some(({ isLearner }) => isLearner) === true ||
+    stages.some(({ items }) => items.some((item) => 'cutOff' in item || ('turn' in item && item.turn === 'first'))) ||
+    hosts.some(({ member, process, service }) => process === undefined &&
+        service.unit !== undefined &&
+        (0,stage/* membersIn */.Jp)(stages, 'relocate', 'join').includes(member));
+const withExpectedRefusal = (plan, { summary, findings }) => ({
+    ...plan,
+    openEnd: `the next step will probably be refused (${summary})`,
+    warnings: [
+        ...(plan.warnings ?? []),
+        ...findings.map((finding) => `the run will probably stop after the repair: ${(0,blocked/* describeFinding */.jb)(finding)}`),
+    ],
+});
+const refusalOfLaterStep = (refusal, before) => ({
+    ...refusal,
+    summary: `step ${before.length + 1} of this run would be refused: ${refusal.summary}`,
+});
+/** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
+const joinSteps = ([first, ...following]) => {
+    const { brief, followedBy = [], ...plan } = first.plan;
+    const summaries = [plan.summary, ...followedBy];
+    const steps = following.map(({ plan, target }, index) => {
+        const previous = (following[index - 1] ?? first).target;
+        // The summary of a step names the waypoints that follow it.
+        const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target));
+        const summary = isNamed ? (0,upgrade/* describeWaypoint */.BJ)(previous, target) : (plan.brief ?? plan.summary);
+        if (!isNamed)
+            summaries.push(summary, ...(plan.followedBy ?? []));
+        return { ...firstStep(plan, target), summary };
+    });
+    return {
+        ...plan,
+        summary: summaries.join('; then '),
+        ...(steps.length > 0 && { steps: [firstStep(plan, first.target), ...steps] }),
+    };
+};
+const isSameWaypoint = (a, b) => a.release.version === b.release.version &&
+    a.tlsStep === b.tlsStep &&
+    a.certificates.caChange?.step === b.certificates.caChange?.step;
+/**
+ * Returns a plan's first step as it is shown and compared: `steps[0]` if it has steps, else the plan itself
+ * without unit texts and with the release and members of `target`.
+ */
+const firstStep = ({ kind, units, steps, openEnd, brief, followedBy, ...step }, target) => steps?.[0] ?? {
+    ...step,
+    version: target.release.version,
+    members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
+};
+/** Sorts what was observed, so that the order of answers does not matter. Hosts follow the inputs. */
+const sortObserved = (desired, observed) => {
+    const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired);
+    const places = new Map(members.map(({ name }, place) => [name, place]));
+    const placeOf = (name) => places.get(name) ?? members.length;
+    const byMember = (rows) => [...rows].sort((a, b) => placeOf(a.member) - placeOf(b.member));
+    const clusterInOrder = (cluster) => ({
+        ...cluster,
+        members: sortedBy(cluster.members, ({ id }) => id),
+        ...(cluster.elsewhere && { elsewhere: byMember(cluster.elsewhere) }),
+        ...(cluster.statuses && { statuses: byMember(cluster.statuses) }),
+        ...(cluster.alarms && {
+            alarms: sortedBy(cluster.alarms, ({ memberId, alarm }) => `${memberId} ${alarm}`),
+        }),
+    });
+    const { cluster, silent, refused, upgrade, offlineData } = observed;
+    return {
+        ...observed,
+        hosts: byMember(observed.hosts),
+        links: [...observed.links].sort((a, b) => placeOf(a.from) - placeOf(b.from) || placeOf(a.to) - placeOf(b.to)),
+        cluster: cluster && clusterInOrder(cluster),
+        ...(silent && { silent: byMember(silent) }),
+        ...(refused && { refused: sortedBy(refused, ({ members: [first = ''] }) => first) }),
+        ...(upgrade && {
+            upgrade: {
+                ...upgrade,
+                ...(upgrade.v2 && { v2: byMember(upgrade.v2) }),
+                ...(upgrade.rows && { rows: byMember(upgrade.rows) }),
+            },
+        }),
+        ...(offlineData && { offlineData: byMember(offlineData) }),
+    };
+};
+/** The order does not depend on the locale. */
+const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : keyOf(a) > keyOf(b) ? 1 : 0));
+
+
+/***/ }),
+
+/***/ 47712:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   My: function() { return /* binding */ setupDifferences; },
+/* harmony export */   WJ: function() { return /* binding */ unprovenMemberFindings; },
+/* harmony export */   dx: function() { return /* binding */ planSetup; },
+/* harmony export */   iG: function() { return /* binding */ membershipWarnings; },
+/* harmony export */   ui: function() { return /* binding */ copiedFileChanges; }
+/* harmony export */ });
+/* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39606);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87357);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(729);
+/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67208);
+/* harmony import */ var _checks_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96881);
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(29529);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
+/* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35878);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61114);
+/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(93752);
+/**
+ * Adds to a change of members what another tool's layout needs. A blank host gets a copy of a member's files.
+ * A host with that tool's unit keeps its files, and joins under a drop-in that is removed before it votes.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Plans a joiner's host in another tool's layout: with the unit that it has, or with files like a running
+ * member's. Findings say what prevents that. Undefined if it gets this action's layout.
+ */
+const planSetup = (desired, observed, joiner) => {
+    const { member, joinFlags, now } = joiner;
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+    const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .chooseModelMember */ .vI)(desired, observed.hosts);
+    if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host))
+        return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model });
+    if (desired.layout.adopted === undefined)
+        return undefined;
+    if (model === undefined) {
+        const problem = `no member runs as ${desired.layout.serviceName}.service, whose files it would get`;
+        return { findings: [{ kind: 'no-model', problem, next: 'list a running member first in hosts' }] };
+    }
+    const layout = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .layoutForNewMember */ .EM)(desired, model, member);
+    const request = {
+        desired,
+        model,
+        member,
+        host,
+        layout,
+        now,
+        flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
+    };
+    const folders = foldersForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .fileFolders */ .gT)(model.host));
+    const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .planFilesOfBlankHost */ .Wu)(request, folders);
+    return {
+        setup: { layout, folders, copy, foreseen: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .forecastOfNewHost */ .b_)(request, copy) },
+        findings: [
+            ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .blankHostFindings */ .VA)(request),
+            ...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .unbindableFindings */ .Zf)(member, host, request.flags),
+            ...missingUserFindings(desired, observed, copy),
+        ],
+    };
+};
+/** Reports a new member whose certificate names no user, as where each member has a name of its own. */
+const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) => {
+    const pair = pairs.find(({ certificate }) => certificate.path === etcdctlPair?.CERT);
+    const name = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_14__/* .commonNameIn */ .cp)(pair?.request.subject ?? []);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
+        kind: 'new-name-without-root',
+        problem: `would get a certificate for ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}, which is not an etcd user, so this action would be locked out there`,
+        next: `first deploy without this host, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}: { root: true } in users; or set etcd-user and etcd-password`,
+    });
+};
+/**
+ * Returns the directories that a new member needs, and their parents: its data directories, and those in
+ * `more` that exist on the host of `model`, the member whose setup is copied. Each directory gets the owner
+ * and mode that it has on that host, or else a default.
+ */
+const foldersForNewMember = (model, layout, more) => {
+    const { serviceUser, adopted } = layout;
+    const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .dataFolders */ .ij)(layout);
+    return (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .withParents */ .M2)([...data, ...more.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
+        const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .pathFactAt */ .de)(model?.host, path);
+        const usual = data.includes(path)
+            ? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
+            : { path, mode: '755', owner: 'root', group: 'root' };
+        // The parent of a WAL directory may be shared with other programs.
+        const isEtcds = path === layout.dataDir ||
+            (data.includes(path) && serviceUser !== 'root' && fact?.owner === serviceUser);
+        return { kind: isEtcds ? 'data' : 'folder', ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : usual) };
+    });
+};
+/**
+ * Plans to join a member with the unit and files that another tool has put on its host, plus a drop-in for
+ * the first start. Returns findings too if those files do not fit.
+ */
+const planJoinUnderExistingUnit = (desired, observed, joiner) => {
+    const { host, model, joinFlags } = joiner;
+    const { layout, override, config } = host.adopted;
+    const paths = (0,_cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .firstStartPaths */ .R)(layout);
+    // An interrupted run may have left the drop-in.
+    const units = host.adopted.units.filter(({ path }) => path !== paths.dropIn);
+    const adopted = { ...host.adopted, units };
+    const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .startOf */ .GH)({ ...host, adopted })
+        .units.map(({ text }) => text)
+        .join('\n');
+    const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value));
+    const firstStart = canOverride
+        ? (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .renderFirstStart */ .r4)({ unitText, config: override.config ?? config, layout }, joinFlags, paths.settings)
+        : undefined;
+    const reasons = [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(!firstStart, 'its list of members cannot be overridden'),
+        ...whyFilesCannotJoin(desired, observed, host, joiner),
+    ];
+    const findings = reasons.map((why) => ({
+        kind: 'unit-unfit-to-join',
+        problem: `cannot join under ${units[0]?.path}, because ${why}`,
+        next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
+    }));
+    const folders = host.hasMemberData ? [] : foldersForNewMember(model, layout, []);
+    return { findings, setup: firstStart && { layout, folders, firstStart, foreseen: { adopted } } };
+};
+const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model }) => {
+    const { layout, peerCaPem } = host.adopted;
+    const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartSettings */ .rN)(host);
+    const version = host.binaries.etcd?.version ?? '';
+    const name = settings.get('name') ?? 'default';
+    const certificate = host.files.peerCertificate;
+    const isOfCluster = cluster &&
+        ((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl) !== undefined ||
+            host.dataOf?.clusterId === cluster.clusterId ||
+            (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_12__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
+            namesOnlyItself(settings, member));
+    const address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .bareHost */ .n0)(new URL(member.peerUrl).hostname);
+    const reasons = [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(!isOfCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(version === '' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(release.version), `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
+            !settings.get('peer-cert-file') &&
+            cluster?.members.some(({ peerUrls }) => !peerUrls.some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)), 'it has no certificate for peers, and they use TLS'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
+            model &&
+            (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(model.member.peerUrl) &&
+            !hasPeerCertificate(model.host), 'it uses TLS for peers, and they have no certificate'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(certificate && !(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .isCertificateValidFor */ .RS)({ ...member, address }, certificate.text, peerCaPem, now), `${certificate?.path} is not valid for ${member.peerUrl}`),
+        ...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(path !== '' && mode === '', `there is no ${path}`)),
+    ];
+    return [...new Set(reasons)];
+};
+const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), 'peer-cert-file')) || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), 'peer-auto-tls');
+/** etcdadm leaves `initial-cluster` like this on a member that bootstrapped a cluster by itself. */
+const namesOnlyItself = (settings, { name, peerUrl }) => ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '');
+const setupDifferences = ({ release }, { name }, { layout, copy }) => {
+    const listed = (files) => files.map(({ path }) => path).join(', ');
+    const details = copy
+        ? [
+            ['user', copy.users.map((user) => `${user}, if missing`).join('; ')],
+            ['release', `etcd ${release.version} in ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(copy.program)}`],
+            [
+                'certificate',
+                listed([...copy.caFiles, ...copy.pairs.flatMap(({ certificate, key }) => [certificate, key])]),
+            ],
+            ['unit', `like those of ${copy.model}: ${listed([...copy.environmentFiles, ...copy.files])}`],
+        ]
+        : [
+            [
+                'unit',
+                `only ${(0,_cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .firstStartPaths */ .R)(layout).dropIn}, so that it joins and does not bootstrap; it is removed afterwards`,
+            ],
+        ];
+    return details.flatMap(([aspect, detail]) => detail === '' ? [] : { member: name, aspect, removedBy: 'start', detail });
+};
+/** Records a digest of each copied unit and config file, so that an approval of the plan covers them. */
+const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({ path, content }) => ({
+    member: name,
+    path,
+    before: '',
+    after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_6__/* .sha256 */ .sc)(content),
+    diff: [],
+}));
+/**
+ * Reports members that another tool has set up, unless their data has this cluster's ID and the ID of the
+ * member that is listed at their peer URL.
+ */
+const unprovenMemberFindings = (observed, members) => members.flatMap((member) => {
+    const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+    const { cluster } = observed;
+    const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId))
+        return [];
+    return {
+        kind: 'member-not-proven',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
+        problem: `the data in ${adopted.layout.dataDir} does not show that it is the member at ${member.peerUrl} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(cluster?.clusterId)}`,
+        next: 'check its line in hosts, and choose the cluster with service-name or peer-port',
+    };
+});
+/** Warns of each new member that must listen on every interface, although another member does not. */
+const wildcardWarnings = ({ hosts }, { joining }) => joining.flatMap(({ member }) => {
+    const host = hosts.find((one) => one.member === member.name);
+    const isBlank = host !== undefined && host.service.unit === undefined;
+    if (!isBlank || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isIpAddress */ .oX)(member.address) || (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .reachableAddresses */ .cF)(member, host).length > 0)
+        return [];
+    const narrower = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .boundAddresses */ .Jk)(one).length > 0);
+    const why = host.addressesOfName
+        ? `${member.address} is not one of the network addresses of its host there (see /etc/hosts)`
+        : 'hosts gives it by a name, and etcd listens only at IP addresses';
+    return narrower
+        ? `${member.name} will listen on every interface (0.0.0.0), unlike ${narrower.member}, because ${why}: change that first, or let a firewall guard its ports`
+        : [];
+});
+const membershipWarnings = (observed, change) => {
+    const [{ hosts }, { joining, leaving }] = [observed, change];
+    const isBlank = ({ name }) => !hosts.some(({ member, adopted }) => member === name && adopted);
+    const wildcards = wildcardWarnings(observed, change);
+    if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP))
+        return wildcards;
+    const isNamedAfterMember = hosts.some(({ member, adopted }) => [adopted?.layout.serviceName, adopted?.layout.dataDir].some((place) => member !== 'etcd' && place?.includes(member)));
+    return [
+        ...wildcards,
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => isBlank(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
+        ...joining
+            .filter(({ member }) => isBlank(member))
+            .map(({ member: { name, peerUrl }, replaces }) => replaces
+            ? `${name} gets only etcd's own files: packages, scripts and client certificates of the tool that set up this cluster are missing there`
+            : `the tool that set up this cluster does not know ${name} (${peerUrl}): add it to that tool's inventory and to your clients' endpoints`),
+        ...leaving.map(({ member: { name, peerUrl } }) => `the tool that set up this cluster may start ${name} (${peerUrl}) again: remove it from that tool's inventory and from your clients' endpoints`),
+    ];
+};
+
+
+/***/ }),
+
+/***/ 35878:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   RS: function() { return /* binding */ isCertificateValidFor; },
+/* harmony export */   Tb: function() { return /* binding */ withPortableOwner; },
+/* harmony export */   VA: function() { return /* binding */ blankHostFindings; },
+/* harmony export */   Wu: function() { return /* binding */ planFilesOfBlankHost; },
+/* harmony export */   b_: function() { return /* binding */ forecastOfNewHost; },
+/* harmony export */   de: function() { return /* binding */ pathFactAt; }
+/* harmony export */ });
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67208);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(14839);
+/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48436);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(39175);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61114);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Returns undefined if nothing is at the path, or if the observation did not include the path. */
+const pathFactAt = (host, path) => host?.paths?.find((fact) => fact.path === path);
+/** An owner or group without a name becomes root, because its ID means nothing on another host. */
+const withPortableOwner = ({ path, mode, owner, group }) => {
+    const named = (name) => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name);
+    return { path, mode, owner: named(owner), group: named(group) };
+};
+/** An empty `caPem` skips the trust check. */
+const isCertificateValidFor = (member, pem, caPem, now) => {
+    const x509 = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem)?.x509;
+    const named = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isIpAddress */ .oX)(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address);
+    return named !== undefined && ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, caPem));
+};
+/**
+ * Returns a new member's certificate, key and CA paths for each of its client and peer ports that has a
+ * certificate. `pem` and `caPem` are those of the member that it is set up like.
+ */
+const tlsFilesByPort = ({ model: { host }, layout: { adopted: { files }, }, }) => ['server', 'peer']
+    .map((port) => ({
+    role: `${port}Certificate`,
+    certificate: files[`${port}Certificate`],
+    key: files[`${port}Key`],
+    ca: port === 'peer' ? files.peerCa : files.ca,
+    caPem: port === 'peer' ? host.adopted.peerCaPem : (host.files.ca?.text ?? ''),
+    pem: host.files[`${port}Certificate`]?.text ?? '',
+}))
+    .filter(({ certificate }) => certificate.path !== '');
+/** Keeps the last item for each key. */
+const uniqueBy = (all, keyOf) => [
+    ...new Map(all.map((one) => [keyOf(one), one])).values(),
+];
+/** An existing certificate and key are never replaced, because other programs may use them. */
+const hasCertificateAndKey = (host, { certificate, key }) => [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined);
+/**
+ * Returns the certificates and keys that a new member's host lacks, each with its request, owner and mode.
+ * Unlike the key of the member that it is set up like, a new key is never readable by everybody.
+ */
+const certificatesToIssue = (request) => uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
+    const asked = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
+    if (asked === undefined || hasCertificateAndKey(request.host, port))
+        return [];
+    // No new key is readable by everybody, even if the model's is. etcd may have needed that, so it owns it.
+    const isPublic = /[4-7]$/.test(port.key.mode);
+    const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key;
+    return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: asked };
+});
+/** A config file that cannot be edited is returned with empty content. */
+const rewrittenStartFiles = ({ model: { host }, flags }) => {
+    const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startFiles */ .Ew)(host);
+    const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartSettings */ .rN)(host);
+    const added = configs.length > 0 ? [] : flags.filter(({ name }) => !settings.has(name));
+    const metrics = flags.find(({ name }) => name === 'listen-metrics-urls')?.value;
+    const flagsFor = (path) => ((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path }) ? flags : (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .withoutAddedTls */ .iE)(host, flags));
+    const file = (path, content) => ({
+        ...withPortableOwner(pathFactAt(host, path) ?? { path, mode: '644', owner: 'root', group: 'root' }),
+        content,
+    });
+    return [
+        ...configs.map(({ path, text }) => file(path, (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flagsFor(path)) ?? '')),
+        ...units.map(({ path, text }, at) => {
+            const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataChecks */ .M8)(text, host.adopted.layout), flagsFor(path)), at === units.length - 1 ? added : []);
+            // Our drop-in records the URLs that were requested for its member.
+            const isRecorded = metrics !== undefined && (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path });
+            return file(path, isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteWord */ .XW)(metrics)) : changed);
+        }),
+    ];
+};
+/**
+ * Plans the users, binary, certificates and files that make a blank host like the host of a running adopted
+ * member. The users include the owners of `folders`, which are created on the blank host.
+ */
+const planFilesOfBlankHost = (request, folders) => {
+    const { model, host, layout, flags } = request;
+    const pairs = certificatesToIssue(request);
+    const caFiles = uniqueBy(tlsFilesByPort(request), ({ ca }) => ca.path)
+        .filter(({ ca }) => ca.path !== '' && pathFactAt(host, ca.path) === undefined)
+        .map(({ ca, caPem }) => ({ ...withPortableOwner(ca), content: caPem }));
+    const environmentFiles = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .environmentPaths */ .Wp)(model.host)
+        .flatMap((path) => pathFactAt(model.host, path) ?? [])
+        .map(withPortableOwner);
+    const files = rewrittenStartFiles(request);
+    const owned = [
+        ...folders,
+        ...pairs.flatMap(({ certificate, key }) => [certificate, key]),
+        ...caFiles,
+        ...environmentFiles,
+        ...files,
+    ];
+    const users = [...new Set([layout.serviceUser, ...owned.map(({ owner }) => owner)])].filter((user) => user !== 'root');
+    const { clientPair: pair, files: tls } = layout.adopted;
+    return {
+        model: model.member.name,
+        program: model.host.adopted.program.path,
+        users,
+        pairs,
+        caFiles,
+        environmentFiles,
+        flags: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .withoutAddedTls */ .iE)(model.host, flags),
+        ...(pair && { etcdctlPair: { CERT: tls[`${pair}Certificate`].path, KEY: tls[`${pair}Key`].path } }),
+        files,
+    };
+};
+/**
+ * Returns the reasons why a running member's unit and config files cannot be copied and edited to start a new
+ * member, as clauses.
+ */
+const whyNotCopyable = ({ model: { host }, flags }) => [
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startsEtcd */ .eR)(host), 'its unit starts a script'),
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
+    ...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .environmentPaths */ .Wp)(host).flatMap((path) => /[%*?[]/.test(path) ? `${path} names other files on each host` : []),
+    ...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startFiles */ .Ew)(host).configs.flatMap(({ path, text }) => (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flags) ? [] : `${path} cannot be edited`),
+    ...flags.flatMap(({ name, value }) => ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value) ? [] : `--${name} has special characters`)),
+    ...(host.paths ?? []).flatMap(({ path, isUnsafe }) => isUnsafe ? `${path} is behind a link that a user can change` : []),
+];
+/** Returns the reason as a clause, or undefined if this run can issue the certificate. */
+const whyCertificateNotIssuable = (request, { pem, caPem, certificate, key, ca }) => {
+    const { issuerPem, caPem: given } = request.desired.certificates;
+    const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem);
+    const why = leaf ? (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_6__/* .whyNotReissuable */ .p)(leaf) : 'cannot be read';
+    if (why !== undefined)
+        return `the certificate of ${request.model.member.name} ${why}`;
+    const sharesKey = tlsFilesByPort(request).some((other) => other.key.path === key.path && other.certificate.path !== certificate.path);
+    if (sharesKey || [key.path, ca.path].includes(certificate.path))
+        return 'one of its TLS files has several purposes';
+    // A plan is often made in a job that does not have the key.
+    if (issuerPem === undefined && request.desired.mode === 'do')
+        return 'neither ca-key nor ca-sign-command is set';
+    if (caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)((issuerPem ?? '') + given, caPem))
+        return `${ca.path} does not trust the CA in ca-cert`;
+    return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, given) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isFromSameAuthority */ .qW)(pem, request.desired.certificates, caPem)
+        ? undefined
+        : `the certificate of ${request.model.member.name}, which is its model, does not come from the CA in ca-cert`;
+};
+const fileInTheWayFinding = (path, why) => ({
+    kind: 'file-in-the-way',
+    problem: `already has ${path}, which ${why}`,
+    next: 'move it elsewhere if nothing uses it, or choose another host',
+});
+const newMemberTlsFindings = (request, port) => {
+    const { host, member, now } = request;
+    const [ca, certificate] = [pathFactAt(host, port.ca.path), pathFactAt(host, port.certificate.path)];
+    const why = hasCertificateAndKey(host, port) ? undefined : whyCertificateNotIssuable(request, port);
+    const distrusts = ca && ca.content !== port.caPem && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(port.pem, ca.content);
+    const isInvalid = certificate &&
+        !(hasCertificateAndKey(host, port) && isCertificateValidFor(member, certificate.content, port.caPem, now));
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(why !== undefined, {
+            kind: 'new-pair-not-issuable',
+            problem: `cannot get ${port.certificate.path}, because ${why}`,
+            next: `correct that, or put a certificate for ${member.address} there yourself, with its key in ${port.key.path}`,
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(distrusts, fileInTheWayFinding(port.ca.path, 'does not trust the members')),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isInvalid, fileInTheWayFinding(port.certificate.path, `lacks its key or is not valid for ${member.address} in this cluster`)),
+    ];
+};
+const blankHostFindings = (request) => {
+    const { desired, model, member, host, layout } = request;
+    const { version } = desired.release;
+    const program = pathFactAt(host, layout.adopted.program);
+    const findings = [
+        ...whyNotCopyable(request).map((why) => ({
+            kind: 'model-not-copyable',
+            problem: `cannot be set up like ${model.member.name}, because ${why}`,
+            next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .fitsOwnLayout */ .N)(model.host) ? ', or first deploy with layout set to own' : ''}`,
+        })),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(host.service.loadState === 'loaded', fileInTheWayFinding((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout), `does not advertise ${member.peerUrl}`)),
+        ...(program && program.content.trim() !== version
+            ? [fileInTheWayFinding(program.path, `is not etcd ${version}`)]
+            : []),
+        ...tlsFilesByPort(request).flatMap((port) => newMemberTlsFindings(request, port)),
+        ...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .prerequisitePaths */ .Pz)(model.host)
+            .filter((path) => pathFactAt(host, path) === undefined)
+            .map((path) => ({
+            kind: 'prerequisite-missing',
+            problem: `has no ${path}, which ${model.member.name} needs to start`,
+            next: 'put that file there',
+        })),
+    ];
+    return uniqueBy(findings, ({ problem }) => problem);
+};
+/**
+ * Returns the facts that a blank host will have once it runs its new member, with files made from those of a
+ * running one. Later steps of the run are planned from them.
+ */
+const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, flags: inEnvironment }) => {
+    const { adopted: { configChangedSince, ...adopted }, environment, process, } = model.host;
+    const { version } = desired.release;
+    const textAt = (path) => files.find((file) => file.path === path)?.content;
+    const configOf = ({ config }) => config && { config: { ...config, lines: textAt(config.path) ?? '' } };
+    const units = adopted.units.map(({ path, unitText }) => ({ path, unitText: textAt(path) ?? unitText }));
+    const dropIn = textAt((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn);
+    const override = { ...(dropIn !== undefined && { unitText: dropIn }), ...configOf(adopted.override) };
+    const text = [...units.map(({ unitText }) => unitText), dropIn ?? ''].join('\n');
+    const argv = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)(process?.argv.join('\t') ?? '', flags).split('\t');
+    return {
+        adopted: {
+            ...adopted,
+            layout,
+            units,
+            override,
+            program: { ...adopted.program, version },
+            ...configOf(adopted),
+        },
+        service: { ...host.service, loadState: 'loaded', unit: { mode: '644', owner: 'root', text } },
+        environment: {
+            given: (environment?.given ?? []).map((row) => ({
+                ...row,
+                text: (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)(row.text, inEnvironment),
+            })),
+        },
+        process: { pid: 0, exeSha256: '', argv },
+        files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_8__/* .withRenewedInPlace */ .Z)(model.host.files),
+    };
+};
+
+
+/***/ }),
+
+/***/ 61114:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EM: function() { return /* binding */ layoutForNewMember; },
+/* harmony export */   Ew: function() { return /* binding */ startFiles; },
+/* harmony export */   Fm: function() { return /* binding */ flagsDifferingFromModel; },
+/* harmony export */   Jk: function() { return /* binding */ boundAddresses; },
+/* harmony export */   M2: function() { return /* binding */ withParents; },
+/* harmony export */   Pz: function() { return /* binding */ prerequisitePaths; },
+/* harmony export */   Wp: function() { return /* binding */ environmentPaths; },
+/* harmony export */   cF: function() { return /* binding */ reachableAddresses; },
+/* harmony export */   eR: function() { return /* binding */ startsEtcd; },
+/* harmony export */   gT: function() { return /* binding */ fileFolders; },
+/* harmony export */   ij: function() { return /* binding */ dataFolders; },
+/* harmony export */   j2: function() { return /* binding */ pathQuestions; },
+/* harmony export */   mC: function() { return /* binding */ certificateRequestForNewMember; },
+/* harmony export */   rN: function() { return /* binding */ nextStartSettings; },
+/* harmony export */   vF: function() { return /* binding */ usesDiscovery; },
+/* harmony export */   vI: function() { return /* binding */ chooseModelMember; }
+/* harmony export */ });
+/* unused harmony export renamedForMember */
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39606);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
+/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59164);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(67208);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14839);
+/* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48436);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
+/**
+ * Derives the places and settings of a new member from a running member of another tool, its model. A second
+ * member shows which names belong only to the model.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Chooses the member that new ones are set up like: the first in `hosts` that another tool has set up under
+ * the requested service name, runs with data, and is not still joining. The next such member comes with it,
+ * to show which names differ between members.
+ */
+const chooseModelMember = (desired, hosts) => {
+    const [host, second] = hosts
+        .filter(_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)
+        .filter(({ process, hasMemberData }) => process !== undefined && hasMemberData)
+        .filter(({ adopted }) => adopted.layout.serviceName === desired.layout.serviceName)
+        .filter(({ adopted }) => !adopted.units.some(({ path }) => path === (0,_cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .firstStartPaths */ .R)(adopted.layout).dropIn));
+    const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ name }) => name === host?.member);
+    return host && member && { member, host, second };
+};
+/** The map is keyed by setting name. A setting whose value is unknown is empty. */
+const nextStartSettings = (host) => new Map((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)).all.map(({ name, value = '' }) => [name, value]));
+/** Checks whether a unit starts etcd itself, and not a script whose settings are unknown. */
+const startsEtcd = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .startLine */ .F0)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host).units).program !== '' ||
+    (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .etcdCommand */ .Ij)((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? []) !== undefined;
+/** Checks whether a member finds its peers by discovery. etcd then rejects `--initial-cluster`. */
+const usesDiscovery = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)).all.some(({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name));
+/**
+ * Adapts a file name or common name of the member `from` to the member `to`. It replaces only the part that
+ * differs from `ofSecond`, the same name on a second member: beside `peer-b.pem`, `peer-a.pem` becomes
+ * `peer-NAME.pem`.
+ */
+const renamedForMember = (text, ofSecond, from, to) => {
+    if (text === ofSecond)
+        return text;
+    const own = ['name', 'address'].find((key) => text.includes(from[key]) && !ofSecond.includes(from[key]));
+    if (own)
+        return text.replaceAll(from[own], to[own]);
+    const [words = [], others = []] = [text, ofSecond].map((one) => one.split(/([^a-z\d])/i));
+    const start = words.findIndex((word, at) => word !== others[at]);
+    const end = words.findLastIndex((word, at) => word !== others.at(at - words.length));
+    return start < 0 || end < start
+        ? text
+        : [...words.slice(0, start), to.name, ...words.slice(end + 1)].join('');
+};
+const FILE_FLAGS = {
+    ca: 'trusted-ca-file',
+    peerCa: 'peer-trusted-ca-file',
+    serverCertificate: 'cert-file',
+    serverKey: 'key-file',
+    peerCertificate: 'peer-cert-file',
+    peerKey: 'peer-key-file',
+};
+const ROLES = Object.keys(FILE_FLAGS);
+/**
+ * Returns the layout of the running member `model` for a new member, with the data directories of `desired`.
+ * TLS files whose names vary between members are named after the new member.
+ */
+const layoutForNewMember = ({ layout: { dataDir, walDir } }, model, member) => {
+    const { layout } = model.host.adopted;
+    const places = layout.adopted;
+    const fileFor = (role) => {
+        const file = places.files[role];
+        const ofSecond = model.second?.adopted.layout.adopted?.files[role].path ?? '';
+        const folder = `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(file.path)}/`;
+        if (file.path === '' || !ofSecond.startsWith(folder))
+            return file;
+        const name = renamedForMember(file.path.slice(folder.length), ofSecond.slice(folder.length), model.member, member);
+        return { ...file, path: folder + name };
+    };
+    const files = Object.fromEntries(ROLES.map((role) => [role, fileFor(role)]));
+    const distinct = (all) => new Set(ROLES.map((role) => all[role].path)).size;
+    // Members with unrelated file names could give a key the name of its certificate.
+    const adopted = distinct(files) === distinct(places.files) ? { ...places, files } : places;
+    return { ...layout, dataDir, walDir, adopted };
+};
+const ON_EVERY_HOST = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/;
+/**
+ * Returns the IP addresses of a new member: its address if that is one, or else those that its name resolves
+ * to on its host, except loopback. Debian resolves a host's own name to 127.0.1.1.
+ */
+const reachableAddresses = ({ address }, host) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isIpAddress */ .oX)(address) ? [address] : (host.addressesOfName ?? []).filter((one) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(one));
+/** Returns the addresses that a running member listens at, other than loopback and every interface. */
+const boundAddresses = (host) => ['listen-client-urls', 'listen-peer-urls']
+    .flatMap((flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .socketsOf */ .mg)((host && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .knownSettings */ .Xd)(host)) ?? [], flag))
+    .map(({ address }) => address)
+    .filter((address) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(address) && !(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .isEveryAddress */ .SW)(address));
+const addressOfSameFamily = (theirs, addresses) => addresses.find((address) => address.includes(':') === theirs.includes(':')) ?? addresses[0];
+/** Returns the addresses that `listen=` and `peer=` give a flag of URLs; undefined if they give none. */
+const givenAddressesFor = (member, flag) => {
+    const standIn = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .standInAddress */ .ek)(member);
+    if (!flag.startsWith('listen-'))
+        return member.peer === undefined ? undefined : [member.address];
+    if (flag.startsWith('listen-client-'))
+        return member.listen;
+    if (flag === 'listen-peer-urls' && member.peer !== undefined)
+        return (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .bindAddresses */ .Yu)(member).peer.slice(0, 1);
+    return standIn === undefined ? undefined : [standIn];
+};
+/** Returns URLs like another member's, at these addresses. One on loopback stays, unless all are taken. */
+const urlsAtGiven = (url, addresses) => {
+    if (!url.startsWith('http') || !URL.canParse(url))
+        return [url];
+    const staysLocal = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .bareHost */ .n0)(new URL(url).hostname));
+    if (staysLocal)
+        return addresses.includes(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .EVERY_ADDRESS */ .rI) && url.startsWith('https:')
+            ? [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .withAddress */ .pX)(url, _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .EVERY_ADDRESS */ .rI)]
+            : [url];
+    return addresses.map((address) => (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .withAddress */ .pX)(url, address));
+};
+/**
+ * Rewrites another member's URL flag for a new member: each host other than loopback or a wildcard becomes
+ * the new member's. A listen flag gets one of `addresses`, or 0.0.0.0 if there is none.
+ */
+const urlsForNewMember = (member, addresses, { name, value }) => {
+    const given = givenAddressesFor(member, name);
+    if (given)
+        return [...new Set(value.split(',').flatMap((url) => urlsAtGiven(url.trim(), given)))].join(',');
+    const own = (theirs) => {
+        if (!name.startsWith('listen-'))
+            return new URL(member.peerUrl).hostname;
+        // etcd listens only at IP addresses.
+        const address = addressOfSameFamily(theirs, addresses) ?? '0.0.0.0';
+        return address.includes(':') ? `[${address}]` : address;
+    };
+    const urls = value
+        .split(',')
+        .map((url) => url
+        .trim()
+        .replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) => (ON_EVERY_HOST.test(host) ? host : own(host))));
+    const portOf = (url) => url.slice(url.lastIndexOf(':'));
+    const everywhere = (url) => urls.find((one) => one === `${url.split('//')[0]}//0.0.0.0${portOf(url)}`);
+    return [...new Set(urls.map((url) => everywhere(url) ?? url))].join(',');
+};
+/**
+ * Returns the flags in which a new member differs from `model`, the running member that it is set up like:
+ * name, URLs, directories and TLS files. `initial-cluster` and its state are not included.
+ */
+const flagsDifferingFromModel = (model, member, host, layout) => {
+    const settings = nextStartSettings(model.host);
+    const urls = [...settings].filter(([name]) => /^(?:listen|advertise)-.*-urls$/.test(name));
+    return [
+        { name: 'name', value: member.name },
+        { name: 'initial-advertise-peer-urls', value: member.peerUrl },
+        ...urls.map(([name, value]) => ({
+            name,
+            value: urlsForNewMember(member, reachableAddresses(member, host), { name, value }),
+        })),
+        { name: 'data-dir', value: layout.dataDir },
+        { name: 'wal-dir', value: layout.walDir },
+        ...ROLES.map((role) => ({ name: FILE_FLAGS[role], value: layout.adopted.files[role].path })),
+    ].filter(({ name, value }) => value !== (settings.get(name) ?? ''));
+};
+/**
+ * Requests a certificate like a running member's, with the new member's names and addresses. The inputs add
+ * SANs and may set subject and key type. Undefined if the model's certificate is unreadable.
+ */
+const certificateRequestForNewMember = (desired, { member: from, host, second }, { member, host: blank }, role) => {
+    const [leaf, other] = [host, second].map((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .readCertificate */ .w$)(one?.files[role]?.text ?? ''));
+    if (leaf === undefined)
+        return undefined;
+    const { sans, subject, key } = desired.certificates;
+    const [ofModel = [], ofSecond = []] = [host, second].map(boundAddresses);
+    const bound = [...ofModel, ...ofSecond].filter((one) => ofModel.includes(one) !== ofSecond.includes(one));
+    const taken = [
+        ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap(({ name, address }) => [name, address]),
+        ...bound,
+    ];
+    const shared = [...(other ?? leaf).sans.dns, ...(other ?? leaf).sans.ips];
+    const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter((name) => taken.includes(name) || !shared.includes(name));
+    const hasName = leaf.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name);
+    const addresses = leaf.sans.ips
+        .filter((ip) => dropped.includes(ip) && !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(ip))
+        .flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, blank)) ?? []);
+    const add = [...new Set([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .allAddressesOf */ .dG)(member), ...addresses]), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(hasName, member.name), ...sans];
+    const request = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__/* .requestLike */ .f)(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add });
+    const commonName = (text) => renamedForMember(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64);
+    return {
+        ...request,
+        subject: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isGiven */ .qR)(desired, 'certificate-subject')
+            ? subject
+            : request.subject.map(([type, value]) => [type, type === 'CN' ? commonName(value) : value]),
+        ...((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isGiven */ .qR)(desired, 'certificate-key') && { key }),
+    };
+};
+const unitValues = ({ service, adopted: { layout } }, key) => {
+    const [prefix = '', instance = ''] = layout.serviceName.split('@');
+    const specifiers = { n: `${layout.serviceName}.service`, N: layout.serviceName, p: prefix, i: instance };
+    return (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_7__/* .valuesInEffect */ .Tn)(service.unit?.text ?? '', key).map((value) => value.replace(/%([nNpi])/g, (_, letter) => specifiers[letter]));
+};
+const unitPaths = (host, key) => unitValues(host, key).map((value) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(value.replace(/^-/, '')));
+/** Returns the paths of a member's environment files, which may be missing. */
+const environmentPaths = (host) => unitPaths(host, 'EnvironmentFile');
+/**
+ * Returns the files that configure the start of another tool's member, including those that this action
+ * added: its `configs`, and as `units` its drop-ins followed by its unit. Drop-ins for all services are left
+ * out.
+ */
+const startFiles = (host) => {
+    const { units, configs = [] } = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host);
+    // A distribution installs some drop-ins for all services.
+    return { configs, units: units.filter(({ path }) => !path.includes('/service.d/')).reverse() };
+};
+/**
+ * Returns the binaries and files that a member needs to start, other than etcd and its certificates, keys and
+ * CA files. They are not copied, so a new host must have them already.
+ */
+const prerequisitePaths = (host) => {
+    const { program, layout } = host.adopted;
+    const commands = ['ExecStartPre', 'ExecStart', 'ExecStartPost'].flatMap((key) => unitValues(host, key).flatMap((line) => /^[+!]*(\/\S+)/.exec(line)?.[1] ?? []));
+    const copied = Object.values(FILE_FLAGS);
+    const files = [...nextStartSettings(host)]
+        .filter(([name]) => name === 'auth-token' || (name.endsWith('-file') && !copied.includes(name)))
+        .flatMap(([, value]) => value.match(/(?<=^|=)\/[^,]+/g) ?? []);
+    return [...new Set([...commands, ...files])].filter((path) => path !== program.path && path !== layout.adopted?.program);
+};
+/**
+ * Includes the parent of a separate WAL directory, because etcd creates the WAL directory there by a rename.
+ */
+const dataFolders = ({ dataDir, walDir }) => walDir === '' ? [dataDir] : [dataDir, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(walDir)];
+/** Each parent directory comes before its children. */
+const withParents = (folders) => {
+    const chain = (path) => /^\/./.test(path) ? [...chain((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(path)), path] : [];
+    return [...new Set(folders.flatMap(chain))];
+};
+const copiedPaths = (host) => {
+    const { configs, units } = startFiles(host);
+    return [...[...configs, ...units].map(({ path }) => path), ...environmentPaths(host)];
+};
+const fileFolders = (host) => {
+    const { program, layout } = host.adopted;
+    const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '');
+    const logs = nextStartSettings(host).get('log-outputs')?.split(',') ?? [];
+    return [
+        ...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS),
+        ...unitPaths(host, 'WorkingDirectory'),
+    ];
+};
+const questionsAboutPaths = (kind, paths) => [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }));
+/**
+ * Returns, for each host, the paths that an observation must read before a new member can be set up like a
+ * running adopted member. All lists are empty if every member has data, or if no such member runs.
+ */
+const pathQuestions = (desired, hosts) => {
+    const joinsOn = ({ member, hasMemberData }) => desired.members.find(({ name }) => name === member && !hasMemberData);
+    const model = hosts.some(joinsOn) ? chooseModelMember(desired, hosts) : undefined;
+    return hosts.map((host) => {
+        if (model?.host === host) {
+            const folders = withParents([...dataFolders(model.host.adopted.layout), ...fileFolders(model.host)]);
+            return questionsAboutPaths('entry', [...folders, ...copiedPaths(model.host)]);
+        }
+        const member = joinsOn(host);
+        if (!model || !member || host.adopted)
+            return [];
+        const { files } = layoutForNewMember(desired, model, member).adopted;
+        const pathsOf = (...roles) => roles.map((role) => files[role].path);
+        return [
+            ...questionsAboutPaths('program', [model.host.adopted.program.path]),
+            ...questionsAboutPaths('certificate', pathsOf('ca', 'peerCa', 'serverCertificate', 'peerCertificate')),
+            ...questionsAboutPaths('entry', [...pathsOf('serverKey', 'peerKey'), ...prerequisitePaths(model.host)]),
+        ];
+    });
+};
+
+
+/***/ }),
+
+/***/ 91455:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  k8: function() { return /* binding */ joinSourceFindings; },
+  n: function() { return /* binding */ networkFindings; },
+  kE: function() { return /* binding */ uncoveredRoutes; },
+  Xh: function() { return /* binding */ withSourcesKept; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/observed-host.ts
+var observed_host = __webpack_require__(49427);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
+var read_unit = __webpack_require__(39876);
+// EXTERNAL MODULE: ./src/pki/issue.ts
+var issue = __webpack_require__(79863);
+// EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
+var bootstrap = __webpack_require__(84688);
+// EXTERNAL MODULE: ./src/plan/certificates/foreseen-certificate.ts
+var foreseen_certificate = __webpack_require__(60121);
+// EXTERNAL MODULE: ./src/plan/checks/addresses.ts
+var checks_addresses = __webpack_require__(96881);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+;// CONCATENATED MODULE: ./src/plan/checks/names.ts
+
+
+
+/** Reports each name of a new or moving member once, with the hosts that cannot resolve it. */
+const unresolvedNameFindings = ({ members }, { unresolvedNames = [] }) => members.flatMap((member) => [...new Set([member.address, (0,addresses/* peerAddressOf */.uN)(member)])].flatMap((name) => {
+    const failed = unresolvedNames.filter((lookup) => lookup.name === name);
+    const hosts = failed.map((lookup) => `${lookup.member}${lookup.timedOut ? ' (the lookup timed out)' : ''}`);
+    const ifAlias = name === member.address ? `; for an SSH alias, write "ADDRESS ssh=${name}"` : '';
+    return (0,findings/* when */.z)(failed.length > 0, {
+        kind: 'name-unresolved',
+        about: (0,plan/* aboutMembers */.zp)(member.name),
+        problem: `would advertise the name ${name}, which does not resolve on ${hosts.join(', ')}`,
+        next: `add the name to DNS or to /etc/hosts on every host, or use an IP address in hosts${ifAlias}`,
+    });
+}));
+
+// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
+var added_tls = __webpack_require__(38451);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/members/new-address.ts
+var new_address = __webpack_require__(78604);
+;// CONCATENATED MODULE: ./src/plan/members/networks.ts
+/*
+ * Members in several networks. A member accepts a peer only from an address in that peer's certificate
+ * (etcd client/pkg/transport/listener_tls.go, checkCertSAN), and the peer's host chooses that address by its
+ * routes. So a certificate follows the routes to where the others are, and to where they will be.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const routesFrom = ({ networks }, { name }) => networks?.find(({ member }) => member === name)?.routes ?? [];
+/**
+ * Returns the inputs with the addresses that each member's certificate must keep, because its host connects
+ * from them to where another member is, or will be. No address is added on the word of a host alone.
+ */
+const withSourcesKept = (asked, observed) => {
+    if (observed.networks === undefined)
+        return asked;
+    const everyone = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked);
+    const listed = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls);
+    const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listed].map((peerUrl) => (0,addresses/* peerAddressOf */.uN)({ peerUrl }));
+    const withSources = (member) => {
+        const kept = routesFrom(observed, member)
+            .filter(({ to, from }) => peers.includes(to) && (0,new_address/* isCoveredNow */.l9)(observed, member, from))
+            .flatMap(({ from }) => (0,findings/* when */.z)(!(0,addresses/* allAddressesOf */.dG)(member).includes(from), from));
+        return kept.length === 0
+            ? member
+            : { ...member, sources: [...new Set([...(member.sources ?? []), ...kept])] };
+    };
+    return (0,cluster_desired/* withMembersReplaced */.U7)(asked, everyone.map(withSources));
+};
+const getsOtherAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
+/**
+ * Reports what is wrong with the members' addresses: a host lacks one, another tool's member does not have
+ * those of `listen=` or `peer=`, or members could not connect. Call `withSourcesKept` first.
+ */
+const networkFindings = (desired, observed) => {
+    const isTheirs = (member) => (0,observed_host/* keepsOtherLayout */.H)(desired, (0,hosts/* hostOf */.w)(observed, member));
+    const ours = desired.members.filter((member) => !isTheirs(member));
+    const changing = ours.filter((member) => getsOtherAddresses(member, (0,hosts/* hostOf */.w)(observed, member)));
+    const about = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
+    const ofHosts = [
+        ...unresolvedNameFindings(desired, observed),
+        ...about(desired.members.filter(isTheirs), (member) => theirAddressFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
+        ...about(ours, (member) => localListenerFindings(desired, member)),
+        ...about(desired.members, (member) => firstStartFindings(desired, member, (0,hosts/* hostOf */.w)(observed, member), isTheirs(member))),
+        ...about(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
+    ];
+    if (ofHosts.length > 0 || changing.length === 0 || observed.networks === undefined)
+        return ofHosts;
+    // New members have a check of their own, which knows who is lost.
+    const moving = changing.filter((member) => (0,hosts/* hostOf */.w)(observed, member).hasMemberData);
+    const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to));
+    return [
+        ...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, { ...observed, links }),
+        ...(desired.layouts
+            ? []
+            : about(ours, (member) => sourceFindings(desired, observed, member, desired.members, { mayMove: true }))),
+    ];
+};
+/**
+ * Reports the addresses that a member could not bind, if it is new, restored, or gets other addresses.
+ * `planSetup` does that for a blank host in another tool's layout, whose flags only it knows.
+ */
+const firstStartFindings = (desired, member, host, isTheirs) => {
+    if (host.addresses === undefined || host.runBy !== undefined)
+        return [];
+    const startsAnew = desired.operation === 'restore' || !host.hasMemberData;
+    if (isTheirs && (0,adopted/* isAdopted */.YP)(host)) {
+        const next = 'correct that with the tool that set it up, or give the host that address';
+        return startsAnew
+            ? (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,added_tls/* startFlagsOf */.VP)(host)).map((one) => ({ ...one, next }))
+            : [];
+    }
+    if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted || !(startsAnew || getsOtherAddresses(member, host)))
+        return [];
+    return (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,flags/* memberFlags */.mR)(desired, member));
+};
+const listenFindings = (member, host) => {
+    const { addresses: own = [] } = host;
+    return [
+        ...(0,findings/* when */.z)((0,addresses/* localAddress */.q8)(member) !== member.address && own.includes(member.address), {
+            kind: 'address-not-served',
+            problem: `advertises ${member.address}, which its host has, and would not listen there`,
+            next: `write listen=${[member.address, ...(member.listen ?? [])].join('+')} in its line of hosts`,
+        }),
+    ];
+};
+/**
+ * Reports a member in this action's layout whose other listeners take the socket of `local-http-listener`.
+ * etcd shares a socket between two schemes only if both URLs spell its address alike.
+ */
+const localListenerFindings = (desired, member) => {
+    const { localHttpListener, clientPort } = desired.etcd;
+    if (!localHttpListener || (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
+        return [];
+    const taken = (0,in_force/* socketsOf */.mg)((0,flags/* memberFlags */.mR)(desired, member), 'listen-client-urls').find(({ address, port }) => port === clientPort && ((0,in_force/* isEveryAddress */.SW)(address) || address === 'localhost'));
+    return (0,findings/* when */.z)(taken !== undefined, {
+        kind: 'address-takes-loopback',
+        problem: `would listen on ${taken?.address === 'localhost' ? 'localhost' : 'every address'}, so local-http-listener could not have 127.0.0.1:${clientPort}`,
+        next: 'name its IP addresses after listen= in its line of hosts, or set local-http-listener to false',
+    });
+};
+const uncoveredRoutes = (observed, member, names, peers) => {
+    const targets = peers.filter(({ name }) => name !== member.name).map(addresses/* peerAddressOf */.uN);
+    return routesFrom(observed, member).filter(({ to, from }) => targets.includes(to) && !names.includes(from));
+};
+/**
+ * Returns a route over which `peers` are sure to reject a certificate with `names`. They see another address
+ * if the host is behind NAT, and look up DNS names, so nothing is sure in those cases.
+ */
+const rejectedRoute = (observed, member, names, peers) => {
+    const isLookedUp = names.some((name) => name !== 'localhost' && !(0,cluster_member/* isIpAddress */.oX)(name));
+    const lacksOwnAddress = routesFrom(observed, member).some(({ to, from }) => to === (0,addresses/* peerAddressOf */.uN)(member) && from !== to);
+    if (isLookedUp || lacksOwnAddress || (0,addresses/* standInAddress */.ek)(member) !== undefined)
+        return undefined;
+    return uncoveredRoutes(observed, member, names, peers)[0];
+};
+/** Checks whether these flags make a member accept its peers from any address. */
+const skipsSourceCheck = (flags) => flags.some(({ name, value }) => name.endsWith('peer-skip-client-san-verification') && value !== 'false');
+/**
+ * Reports an address from which a member's host connects to `peers`, if its certificate would lack it. With
+ * `mayMove`, the advice also offers it as the peer address. That is no help during a join: a member that
+ * leaves keeps its peer URL, and one that joins may need both networks.
+ */
+const sourceFindings = (desired, observed, member, peers, { mayMove = false } = {}) => {
+    const { members, certificates, etcd } = desired;
+    const { dns, ips } = (0,issue/* memberCertificateRequest */.vK)({ member, members, certificates }).sans;
+    const route = rejectedRoute(observed, member, [...dns, ...ips], peers);
+    if (route === undefined || skipsSourceCheck(etcd.args))
+        return [];
+    const move = mayMove ? `write peer=${route.from} in its line of hosts, or ` : '';
+    return [
+        {
+            kind: 'source-address-not-in-certificate',
+            problem: rejectionOf(route),
+            next: `${move}add ${route.from} to certificate-sans`,
+            advice: { set: { 'certificate-sans': [...certificates.sans, route.from].join() } },
+        },
+    ];
+};
+const rejectionOf = ({ to, from }) => `its host connects to ${to} from ${from}, and the member there would reject a certificate without that address`;
+/**
+ * Reports members that could not connect while new ones join: `old` ones with the certificates that they have
+ * now, and `coming` ones with those that they get. A learner that rejects the leader never catches up.
+ */
+const joinSourceFindings = (desired, observed, old, coming) => {
+    const withTls = coming.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
+    const ofOld = (member) => {
+        const host = (0,hosts/* hostOf */.w)(observed, member);
+        const names = (0,foreseen_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
+        const route = rejectedRoute(observed, member, names, withTls);
+        // In another tool's layout, new members get the settings of the old ones.
+        const settings = (0,settings_settings/* serviceSettings */.xw)(host);
+        const isChecked = desired.layouts
+            ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.known ?? [])
+            : !skipsSourceCheck(desired.etcd.args);
+        if (route === undefined || names.length === 0 || !isChecked)
+            return [];
+        const finding = { kind: 'source-address-not-in-certificate', problem: rejectionOf(route) };
+        if (desired.layouts)
+            return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }];
+        const [unasked] = sourceFindings(desired, observed, member, coming);
+        return [
+            unasked ?? {
+                ...finding,
+                next: 'first deploy with only the present members, and finish any CA rotation (ca-rotation: finish)',
+                advice: {
+                    onlyHosts: old.map(({ address }) => address),
+                    set: { 'ca-rotation': 'finish' },
+                    isFirst: true,
+                },
+            },
+        ];
+    };
+    return [
+        ...old.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), ofOld(member))),
+        ...(desired.layouts ? [] : coming).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceFindings(desired, observed, member, old))),
+    ];
+};
+const theirAddressFindings = (member, host) => {
+    if (!(0,addresses/* hasAddressWords */.QK)(member))
+        return [];
+    const bound = (0,in_force/* socketsOf */.mg)((0,settings_settings/* serviceSettings */.xw)(host)?.known ?? [], 'listen-client-urls').map(({ address }) => address);
+    const unbound = bound.length === 0 || bound.some(in_force/* isEveryAddress */.SW)
+        ? []
+        : (member.listen ?? []).filter((one) => !bound.includes(one));
+    const clauses = [
+        ...(0,findings/* when */.z)(unbound.length > 0, `does not listen at ${unbound.join(' and ')}`),
+        ...(0,findings/* when */.z)((member.peer ?? (0,addresses/* peerAddressOf */.uN)(member)) !== (0,addresses/* peerAddressOf */.uN)(member), `has the peer URL ${member.peerUrl}`),
+    ];
+    return (0,findings/* when */.z)(clauses.length > 0, {
+        kind: 'adopted-addresses-differ',
+        problem: `${clauses.join(', and ')}; its addresses are in the files and certificates of another tool`,
+        next: `write listen= and peer= as it runs now${host.adopted && (0,adopted/* orOwnLayout */.o4)(host) ? ', and to change them, first deploy with layout set to own' : ''}`,
+    });
+};
+
+
+/***/ }),
+
+/***/ 78604:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Al: function() { return /* binding */ refusalWithoutCertificate; },
+/* harmony export */   Qn: function() { return /* binding */ refusalOfMoving; },
+/* harmony export */   UT: function() { return /* binding */ hasOldAddress; },
+/* harmony export */   db: function() { return /* binding */ movedWithoutCertificate; },
+/* harmony export */   h7: function() { return /* binding */ withNewAddresses; },
+/* harmony export */   h_: function() { return /* binding */ refusalOfClonedData; },
+/* harmony export */   iT: function() { return /* binding */ withOldAddresses; },
+/* harmony export */   l9: function() { return /* binding */ isCoveredNow; }
+/* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52787);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(60121);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98872);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(65644);
+
+
+
+
+
+
+
+
+
+
+/**
+ * Checks whether a member that gets a new address or port could still serve at its listed address: it is up,
+ * or its host still has that address.
+ */
+const hasOldAddress = (observed, { member, row, up }) => {
+    const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .memberOfRow */ .I6)(row);
+    return (up || address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member) || (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member).addresses?.includes(address) === true);
+};
+/**
+ * Refuses new addresses if a member has another name in `hosts`, is marked to leave, or keeps an old address
+ * that its new certificate would lack. Its host still connects from the old address, which peers check
+ * against the certificate (etcd client/pkg/transport/listener_tls.go, checkCertSAN).
+ */
+const refusalOfMoving = (desired, observed, moved) => {
+    const findings = [
+        ...moved.flatMap(otherNameFindings),
+        ...oldAddressFindings(desired, observed, moved),
+        ...leavingAtOtherUrlFindings(desired, observed),
+    ];
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('member addresses cannot be changed now', findings);
+};
+const oldAddressFindings = ({ certificates: { sans } }, { cluster, networks }, moved) => {
+    if (cluster === undefined || cluster.members.length === 1)
+        return [];
+    const uncovered = moved.flatMap(({ member, row, up, was }) => {
+        // Its routes show which addresses it needs (networks.ts), unless NAT puts another in their place.
+        const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0);
+        if (was && hasRoutes && (was.peer !== undefined || (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .standInAddress */ .ek)(was) === undefined))
+            return [];
+        const [old] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .memberOfRow */ .I6)(row).address]).ips;
+        const isCovered = old === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(old);
+        return up && !isCovered ? { member, old } : [];
+    });
+    return uncovered.map(({ member, old }) => ({
+        kind: 'old-address-not-in-certificate',
+        about: { kind: 'asked', member },
+        problem: `its host still has ${old}, and will connect to the others from there; they would reject a certificate without that address`,
+        next: `add ${old} to certificate-sans, and remove it once the host no longer has that address`,
+        advice: { set: { 'certificate-sans': [...sans, ...uncovered.map((one) => one.old)].join() } },
+    }));
+};
+const leavingAtOtherUrlFindings = (desired, observed) => {
+    const { cluster } = observed;
+    if (cluster === undefined || desired.prune)
+        return [];
+    const listed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((row) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .seemsMeantBy */ .u5)(member, row)) ||
+        (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .rowOfHost */ .SY)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member), cluster));
+    return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, row }) => ({
+        kind: 'leaving-member-moves',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
+        problem: `is marked to leave, but is listed at ${row.peerUrls.join(', ')}, not at ${member.peerUrl}`,
+        next: 'remove it first, with its old address and peer-port, or first deploy with only the present members and without leave',
+        advice: { onlyHosts: listed.map(({ address }) => address), isFirst: true },
+    }));
+};
+const otherNameFindings = ({ member, row }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(row.name !== member.name, {
+    kind: 'moved-under-other-name',
+    about: { kind: 'asked', member },
+    problem: `holds the data of ${row.name}, member ${row.id}, which is listed at ${row.peerUrls.join(', ')}`,
+    next: `to move that member there, write name=${row.name} after its new address`,
+});
+const withOldAddresses = (desired, moved) => ({
+    ...desired,
+    members: desired.members.map((member) => {
+        const was = moved.find((one) => one.member.name === member.name);
+        return was ? atListedAddress(was) : member;
+    }),
+});
+/**
+ * Returns a moved member at its old addresses. With `listen=` or `peer=`, its certificate covers the new ones
+ * too: once another member has moved, its host connects to that one from there.
+ */
+const atListedAddress = ({ member, row, was }) => {
+    const listed = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .memberOfRow */ .I6)(row), name: member.name, ssh: member.ssh };
+    if (was === undefined)
+        return listed;
+    const { detours } = member;
+    const peer = listed.address === was.address ? {} : { peer: listed.address };
+    const listen = was.listen ? { listen: was.listen } : {};
+    return {
+        ...listed,
+        address: was.address,
+        ...listen,
+        ...peer,
+        ...(detours && { detours }),
+        sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .allAddressesOf */ .dG)(member),
+    };
+};
+const isCoveredNow = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member).files.peerCertificate).includes(address);
+/** Returns the moved members with `listen=` or `peer=` whose certificates lack their new peer address. */
+const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
+    ? []
+    : moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member)));
+const refusalWithoutCertificate = (moved) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('member addresses cannot be changed now', {
+    findings: moved.map(({ member }) => ({
+        kind: 'new-address-not-in-certificate',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
+        problem: `needs a certificate for ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member)} first, and none is renewed during a CA rotation`,
+        next: 'first finish the CA rotation (ca-rotation: finish), with the earlier addresses',
+        advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
+    })),
+});
+/**
+ * Returns `observed` with the moved members listed at their new peer URLs, as they will be after their
+ * restart.
+ */
+const withNewAddresses = (observed, moved) => observed.cluster === undefined || moved.length === 0
+    ? observed
+    : {
+        ...observed,
+        cluster: {
+            ...observed.cluster,
+            members: observed.cluster.members.map((row) => {
+                const to = moved.find((one) => one.row.id === row.id);
+                return to ? { ...row, peerUrls: [to.member.peerUrl] } : row;
+            }),
+        },
+    };
+/**
+ * Refuses the run if a stopped host has a copy of another member's data, for example from a cloned disk. etcd
+ * takes its id from its data, so that member would vote twice. Two could lead at once, and acknowledged
+ * writes could be lost.
+ */
+const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
+const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member);
+    const copied = host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host);
+    const { dataDir, walDir } = desired.layout;
+    if (copied === undefined)
+        return [];
+    return [
+        {
+            kind: 'data-copied',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
+            problem: `${copied}; if started, it would vote a second time for that member`,
+            next: `do not start etcd there; move what is in ${dataDir}${walDir && ` and ${walDir}`} elsewhere, and run again`,
+        },
+    ];
+});
+/** Returns a clause on whose data a host has a copy of; undefined unless that member is also elsewhere. */
+const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
+    if (dataOf === undefined)
+        return undefined;
+    const twin = hosts.find((other) => other.member !== member.name &&
+        other.dataOf?.memberId === dataOf.memberId &&
+        other.dataOf.clusterId === dataOf.clusterId);
+    if (cluster === undefined)
+        return twin && `holds the data of the same member as ${twin.member}`;
+    const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
+    const ownRow = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId)
+        return undefined;
+    // A member may have moved to an unlisted host, but not while it serves at its old one.
+    const isElsewhere = ownRow ?? twin ?? hosts.find(({ peers }) => peers?.includes(owner.id));
+    return (isElsewhere &&
+        `holds a copy of the data of ${owner.name || owner.id}, which is at ${owner.peerUrls.join(', ')}`);
+};
+
+
+/***/ }),
+
+/***/ 45612:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   T: function() { return /* binding */ planOutdatedListRepair; },
+/* harmony export */   Y: function() { return /* binding */ membersWithOutdatedList; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98872);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(65644);
+/* harmony import */ var _new_address_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78604);
+/* harmony import */ var _plan_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(12762);
+/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93752);
+
+
+
+
+
+
+
+
+
+/**
+ * Returns the members whose raft uses a different set of members than the member list has, which is a bug in
+ * etcd 3.6. While such a member exists, two majorities are possible, and each accepts writes that the other
+ * never gets.
+ */
+const membersWithOutdatedList = ({ cluster, hosts }) => cluster === undefined
+    ? []
+    : hosts.flatMap((host) => {
+        const found = isStillListed(host, cluster) && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .findRaftMismatch */ .bb)(host.member, host.raftMembers, cluster.members);
+        return found && found.works === 'no' ? [found] : [];
+    });
+/**
+ * A removed member's raft differs from the member list too, but that member exits by itself. Returns true if
+ * the member's ID is unknown.
+ */
+const isStillListed = ({ dataOf }, { members }) => dataOf === undefined || members.some(({ id }) => id === dataOf.memberId);
+/**
+ * Plans or refuses to replace one member whose raft uses an outdated member list, an interrupted replacement
+ * first. `desired` is the inputs for that step alone. Undefined if no member is affected, or no single
+ * bootstrapped cluster answers.
+ */
+const planOutdatedListRepair = (asked, observed, now) => {
+    const old = membersWithOutdatedList(observed);
+    const { cluster, hosts } = observed;
+    const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
+    if (cluster === undefined || old.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
+        return undefined;
+    const { leaving, prune, ...desired } = (0,_new_address_js__WEBPACK_IMPORTED_MODULE_4__/* .withOldAddresses */ .iT)(asked, (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_3__/* .findMovedMembers */ .Qh)(asked, observed));
+    const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)({ ...desired, ...(leaving && { leaving }) });
+    const listed = everyone.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, peerUrl) !== undefined);
+    const isOld = ({ name }) => old.some(({ member }) => member === name);
+    const correct = listed.filter((member) => !isOld(member) && hasStatus(cluster, member));
+    if (correct.length === 0) {
+        return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(ALL_AFFECTED, { findings: manualRepairFindings(desired, old) }), desired: asked };
+    }
+    const begun = unfinishedRepair(desired, observed, everyone);
+    const known = everyone.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
+    const unlisted = everyone.filter((member) => !listed.includes(member));
+    const unknown = cluster.members
+        .filter(({ id }) => !known.includes(id))
+        .map((row) => ({ ...notInHostsFinding(row), ...(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .remedyAtOldPort */ .Wd)({ members: unlisted }, row) }));
+    const affected = listed.find(isOld);
+    const joining = begun ?? (affected && replacementFor(cluster, affected, old));
+    if (joining === undefined)
+        return {
+            plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...unknown, ...old.map(waitingFinding)] }),
+            desired: asked,
+        };
+    const staying = listed
+        .filter(({ name }) => name !== joining.member.name)
+        // The first of them gives the snapshot.
+        .sort((one, other) => Number(correct.includes(other)) - Number(correct.includes(one)));
+    const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name);
+    const change = { staying, joining: [joining], leaving: [], findings: unknown };
+    const planned = (0,_plan_members_js__WEBPACK_IMPORTED_MODULE_5__/* .planMembers */ .vl)({ ...desired, members }, observed, change, now);
+    if (planned.plan.kind === 'blocked') {
+        const findings = [...(planned.plan.findings ?? []), ...old.map(waitingFinding)];
+        return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: asked };
+    }
+    const rest = old.length > 1 || begun ? '; other affected members are repaired next' : '';
+    return {
+        ...planned,
+        plan: {
+            ...planned.plan,
+            ...(0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .summaryOf */ .YG)(cluster.clusterId, `replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
+            notes: [
+                `a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
+            ],
+        },
+    };
+};
+const CANNOT_REPAIR = 'a member uses an outdated member list, and cannot be repaired now';
+const ALL_AFFECTED = 'no member uses the current member list, so none can repair the others';
+const waitingFinding = ({ member, says }) => ({
+    kind: 'old-members',
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
+    problem: says,
+    next: 'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member',
+});
+const hasStatus = ({ statuses = [] }, { name }) => statuses.some(({ member }) => member === name);
+/** Finds a member that was removed from the list, or added to it, and has yet to join as a voter. */
+const unfinishedRepair = (desired, observed, everyone) => {
+    const roles = everyone.map((member) => (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_6__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
+    return roles.find((role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false));
+};
+const replacementFor = (cluster, member, old) => {
+    const { id, isLearner } = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    return {
+        member,
+        reason: `it ${old.find((entry) => entry.member === member.name).says}`,
+        replaces: { id, listed: true, votes: !isLearner, serves: true },
+    };
+};
+const notInHostsFinding = (row) => ({
+    kind: 'not-in-hosts',
+    about: { kind: 'listed', row },
+    problem: 'is in the member list but not in hosts, and a repair must check all members',
+    next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run etcdctl member remove ${row.id}`,
+});
+/** The manual steps are for a cluster in which no correct member answers. */
+const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
+    const { dataDir, serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: member });
+    return {
+        kind: 'only-old-members',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
+        problem: says,
+        next: `on one of them, run systemctl stop ${serviceName}, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
+            '(if it does not start, put that file back); once it uses the current member list, deploy repairs the others',
+    };
+});
+
+
+/***/ }),
+
+/***/ 12762:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Cj: function() { return /* binding */ downtimeFindings; },
+/* harmony export */   dg: function() { return /* binding */ memberChangeFindings; },
+/* harmony export */   vl: function() { return /* binding */ planMembers; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25427);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(48992);
+/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99422);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81199);
+/* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(84688);
+/* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(23623);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80575);
+/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5792);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(30612);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(77913);
+/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(75480);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
+/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(59854);
+/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(58699);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(31317);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(80572);
+/* harmony import */ var _steps_waypoints_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(19691);
+/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(18860);
+/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(49689);
+/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(47712);
+/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(91455);
+/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(93752);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Finds every reason why members cannot be added, removed or moved now. */
+const memberChangeFindings = (desired, observed, { staying, joining, leaving, findings, serving = [], asked }) => {
+    const coming = joining.map(({ member }) => member);
+    const old = [...staying, ...serving];
+    return [
+        ...findings,
+        ...quorumFindings(observed, { joining, leaving }),
+        ...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), observed, member)),
+        ...(coming.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member).adopted)
+            ? old.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(old, joining)))
+            : []),
+        ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .linkFindings */ .To)({ ...desired, members: old }, observed, new Map()),
+        ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartFindings */ .Es)(desired, observed),
+        ...joining.flatMap(({ member, replaces, added }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), observed, member, {
+            expectsFiles: (replaces ?? added) !== undefined,
+        })),
+        ...staying.flatMap((member) => localPeerFindings(desired, observed, member, coming)),
+        ...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__/* .reachabilityFindings */ .ei)([...old, ...coming], observed),
+        ...(0,_networks_js__WEBPACK_IMPORTED_MODULE_22__/* .joinSourceFindings */ .k8)(desired, observed, old, coming),
+        ...takenNameFindings(coming, leaving),
+        ...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_14__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
+        ...(joining.length > 0 ? joinReleaseFindings(desired, asked) : []),
+    ];
+};
+const quorumFindings = ({ cluster }, change) => {
+    const down = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
+    const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0;
+    const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_25__/* .quorumOf */ .NI)(voters)];
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(down.length > 0 && left < quorum, {
+        kind: 'too-few-voters-to-replace',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...down),
+        problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
+        next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
+    });
+};
+/**
+ * Adding a member on another host would leave it unable to start if this member accepts peers only on
+ * loopback.
+ */
+const localPeerFindings = (desired, observed, member, coming) => {
+    if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(peerUrl)))
+        return [];
+    // The restart that opens it comes first, unless something forbids that.
+    const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsForPeers */ ._)(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member));
+    const downtime = awaitsRestart ? downtimeFindings(desired, observed, [member.name]) : [];
+    if (downtime.length > 0 || !(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(member.peerUrl)))
+        return downtime;
+    return [
+        {
+            kind: 'peer-url-is-local',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
+            problem: 'accepts peers only on loopback, where new members cannot reach it',
+            next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
+        },
+    ];
+};
+const downtimeFindings = ({ roll }, { cluster }, names) => {
+    const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0;
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(voters <= 2 && !roll.allowDowntime, {
+        kind: 'downtime-not-allowed',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...names),
+        problem: `must be stopped, and with ${(0,_text_js__WEBPACK_IMPORTED_MODULE_28__/* .count */ .U9)(voters, 'voter')} that stops writes`,
+        ..._plan_js__WEBPACK_IMPORTED_MODULE_13__/* .ALLOW_DOWNTIME */ .Or,
+    });
+};
+/** etcd itself adds no member while one is down. */
+const stayingMemberFindings = (desired, observed, member) => {
+    const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member);
+    const { activeState } = host.service;
+    const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
+    const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
+    if (activeState === 'active' && answers)
+        return foreignData;
+    return [
+        ...foreignData,
+        {
+            kind: 'member-down',
+            about,
+            problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
+            next: `check its journal and start it (systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member).serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+            ...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_5__/* .differentCaCause */ .Pn)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), host, observed.hosts),
+            down: true,
+        },
+    ];
+};
+const trustFindings = (desired, observed, member, remedy) => {
+    const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member);
+    const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(distrusted.length > 0, {
+        kind: 'new-ca-not-trusted',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
+        problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
+        ...remedy,
+    });
+};
+/**
+ * If a joining member is already listed (lost, or not voting yet), no restart can install a CA, so the advice
+ * is to deploy once with the previous CA.
+ */
+const adviceOnNewCa = (old, joining) => {
+    const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined);
+    if (listed.length === 0) {
+        return {
+            next: 'deploy that CA first, with hosts as the member list is now',
+            advice: { onlyHosts: old.map(({ address }) => address), isFirst: true },
+        };
+    }
+    const names = listed.map(({ member }) => member.name).join(' and ');
+    const consents = [
+        'prune',
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(old.length % 2 === 0, 'allow-even-members'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(old.length <= 2, 'allow-downtime'),
+    ];
+    const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
+        `if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`;
+    return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } };
+};
+/** `--initial-cluster` could not tell a new member from a serving member with the same name. */
+const takenNameFindings = (coming, leaving) => coming
+    .filter(({ name }) => leaving.some(({ member, up }) => up && member.name === name))
+    .map((member) => ({
+    kind: 'name-in-use',
+    about: { kind: 'asked', member },
+    problem: 'has the name of a running member that will be removed',
+    next: 'give it another name: write name=NAME after its address',
+}));
+/** New members begin with the running release, so `etcd-args` and `archive` must fit that release. */
+const joinReleaseFindings = (desired, asked) => {
+    const { archive, version } = desired.release;
+    if (['', version].includes(asked))
+        return [];
+    const begin = `new members begin with ${version}, which the others run`;
+    return [
+        ...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__/* .unknownFlagFindings */ .z$)(desired, version, `${begin}: set it once all members run ${asked}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
+            kind: 'archive-of-other-release',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutInput */ .qj)('archive'),
+            problem: `contains etcd ${asked}, but ${begin}`,
+            next: 'write {version} in its name, or change the release in a run of its own',
+        }),
+    ];
+};
+/**
+ * Plans or refuses the step that only makes the member list match `hosts`, after a snapshot if wanted.
+ * Members that are down go first, which weakens nothing. New ones then join as learners. Members that serve
+ * go last. `desired` is its target.
+ */
+const planMembers = (asked, observed, change, now) => {
+    const { staying, joining, leaving } = change;
+    const stop = (plan) => ({ plan, desired: asked });
+    // Every old member may be removed, once new ones have taken their places.
+    const serving = leaving.flatMap(({ member, up, reached }) => (up && reached ? [member] : []));
+    const old = [...staying, ...serving].map(({ name }) => name);
+    const oldHosts = observed.hosts.filter(({ member }) => old.includes(member));
+    const runs = runningRelease(asked, { ...observed, hosts: oldHosts });
+    if (!runs.ok)
+        return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('version is not set, and the members run different releases', runs));
+    const target = targetForNewMembers(asked, runs.release.version, oldHosts, now);
+    const joiners = planJoiners(target, observed, change, now);
+    const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
+    const desired = layouts.length === 0
+        ? target
+        : { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } };
+    const findings = [
+        ...memberChangeFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
+        ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .unprovenMemberFindings */ .WJ)(observed, [...staying, ...serving]),
+        ...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name), findings)),
+    ];
+    if (findings.length > 0)
+        return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
+    const cluster = observed.cluster;
+    const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
+    const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .copiedFileChanges */ .ui)(member, setup));
+    const warnings = [
+        ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .membershipWarnings */ .iG)(observed, change),
+        ...staying
+            .map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member))
+            .flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_29__/* .keepsOtherLayout */ .H)(desired, host))),
+    ];
+    const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
+        member: name,
+        host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, { name }),
+        leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
+    }));
+    const from = asked.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_15__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_7__/* .preferringIntactData */ .EM)(leaders));
+    const description = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__/* .describeMembershipChange */ .WC)(cluster.members, change);
+    return {
+        desired,
+        plan: {
+            kind: 'ready',
+            clusterId: cluster.clusterId,
+            units: firstStarts.map(({ unit }) => unit),
+            ...(files.length > 0 && { files }),
+            ...(warnings.length > 0 && { warnings }),
+            stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_17__/* .stagesFor */ .vP)({
+                ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_16__/* .NO_WORK */ .I,
+                desired,
+                observed,
+                skipsVerdict: true,
+                snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
+                membership: { ...change, firstStarts },
+            }),
+            ...(0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
+            quorum: description.quorum,
+            notes: [
+                ...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member))),
+                ...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member).serviceName} there)`)),
+            ],
+        },
+    };
+};
+const planJoiners = (desired, observed, { joining, leaving }, now) => {
+    const absent = [
+        ...joining.flatMap(({ replaces, added }) => [replaces?.id, added]),
+        ...leaving.flatMap(({ id, up }) => (up ? [] : id)),
+    ];
+    const present = observed.cluster.members.filter(({ id }) => !absent.includes(id));
+    return (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, turn) => {
+        const joiner = { ...joining[turn], joinFlags };
+        return { ...joiner, ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .planSetup */ .dx)(desired, observed, { ...joiner, now }) };
+    });
+};
+const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
+    const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member);
+    // The replaced member is stopped by then.
+    const host = replaces ? { ...seen, process: undefined } : seen;
+    if (setup) {
+        const unit = { member: member.name, settled: '', setup };
+        return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .setupDifferences */ .My)(desired, member, setup) };
+    }
+    const kept = new Map(joinFlags.map(({ name, value }) => [name, value]));
+    const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_0__/* .renderUnit */ .Bl)(desired, member, { kept, requiresWal });
+    const unit = { member: member.name, firstStart: render(false), settled: render(true) };
+    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_11__/* .differencesOf */ .g6)(desired, member, host, { phase: 'starting', unit: unit.firstStart, now });
+    return { member, host, unit, differences };
+};
+/**
+ * Returns the release that the members run. If they differ, it returns the oldest if `version` is set,
+ * because an upgrade may be under way, or if a downgrade is, and otherwise findings.
+ */
+const runningRelease = (asked, observed) => {
+    const { release } = asked;
+    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_30__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_31__/* .servedVersion */ .a)(host, observed.cluster)));
+    return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_32__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
+        ? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__/* .resolveRelease */ .CM)({ ...asked, release: { ...release, version: '' } }, observed, 'existing')
+        : { ok: true, release: { ...release, version }, logLine: '' };
+};
+const targetForNewMembers = (asked, version, oldHosts, now) => {
+    const [certificates = asked.certificates] = (0,_steps_waypoints_js__WEBPACK_IMPORTED_MODULE_18__/* .caChangeSteps */ .k)(asked, oldHosts, now) ?? [];
+    return { ...asked, certificates, release: { ...asked.release, version } };
+};
+
+
+/***/ }),
+
+/***/ 93752:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $A: function() { return /* binding */ hostRole; },
+/* harmony export */   A9: function() { return /* binding */ refusalOfBootstrap; },
+/* harmony export */   Mf: function() { return /* binding */ isUnitOfCluster; },
+/* harmony export */   U6: function() { return /* binding */ joiningFlags; },
+/* harmony export */   WC: function() { return /* binding */ describeMembershipChange; },
+/* harmony export */   dJ: function() { return /* binding */ mustRestartFirst; },
+/* harmony export */   n: function() { return /* binding */ removedFirst; },
+/* harmony export */   pA: function() { return /* binding */ membershipChange; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(96556);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
+/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(99422);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+/* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
+/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51766);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
+/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(76481);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(65644);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Decides whether a host has its member in the running cluster (`taken`), or needs one added or replaced (a
+ * `Joining`). Returns `unclear` if the host has data or an etcd that the member list does not explain.
+ */
+const hostRole = (desired, observed, cluster, member) => {
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+    const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    if (host.hasMemberData)
+        return roleOfHostWithData(host, cluster, member, listed);
+    // In the middle of a change to TLS, a lost voter may be listed with another scheme than its successor gets.
+    const row = listed ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
+    const own = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(desired, member);
+    const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .evidenceOf */ .X1)(own, observed, member);
+    const empty = kind === 'bare' || kind === 'lost';
+    if (!empty || host.process !== undefined || (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantEvidence */ .HI)(own, observed, member) !== undefined)
+        return 'unclear';
+    // A start that fails before there is a log leaves a database behind, which a full disk may have cut off.
+    const isDamaged = host.damaged !== undefined;
+    const leftover = (host.adopted !== undefined || isDamaged) &&
+        !host.dataDir.empty && { replaces: { id: _changes_js__WEBPACK_IMPORTED_MODULE_13__/* .UNKNOWN_MEMBER_ID */ ._, listed: false, votes: false } };
+    if (row === undefined)
+        return { member, reason: 'it is not a member yet', ...leftover };
+    if (row.isLearner && row.name === '' && !isDamaged)
+        return { member, reason: UNFINISHED, added: row.id };
+    const was = row.name === '' ? 'was added and has never started' : 'ran there before';
+    return {
+        member,
+        reason: `it holds no data of member ${row.id}, which ${was}`,
+        replaces: replacedMember(row),
+    };
+};
+/** Checks whether the host's unit belongs to this cluster: its `--initial-cluster` names a present member. */
+const isUnitOfCluster = (host, { members }) => {
+    const named = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
+    const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1));
+    return members.some((row) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .hasPeerAddress */ .l0)(row, url)));
+};
+const UNFINISHED = 'an earlier run added it and did not finish';
+const replacedMember = ({ id, isLearner }) => ({
+    id,
+    listed: true,
+    votes: !isLearner,
+});
+/**
+ * Returns a `Joining` for a host whose data is damaged, a learner's or a removed member's, if it may join.
+ * Otherwise `taken` if a voter is listed at its peer URL, even with foreign data, or else `unclear`.
+ */
+const roleOfHostWithData = (host, cluster, member, row) => {
+    const { dataOf, damaged } = host;
+    // Data of another cluster is never replaced, because somebody may need it.
+    if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
+        return row === undefined || row.isLearner ? 'unclear' : 'taken';
+    }
+    const owner = cluster.members.find(({ id }) => id === dataOf?.memberId);
+    if (row === undefined && owner?.isLearner === true) {
+        const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`;
+        return { member, reason, replaces: replacedMember(owner) };
+    }
+    if (row !== undefined && damaged !== undefined) {
+        return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) };
+    }
+    // A damaged log may not even show which member it belongs to.
+    const unread = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_13__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
+    const removed = dataOf === undefined ? unread : owner ? undefined : dataOf.memberId;
+    if (row?.isLearner === true) {
+        const added = { member, reason: UNFINISHED, added: row.id };
+        return removed === undefined
+            ? added
+            : { ...added, replaces: { id: removed, listed: false, votes: false } };
+    }
+    const holds = `it holds the data of member ${removed}, which was removed`;
+    // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
+    const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0);
+    if (removed === undefined || !isGone || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_4__/* .isAheadOfCluster */ .j2)(host, cluster))
+        return row === undefined ? 'unclear' : 'taken';
+    return row === undefined
+        ? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
+        : { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) };
+};
+/**
+ * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
+ */
+const removedFirst = ({ joining, leaving, }) => [
+    ...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
+    ...leaving.filter(({ listed, up }) => listed && !up),
+];
+/**
+ * Works out which members stay, join and leave. Returns undefined if none joins or leaves, no single cluster
+ * answers, a bootstrap is unfinished, or `hostRole` finds a host `unclear`.
+ */
+const membershipChange = (desired, observed) => {
+    const { cluster, hosts } = observed;
+    const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
+    if (cluster === undefined || cluster.elsewhere !== undefined || unfinished)
+        return undefined;
+    const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member));
+    if (roles.includes('unclear'))
+        return undefined;
+    const newMembers = roles.filter((role) => typeof role === 'object');
+    // etcd has one learner at a time.
+    const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)];
+    const known = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
+    const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
+    const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id));
+    const going = [
+        ...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
+        ...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
+    ];
+    if (joining.length + going.length === 0)
+        return undefined;
+    return {
+        staying: desired.members.filter((_, index) => roles[index] === 'taken'),
+        joining,
+        leaving: going,
+        findings: [
+            ...(desired.prune === true ? [] : surplus.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__/* .surplusFinding */ .mP)(desired, observed, row))),
+            ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
+        ],
+    };
+};
+/** A wrong `ssh=` would stop the wrong etcd. */
+const wrongHostFindings = (observed, cluster, member) => {
+    const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+    const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    if (row === undefined || dataOf === undefined || dataOf.memberId === row.id)
+        return [];
+    const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
+    const isOurs = dataOf.clusterId === cluster.clusterId;
+    if (isOurs && owner === undefined)
+        return [];
+    return [
+        {
+            kind: 'leaving-host-has-other-data',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
+            problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__/* .clusterNamed */ .Q)(dataOf.clusterId)}`,
+            next: 'check its line in hosts, especially ssh=',
+        },
+    ];
+};
+/** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
+const removalByLeave = (observed, cluster, member) => {
+    const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    if (row !== undefined) {
+        return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }];
+    }
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+    const { hasMemberData, dataOf, service } = host;
+    const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster);
+    if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled'))
+        return [];
+    const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`;
+    const id = dataOf?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_13__/* .UNKNOWN_MEMBER_ID */ ._;
+    return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }];
+};
+/** The host of a pruned member is not touched. */
+const removalByPrune = (observed, row) => ({
+    ...listedState(observed, row),
+    member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_8__/* .memberOfRow */ .I6)(row),
+    reason: 'it is not listed in hosts, and prune is true',
+    reached: false,
+});
+const listedState = (observed, row) => ({
+    id: row.id,
+    listed: true,
+    votes: !row.isLearner,
+    up: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__/* .isUp */ .ie)(observed, row),
+});
+/**
+ * Refuses a bootstrap if `prune` is set, or a host marked `leave` has traces of an etcd. Both imply a cluster
+ * that just does not answer, and a new one would serve without its keys.
+ */
+const refusalOfBootstrap = (desired, observed) => {
+    const findings = [...leavingHostFindings(desired, observed), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(desired.prune === true, PRUNE)];
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place', findings);
+};
+const PRUNE = {
+    kind: 'prune-without-cluster',
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('prune'),
+    problem: 'removes members of an existing cluster, but there is none on these hosts',
+    next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
+};
+const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatMap((member) => {
+    const seen = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .evidenceOf */ .X1)(desired, observed, member);
+    const left = seen.kind === 'bare' ? (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantEvidence */ .HI)(desired, observed, member) : seen;
+    if (left === undefined || left.kind === 'marked')
+        return [];
+    return [
+        {
+            kind: 'leave-without-cluster',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
+            problem: `is marked to leave, and ${left.clause}`,
+            next: `start etcd there (systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .layoutOf */ .aH)(desired, member).serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
+        },
+    ];
+});
+/** Returns the summary of a change of members, and the quorum when the voters are fewest. */
+const describeMembershipChange = (listed, change) => {
+    const { joining, leaving } = change;
+    const last = leaving.filter(({ listed, up }) => listed && up);
+    const steps = [
+        ...removedFirst(change).map(voterChangeOnRemoval),
+        ...joining.map(() => 1),
+        ...last.map(voterChangeOnRemoval),
+    ];
+    const voters = steps.reduce((counts, step) => [...counts, counts.at(-1) + step], [listed.filter(({ isLearner }) => !isLearner).length]);
+    const fewest = Math.min(...voters);
+    const [replaced, added] = [
+        joining.filter(({ replaces }) => replaces?.listed),
+        joining.filter(({ replaces }) => !replaces?.listed),
+    ];
+    const parts = [
+        ...describeAction('replace', replaced),
+        ...describeAction('add', added),
+        ...describeAction('remove', leaving.filter((entry) => entry.listed)),
+        ...describeAction('clean up the host of', leaving.filter((entry) => !entry.listed)),
+    ];
+    return {
+        summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
+        quorum: {
+            voters: fewest,
+            quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(fewest),
+            tolerance: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .faultTolerance */ .c8)(fewest),
+            note: `${withoutRepeats(voters).join(' -> ')} ${voters.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
+        },
+    };
+};
+const voterChangeOnRemoval = ({ votes }) => (votes ? -1 : 0);
+const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
+const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
+/**
+ * Checks whether a staying member must restart before the member list changes: it is stopped, gets a new
+ * address, or cannot connect until then. `current` has the listed members. None can restart while one of
+ * them is still to be replaced or promoted.
+ */
+const mustRestartFirst = (current, observed, change, moving) => {
+    const among = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
+    const staying = among(change.staying);
+    const waits = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
+        (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
+        (staying.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__/* .flagsForPeers */ ._)(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member)) !== undefined) ||
+        moving.some((entry) => entry.member.name === member.name);
+    return among(change.joining.map(({ member }) => member)).length === 0 && staying.some(waits);
+};
+/**
+ * Returns `--initial-cluster` and the state `existing` for each joining member. The list has the members that
+ * exist when it joins, because etcd exits on a mismatch (server/etcdserver/api/membership/cluster.go,
+ * ValidateClusterAndAssignIDs). `existing` keeps it from bootstrapping a cluster.
+ */
+const joiningFlags = (present, joining) => joining.map((_, turn) => {
+    const members = [
+        ...present.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
+        ...joining.slice(0, turn + 1).map(({ member: { name, peerUrl } }) => `${name}=${peerUrl}`),
+    ];
+    return [
+        { name: 'initial-cluster', value: members.join(',') },
+        { name: 'initial-cluster-state', value: 'existing' },
+    ];
+});
+
+
+/***/ }),
+
+/***/ 97921:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   HK: function() { return /* binding */ memberObstacles; },
+/* harmony export */   rr: function() { return /* binding */ clusterObstacles; },
+/* harmony export */   vu: function() { return /* binding */ hasOtherCa; },
+/* harmony export */   xA: function() { return /* binding */ keepsTlsFiles; }
+/* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16905);
+/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(99543);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+/* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(45612);
+/* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54374);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
+/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68763);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(98872);
+/* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(28903);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(78332);
+/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(13817);
+/** Finds what keeps a member from getting a new layout. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const SEPARATELY = {
+    next: 'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run',
+    advice: {
+        set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': '' },
+        isFirst: true,
+    },
+};
+const FINISH_FIRST = 'some members have the new service-name already: first finish that';
+/**
+ * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
+ * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
+ * name, because a run without `service-name` would not find them all. It also comes before new URLs for
+ * another tool's members, which can get them only in this action's layout.
+ */
+const layoutRemedies = (desired, observed) => {
+    const { statuses = [] } = observed.cluster ?? {};
+    const serving = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .stayingAndLeavingMembers */ .KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
+    const isRenamed = (member) => [undefined, desired.layout.serviceName].includes((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member).adopted?.layout.serviceName);
+    if (serving.every(isRenamed) || !serving.some(isRenamed)) {
+        const areTheirs = observed.hosts.some((host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_12__/* .managerOf */ .dM)(host) === 'other-tool');
+        const next = 'first deploy with the earlier ones, then change them in another run';
+        return { members: SEPARATELY, urls: areTheirs ? { next, advice: _plan_js__WEBPACK_IMPORTED_MODULE_9__/* .OLD_URLS_FIRST */ .e0 } : SEPARATELY };
+    }
+    return {
+        members: {
+            next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
+            advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
+        },
+        urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: _plan_js__WEBPACK_IMPORTED_MODULE_9__/* .OLD_URLS_FIRST */ .e0 },
+    };
+};
+const clusterObstacles = (desired, observed) => {
+    const { members } = desired;
+    const { members: listed = [], statuses = [] } = observed.cluster ?? {};
+    const remedies = layoutRemedies(desired, observed);
+    const hasLearner = listed.some(({ isLearner }) => isLearner);
+    const whole = [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_members_outdated_list_js__WEBPACK_IMPORTED_MODULE_7__/* .membersWithOutdatedList */ .Y)(observed).length > 0, {
+            kind: 'layout-with-old-members',
+            problem: 'its members do not agree on the member list',
+            ...SEPARATELY,
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(listed.length > members.length, {
+            kind: 'layout-with-members',
+            problem: 'it has members that are not in hosts, or are marked to leave',
+            ...remedies.members,
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(hasLearner, {
+            kind: 'layout-with-learner',
+            problem: 'one of its members is still a learner',
+            ...SEPARATELY,
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(new Set(statuses.map(({ version }) => version)).size > 1, {
+            kind: 'layout-with-releases',
+            problem: 'its members run different releases',
+            ...SEPARATELY,
+        }),
+    ];
+    const findingsAbout = (some) => [
+        ...some.flatMap((member) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), membershipObstacles(desired, member, observed, remedies))),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)(_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .ABOUT_CLUSTER */ .Dw, whole),
+    ];
+    // Once the other obstacles are gone, `tls` gives these members their requested URLs before the layout.
+    const others = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)));
+    return others.length > 0 ? others : findingsAbout(members);
+};
+const lacksOnlyTls = ({ tls }, { cluster }, { name, peerUrl, clientUrl }) => tls === 'only' &&
+    cluster?.statuses?.some(({ member }) => member === name) === true &&
+    cluster.members.some((row) => row.name === name &&
+        (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .hasPeerAddress */ .l0)(row, peerUrl) &&
+        row.clientUrls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .withScheme */ .GV)(url, 'https') === clientUrl) &&
+        !((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .hasPeerUrl */ .Wc)(row, peerUrl) && row.clientUrls.includes(clientUrl)));
+const lacksCaFile = ({ adopted: { layout } }) => [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('');
+const membershipObstacles = ({ tls }, member, observed, remedies) => {
+    const { cluster } = observed;
+    const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_19__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    if (!cluster?.statuses?.some((status) => status.member === member.name)) {
+        const remedy = row ? SEPARATELY : remedies.members;
+        return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...remedy }];
+    }
+    const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {};
+    const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj));
+    const advice = { set: { layout: '' } };
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
+    // A port with plain HTTP gets a CA from `tls`.
+    if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host) && (isPlain ? (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .servesWithAutoTls */ .d1)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .startFlagsOf */ .VP)(host)) : lacksCaFile(host))) {
+        const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both";
+        return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }];
+    }
+    if (isPlain && tls !== 'only') {
+        const problem = "advertises plain HTTP, and this action's layout has only TLS";
+        const next = 'leave layout out until every client uses TLS, which tls: both lets them change to; then set it together with tls: only';
+        return [{ kind: 'layout-with-plain-http', problem, next, advice }];
+    }
+    const [peerUrl = ''] = peerUrls;
+    const peer = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_20__/* .peerAddressOf */ .uN)({ peerUrl });
+    const differsOnlyForPeers = row === undefined &&
+        clientUrls.includes(member.clientUrl) &&
+        (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .hasPeerUrl */ .Wc)({ peerUrls }, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_20__/* .withAddress */ .pX)(member.peerUrl, peer));
+    if (differsOnlyForPeers && member.peer === undefined) {
+        const problem = `has the peer URL ${peerUrl}, and a new layout changes no address`;
+        const next = `write peer=${peer} in its line of hosts; a later deploy can give it another`;
+        return [{ kind: 'layout-with-urls', problem, next }];
+    }
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
+        kind: 'layout-with-urls',
+        problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
+        ...remedies.urls,
+        next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${remedies.urls.next}`,
+    });
+};
+const keepsTlsFiles = ({ layout }, { files }) => Object.entries((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout)).every(([role, path]) => files[role]?.path === path);
+/**
+ * Checks whether the host has a CA file with other CAs than `ca-cert`. In a new `ca-dir`, that file is
+ * somebody else's, such as that of Kubernetes.
+ */
+const hasOtherCa = ({ certificates }, { files }) => files.ca !== undefined && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .sameCaBundle */ .L6)(files.ca.text, certificates.caPem);
+/**
+ * Reports what keeps one member from getting the new layout: what it would lose, and the names, files or
+ * ports of others that it would clash with. `destination` has the facts of its new places.
+ */
+const memberObstacles = (target, host, destination) => [
+    ...trustObstacles(target, host, destination),
+    ...dataObstacles(target, host),
+    ...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_8__/* .sharedPlaceFindings */ .dA)(target, host, 'any'),
+    ...((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_12__/* .managerOf */ .dM)(host) === 'etcd-deploy'
+        ? renameObstacles(target, host, destination)
+        : [
+            ...takeOverObstacles(target, host),
+            ...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_6__/* .pendingEditFindings */ .c2)(host),
+            ...flagObstacles(target, host),
+            ...listenerObstacles(host),
+            ...gatewayObstacles(target, host),
+        ]),
+    ...dependentObstacles(target, host),
+    ...destination.listeners.flatMap(({ port, pid, command }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsPorts */ .iV)(target.etcd).includes(port) && pid !== host.service.mainPid, {
+        kind: 'metrics-port-in-use',
+        problem: `port ${port} is taken by ${command || 'a process'} (pid ${pid})`,
+        next: 'give that process another port: etcd serves its metrics on this one',
+    })),
+];
+/**
+ * Reports a member with passwords that would get `--client-cert-auth` with the new layout. Its JSON gateway
+ * would then reject every client whose certificate has a CN. That flag in `etcd-args` is the consent.
+ */
+const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(etcdUser !== undefined && (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__/* .ignoresCertificateNames */ .py)(host) && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .namesUsersByCertificate */ .DY)(etcd.args), {
+    kind: 'layout-locks-clients-out',
+    problem: 'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
+    next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and add --client-cert-auth=true to etcd-args',
+    advice: { set: { layout: '' } },
+});
+/** Dependent units would stop with the old service, and could not start again without it. */
+const dependentObstacles = ({ layout }, { adopted, service }) => {
+    const { serviceName: former } = adopted.layout;
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(former !== layout.serviceName && service.dependents !== undefined, {
+        kind: 'dependent-of-former-service',
+        problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_21__/* .listUnits */ .EN)(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
+        next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run systemctl daemon-reload`,
+    });
+};
+const trustObstacles = (target, host, destination) => {
+    const { layout, certificates } = target;
+    const { caDir } = host.adopted.layout;
+    const { serverCertificate, serverKey } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
+    const overwrites = Object.values(host.files).some((file) => file?.path === serverCertificate || file?.path === serverKey);
+    const trusted = [host.files.ca?.text ?? '', host.adopted.peerCaPem];
+    const trustsCaCert = trusted.every((pem) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .sameCaBundle */ .L6)(pem, certificates.caPem));
+    const isOurs = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_12__/* .managerOf */ .dM)(host) === 'etcd-deploy';
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!trustsCaCert && !lacksCaFile(host), {
+            kind: 'layout-with-other-ca',
+            problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
+            ...(isOurs
+                ? SEPARATELY
+                : {
+                    next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
+                    ...((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .fitsOwnLayout */ .N)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
+                }),
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {
+            kind: 'ca-dir-in-use',
+            problem: `${layout.caDir} holds TLS files that would be overwritten`,
+            ...(isOurs
+                ? {
+                    next: `set ca-dir to ${caDir} as before, or to a directory of its own`,
+                    advice: { set: { 'ca-dir': caDir } },
+                }
+                : { next: 'set ca-dir to a directory of its own' }),
+        }),
+    ];
+};
+const dataObstacles = ({ layout }, { adopted: { layout: now }, exposed = [] }) => {
+    // A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
+    const open = exposed.find(({ of }) => of === 'data' || (of === 'wal' && now.walDir === layout.walDir));
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(now.dataDir !== layout.dataDir || now.walDir !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout), {
+            kind: 'layout-with-directories',
+            problem: `keeps its data or log in another directory than the other members (${[now.dataDir, now.walDir].join(' ').trim()})`,
+            next: "this action's layout has the same directories on all hosts: move them first, or keep the present layout",
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(open !== undefined && now.serviceUser !== layout.serviceUser, {
+            kind: 'data-owner-unsafe',
+            problem: `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
+            next: `set service-user to ${now.serviceUser}, and to change it, first move the data below directories of root`,
+            advice: { set: { 'service-user': now.serviceUser } },
+        }),
+    ];
+};
+const renameObstacles = ({ layout }, { adopted, hiddenUnit }, { service }) => {
+    if (adopted.layout.serviceName === layout.serviceName)
+        return [];
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(service.loadState !== 'not-found', {
+            kind: 'service-name-in-use',
+            problem: `already has a unit ${layout.serviceName}.service`,
+            next: 'choose another service-name',
+        }),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(hiddenUnit !== undefined, {
+            kind: 'unit-would-come-back',
+            problem: `its unit hides ${hiddenUnit}, which would come back and could start another etcd on its data`,
+            next: `set service-name to ${adopted.layout.serviceName}`,
+            advice: { set: { 'service-name': adopted.layout.serviceName } },
+        }),
+        ...(0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__/* .localDropIns */ .Bp)(adopted).map(({ path }) => ({
+            kind: 'drop-in-left-behind',
+            problem: `${path} would no longer apply to it`,
+            next: `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
+        })),
+    ];
+};
+/** Reports a new name for another tool's service, whose unit would stay and could start on the same data. */
+const takeOverObstacles = ({ layout }, { adopted }) => {
+    const { serviceName } = adopted.layout;
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(serviceName !== layout.serviceName, {
+        kind: 'layout-with-other-name',
+        problem: `runs in ${serviceName}.service of another tool, which this action's unit must replace first`,
+        next: `first deploy with service-name: ${serviceName}, then change the name in another run`,
+        advice: { set: { 'service-name': serviceName }, isFirst: true },
+    });
+};
+/**
+ * Reports settings of another tool's member that cannot be copied into our unit: possible secrets and, with
+ * `hardening`, a log file. Those that `etcd-args` replaces are skipped.
+ */
+const flagObstacles = ({ etcd }, host) => (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_14__/* .flagsToInherit */ .es)(host)
+    .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
+    .flatMap(({ name, value, source }) => [
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_14__/* .maybeSecret */ .dn)({ name, value }), {
+        kind: 'setting-not-copied',
+        problem: `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
+        next: `set --${name} in etcd-args`,
+    }),
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''), {
+        kind: 'log-file-in-sandbox',
+        problem: `${source} makes it log to a file, which the sandbox does not allow`,
+        next: `set --${name}=stderr in etcd-args, or hardening to false`,
+    }),
+]);
+const listenerObstacles = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .startOf */ .GH)(host)).all.flatMap(({ name, value, source }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(name === 'listen-client-http-urls' && value !== '', {
+    kind: 'listener-not-kept',
+    problem: `${source} sets ${name}, which this action's unit does not support`,
+    next: 'point its clients at the client port and remove that setting, or keep the present layout',
+}));
+
+
+/***/ }),
+
+/***/ 54374:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $2: function() { return /* binding */ freePlaces; },
+/* harmony export */   No: function() { return /* binding */ peerPortOfServiceToRename; },
+/* harmony export */   P6: function() { return /* binding */ separateCaDir; },
+/* harmony export */   dA: function() { return /* binding */ sharedPlaceFindings; },
+/* harmony export */   tv: function() { return /* binding */ otherServiceMeant; },
+/* harmony export */   vD: function() { return /* binding */ etcdsOn; }
+/* harmony export */ });
+/* unused harmony export neighboursOn */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78332);
+/** Tells a cluster from the others on its hosts, and keeps it out of their places. */
+
+
+
+
+
+
+
+
+
+/**
+ * Reads the service, addresses, ports and directories of an etcd from its command line or unit. Returns a
+ * list of one, or none if its settings cannot be read.
+ */
+const asNeighbour = (start, unit, isOurs) => {
+    const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(start);
+    if (settings === undefined)
+        return [];
+    const advertised = settings.urls('advertise-client-urls', 'initial-advertise-peer-urls');
+    return [
+        {
+            service: /^(.+)\.service$/.exec(unit)?.[1] ?? '',
+            isOurs,
+            addresses: advertised.flatMap((url) => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .readMetricsUrl */ .D0)(url) ?? []).map(({ host }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(host)),
+            clientPorts: settings.ports('listen-client-urls'),
+            peerPorts: settings.ports('listen-peer-urls'),
+            metricsPorts: settings.ports('listen-metrics-urls'),
+            binDir: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(start.argv[0] ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseExecStart */ .z2)(start.unitText ?? '')?.[0] ?? ''),
+            caDir: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(settings.path('cert-file')),
+            dataDir: settings.path('data-dir'),
+        },
+    ];
+};
+/** Returns a host's etcds that run, are enabled or have data, except the observed service. */
+const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }) => [
+    ...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
+    ...dormantEtcd
+        .filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
+        .flatMap((etcd) => asNeighbour(etcd, etcd.name, (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(etcd.unitText ?? ''))),
+];
+/** Returns the etcds of other clusters on a host, which have another service and other ports. */
+const neighboursOn = ({ layout, etcd }, host) => etcdsOn(host).filter(({ service, peerPorts }) => service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort));
+/**
+ * Returns the other etcds on the hosts that advertise an address in `hosts`, and have `client-port` and
+ * `peer-port` where those are set. `on` lists the etcds of one host.
+ */
+const etcdsMatchingInputs = (asked, hosts, on = etcdsOn) => hosts
+    .flatMap(on)
+    .filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(asked).some(({ address }) => addresses.includes(address)))
+    .filter(({ clientPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'client-port') || clientPorts.includes(asked.etcd.clientPort))
+    .filter(({ peerPorts }) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'peer-port') || peerPorts.includes(asked.etcd.peerPort));
+const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }) => [destroyed ?? [], destroyedOthers]
+    .flat()
+    .flatMap(({ serviceName, unitText }) => asNeighbour({ argv: [], unitText }, `${serviceName}.service`, true));
+/**
+ * Returns the one other service of this action that fits the inputs' addresses and ports; peer port 2380 is
+ * preferred. A restore may find a destroyed service. Returns undefined if `service-name` is set. If no port
+ * is given, "events" services are skipped, and the observed service takes precedence if it is in use.
+ */
+const otherServiceMeant = (asked, hosts) => {
+    const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'peer-port');
+    const isInUse = hosts.some(({ process, service, hasMemberData }) => process !== undefined ||
+        service.unitFileState === 'enabled' ||
+        (service.unit !== undefined && (hasMemberData || (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(service.unit.text))));
+    if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'service-name') || (isInUse && !isPortGiven))
+        return undefined;
+    // Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
+    const among = (on) => etcdsMatchingInputs(asked, hosts, on).filter(({ service }) => isPortGiven || !/events/i.test(service));
+    const existing = among(etcdsOn);
+    const mayBeDestroyed = existing.length === 0 && !isInUse && asked.operation === 'restore';
+    const all = mayBeDestroyed ? among(destroyedEtcdsOn) : existing;
+    const usual = all.filter(({ peerPorts }) => peerPorts.includes(_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_PEER_PORT */ .uQ));
+    const meant = usual.length > 0 ? usual : all;
+    const [service, ...others] = new Set(meant.map((etcd) => etcd.service));
+    const isOther = others.length === 0 && (!mayBeDestroyed || service !== asked.layout.serviceName);
+    return isOther && meant.some(({ isOurs }) => isOurs) ? service : undefined;
+};
+/**
+ * Returns the peer port of the service that `service-name` renames: one of this action that runs under
+ * another name, at the requested ports or at those of members already renamed. With `layout: own`, another
+ * tool's service counts too. Undefined if there is none.
+ */
+const peerPortOfServiceToRename = (desired, hosts) => {
+    if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'service-name'))
+        return undefined;
+    const running = hosts
+        .filter(({ service }) => service.loadState === 'not-found')
+        .map((host) => ({ ...host, dormantEtcd: [] }));
+    // Members that have the name already show the port, also if the inputs ask for other ports.
+    const [renamed] = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_5__/* .presentMembers */ .P6)(desired, hosts).filter(({ host }) => host.process);
+    const isBeside = ({ isOurs, peerPorts }) => isOurs && peerPorts.some((port) => port === renamed?.peerPort);
+    if (running.flatMap(etcdsOn).some(isBeside))
+        return renamed?.peerPort;
+    const isMeant = ({ isOurs, service, peerPorts }) => (isOurs || (desired.ownLayout === true && service !== '')) &&
+        ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
+    return etcdsMatchingInputs(desired, running).find(isMeant)?.peerPorts[0];
+};
+/** Returns the directory for a service's certificates if the default one is in use. */
+const separateCaDir = (serviceName) => `/etc/etcd-deploy/${serviceName}`;
+/**
+ * Returns `bin-dir`, `ca-dir`, `data-dir` and a metrics port: each default, or another if a second cluster
+ * uses it. With `yieldsAll`, that cluster gets all defaults. Another tool's counts only beside adopted
+ * members or a new, named service.
+ */
+const freePlaces = (defaults, hosts, yieldsAll) => {
+    const { layout, etcd } = defaults;
+    // A workflow that does not ask for a second cluster gets the defaults, or is refused.
+    const isNew = hosts.every(({ service }) => service.loadState === 'not-found');
+    const isAsked = hosts.some(({ adopted }) => adopted) || (isNew && layout.serviceName !== 'etcd');
+    const neighbours = hosts
+        .flatMap((host) => neighboursOn(defaults, host))
+        .filter(({ isOurs }) => isOurs || isAsked);
+    const isSecond = yieldsAll && neighbours.length > 0;
+    const place = (key, instead) => isSecond || neighbours.some((other) => `${other[key]}/`.startsWith(`${layout[key]}/`))
+        ? instead
+        : layout[key];
+    const taken = [
+        etcd.clientPort,
+        etcd.peerPort,
+        ...neighbours.flatMap(({ clientPorts, peerPorts, metricsPorts }) => [
+            ...clientPorts,
+            ...peerPorts,
+            ...metricsPorts,
+        ]),
+        // The observation does not include the variable or the config file with which another etcd serves
+        // metrics.
+        ...hosts.flatMap(({ listeners, foreignEtcd }) => listeners.filter(({ pid }) => foreignEtcd.some((other) => other.pid === pid)).map(({ port }) => port)),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isSecond, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
+    ];
+    const above = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index);
+    const name = layout.serviceName;
+    return {
+        binDir: place('binDir', `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(name)}/bin`),
+        caDir: place('caDir', separateCaDir(name)),
+        dataDir: place('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
+        metricsPort: neighbours.length === 0
+            ? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip
+            : ([_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip, ...above].find((port) => !taken.includes(port)) ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
+    };
+};
+/**
+ * Reports a `bin-dir` or `ca-dir` that another cluster on the host uses too. With `ours`, only clusters of
+ * this action count.
+ */
+const sharedPlaceFindings = (desired, host, whose) => neighboursOn(desired, host)
+    .filter(({ isOurs }) => isOurs || whose === 'any')
+    .flatMap((other) => [
+    ['bin-dir', 'binDir'],
+    ['ca-dir', 'caDir'],
+]
+    .filter(([, key]) => other[key] === desired.layout[key])
+    .map(([input, key]) => ({
+    kind: 'place-of-other-cluster',
+    problem: `${other[key]} is used by ${other.service || 'another etcd'}, so a change of one cluster would change the other`,
+    next: `set ${input} to a directory of its own, or leave it out`,
+})));
+
+
+/***/ }),
+
+/***/ 81771:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Q: function() { return /* binding */ otherServiceFindings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
+/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68763);
+/* harmony import */ var _other_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87380);
+
+
+
+
+
+/**
+ * Checks whether the member's own service has the requested ports already, so that it needs none from
+ * another. A member that another tool has set up always counts.
+ */
+const hasRequestedPorts = ({ etcd }, host) => {
+    const { clientUrls = [], peerUrls = [] } = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMemberOn */ .Pv)(host) ?? {};
+    return (host.adopted !== undefined ||
+        ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUrlWithPort */ .Ly)(clientUrls, etcd.clientPort) && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUrlWithPort */ .Ly)(peerUrls, etcd.peerPort)));
+};
+/**
+ * Reports the other etcds on a host whose directories or ports a member would use. `desired` must have that
+ * member's layout. If the member's service has its ports already, only a running or enabled etcd with the
+ * same data directory counts, because a new layout leaves the old unit disabled.
+ */
+const otherServiceFindings = (desired, member, host) => {
+    const { layout } = desired;
+    const settled = hasRequestedPorts(desired, host);
+    const hasData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .findPlaces */ .Ch)(other)?.dataDir === layout.dataDir;
+    // A path inside a container is not that of the host.
+    const foreignEtcd = host.foreignEtcd.filter((other) => !settled || (!other.container && hasData(other)));
+    const dormantEtcd = (host.dormantEtcd ?? []).filter((other) => other.name !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!settled || (other.enabled && hasData(other))));
+    return [
+        ...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, foreignEtcd }),
+        ...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantOthers */ .n$)(desired, member, { ...host, dormantEtcd, foundData: [] }),
+    ]
+        .filter(_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .conflictsWithMember */ ._r)
+        .map(({ clause }) => ({
+        kind: 'other-etcd',
+        problem: `${clause}, whose directory or ports ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} would take`,
+        next: settled
+            ? 'find out which of the two is meant to run there, and disable the other'
+            : 'if that is the cluster you mean, set service-name to the name of its service; for a cluster beside it, set a data-dir, client-port and peer-port of its own',
+    }));
+};
+
+
+/***/ }),
+
+/***/ 39679:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EF: function() { return /* binding */ describeExtent; },
+/* harmony export */   O_: function() { return /* binding */ withRecoveryOptions; },
+/* harmony export */   _b: function() { return /* binding */ describeLostWrites; },
+/* harmony export */   u_: function() { return /* binding */ recoveryOptions; }
+/* harmony export */ });
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _state_database_ahead_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(65656);
+/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19018);
+
+
+
+
+
+
+const DOCS = 'docs/lost-quorum.md';
+/**
+ * Returns the options after a lost quorum, the best first, each with what it loses. Returns none if there is
+ * a quorum, or if it may still return.
+ */
+const recoveryOptions = (desired, observed) => {
+    const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .findSurvivors */ .jD)(desired, observed);
+    if (standing === undefined || (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .mayRegainQuorum */ .dE)(standing))
+        return [];
+    const { holders, missing, unstarted } = standing;
+    const [best, ...others] = holders;
+    const ahead = best &&
+        (0,_state_database_ahead_js__WEBPACK_IMPORTED_MODULE_3__/* .databaseAheadFinding */ ._)(desired, { survivor: best, holders, gone: unlistedMembers(standing, observed) });
+    const second = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`;
+    return [
+        losslessOption(standing),
+        ...(ahead
+            ? [{ ...ahead, kind: 'option-restore-database', next: `${second}: ${ahead.next}` }]
+            : []),
+        ...(best === undefined || ahead
+            ? []
+            : [
+                {
+                    kind: 'option-force-new-cluster',
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(best.member),
+                    problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
+                    next: `${second}: ${howToRebuild(best.member, standing, observed)}`,
+                },
+            ]),
+        {
+            kind: 'option-restore-snapshot',
+            about: _plan_js__WEBPACK_IMPORTED_MODULE_2__/* .ABOUT_CLUSTER */ .Dw,
+            problem: 'restoring a snapshot loses everything that was written after it was taken',
+            next: 'last option, if no member has usable data: see docs/backup.md#restore-a-snapshot',
+        },
+    ];
+};
+const unlistedMembers = ({ missing }, { hosts }) => missing.filter((name) => !hosts.some((host) => host.member === name));
+const losslessOption = ({ holders, missing, unstarted, quorum }) => {
+    const more = quorum - holders.length;
+    return missing.length === 0
+        ? {
+            kind: 'option-start-added-member',
+            about: _plan_js__WEBPACK_IMPORTED_MODULE_2__/* .ABOUT_CLUSTER */ .Dw,
+            problem: `has no quorum of ${quorum}, because ${unstarted.join(' and ')} ${unstarted.length === 1 ? 'was' : 'were'} added and never started`,
+            next: 'first option: start etcd there with the settings that etcdctl member add printed',
+        }
+        : {
+            kind: 'option-bring-members-back',
+            about: _plan_js__WEBPACK_IMPORTED_MODULE_2__/* .ABOUT_CLUSTER */ .Dw,
+            problem: `has lost its quorum of ${quorum}; no write is lost if ${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(more, 'more member')} ${more === 1 ? 'comes' : 'come'} back with ${more === 1 ? 'its' : 'their'} data`,
+            next: `first option: bring back the disk or host of ${missing.join(' or ')}, and start etcd there`,
+        };
+};
+const describeLostWrites = (missing) => missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`;
+/**
+ * Blocks a deploy whose quorum cannot return, and adds the recovery options. A plan stays as it is if
+ * `force-new-cluster` is set, or if it brings members back.
+ */
+const withRecoveryOptions = (plan, desired, observed) => {
+    const options = desired.operation === 'deploy' && desired.force === undefined ? recoveryOptions(desired, observed) : [];
+    if (options.length === 0 || (plan.kind === 'ready' && (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .bringsMembersBack */ .U1)(plan)))
+        return plan;
+    return plan.kind === 'blocked'
+        ? { ...plan, findings: [...plan.findings, ...options] }
+        : (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the cluster has lost its quorum', { findings: options });
+};
+/** Describes how far a member's data goes: "log up to term 3, index 120; revision 61". */
+const describeExtent = ({ last, revision }) => [
+    last === undefined
+        ? 'the end of its log could not be read'
+        : `log up to term ${last.term}, index ${last.index}`,
+    ...(revision === undefined ? [] : [`revision ${revision}`]),
+].join('; ');
+const describeComparison = (entry, best) => `, ${(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .hasNewerLog */ .yf)(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`;
+const howToRebuild = (member, standing, observed) => {
+    const { clusterId } = standing;
+    const survivor = observed.hosts.find((host) => host.member === member);
+    const config = survivor && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(survivor)?.configFile;
+    const why = config ? `etcd reads only ${config.path}` : survivor && (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .whyNotForceable */ .ZA)(survivor);
+    if (why !== undefined)
+        return `rebuild it by hand, because ${why}; see docs/existing-clusters.md#rebuild-from-one-member`;
+    const gone = unlistedMembers(standing, observed);
+    const inputs = gone.length === 0
+        ? `force-new-cluster: ${member} and confirm: ${clusterId}`
+        : `force-new-cluster: ${member}, confirm: ${clusterId} and gone-members: ${gone.join(', ')}, and leave those members out of hosts`;
+    return `deploy with ${inputs}; see ${DOCS}`;
+};
+
+
+/***/ }),
+
+/***/ 84422:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Q: function() { return /* binding */ planStartElsewhere; },
+/* harmony export */   j: function() { return /* binding */ stoppedMembersToMove; }
+/* harmony export */ });
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(22618);
+/* harmony import */ var _change_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74080);
+/* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23623);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(31317);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19018);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80572);
+/* harmony import */ var _stopped_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(1666);
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns the stopped members whose units have another address or port than the inputs, as after a lost
+ * address or an interrupted move. Returns none unless starting one member is safe and restores a lost quorum.
+ */
+const stoppedMembersToMove = (desired, observed) => {
+    const standing = observed.cluster === undefined ? (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(desired, observed) : undefined;
+    if (standing === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDataForQuorum */ .dd)(standing))
+        return [];
+    // A member that must not start at its old address must not start at a new one either.
+    if ((0,_stopped_js__WEBPACK_IMPORTED_MODULE_8__/* .unsafeStartFindings */ .pP)(standing, observed).length > 0)
+        return [];
+    if (desired.etcd.clusterState === 'new')
+        return [];
+    const { holders, quorum } = standing;
+    const runs = holders.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, { name: entry.member }).process !== undefined);
+    if (runs.length + 1 < quorum)
+        return [];
+    return desired.members.flatMap((member) => {
+        const offlineData = holders.find((entry) => entry.member === member.name);
+        const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+        const settings = host.process === undefined && !host.adopted ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host) : undefined;
+        if (offlineData === undefined || settings === undefined || (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .isAtAddressesOf */ .z1)(settings, member))
+            return [];
+        const { memberId: id } = offlineData.of;
+        // The newest data has the best member list.
+        const row = holders.flatMap(({ members }) => members).find((entry) => entry.id === id);
+        return [{ member, row: row ?? { ...UNLISTED, id, name: member.name }, up: false }];
+    });
+};
+const UNLISTED = { peerUrls: [], clientUrls: [], isLearner: false };
+/**
+ * Plans to restore the quorum by starting one member at its new address, on its present release. The plan is
+ * blocked if the host is not ready. Returns undefined if there is no such member, or it has other problems.
+ */
+const planStartElsewhere = (asked, observed, now) => {
+    const [first] = stoppedMembersToMove(asked, observed);
+    if (first === undefined)
+        return undefined;
+    const { member } = first;
+    const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .n)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member));
+    if (version === '')
+        return undefined;
+    const desired = { ...asked, release: { ...asked.release, version } };
+    const trust = (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeTrust */ .g)(desired, observed.hosts, now);
+    const change = (0,_change_member_js__WEBPACK_IMPORTED_MODULE_3__/* .memberChange */ .f)(desired, observed, member, { trust, now, moved: [first] });
+    if (change.findings.length + trust.findings.length > 0)
+        return undefined;
+    const { findings, notes } = (0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_4__/* .judgeReadiness */ .qs)(desired, observed, [change], { snapshotOn: undefined, rolls: 1 });
+    if (findings.length > 0)
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(`${member.name} cannot be started at its new address now`, { findings });
+    const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(asked, observed);
+    return {
+        kind: 'ready',
+        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerdict: true }),
+        summary: `start ${member.name}, which is stopped, at ${member.address}, so that ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__/* .clusterNamed */ .Q)(clusterId)} has its quorum again`,
+        notes: [...notes, ...change.notes],
+        units: [{ member: member.name, settled: change.unit }],
+    };
+};
+
+
+/***/ }),
+
+/***/ 1666:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EP: function() { return /* binding */ startedByDeploy; },
+/* harmony export */   dF: function() { return /* binding */ withAdviceToDeploy; },
+/* harmony export */   gC: function() { return /* binding */ planStart; },
+/* harmony export */   nK: function() { return /* binding */ quorumShortfall; },
+/* harmony export */   pP: function() { return /* binding */ unsafeStartFindings; }
+/* harmony export */ });
+/* unused harmony export startFindings */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(86439);
+/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16905);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19180);
+/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(76481);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+/* harmony import */ var _members_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(47712);
+/* harmony import */ var _members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93752);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(87380);
+/* harmony import */ var _other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(81771);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(48720);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(31317);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(98872);
+/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(19018);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
+ * member outside `hosts` may still serve.
+ */
+const unsafeStartFindings = (standing, { offlineData = [] }) => {
+    const { others, answering, clusterId } = standing;
+    const rivals = membersOfRivalQuorum(standing, offlineData);
+    const unknown = membersUnknownToOthers(standing);
+    return [
+        ...others.map(({ member, of }) => ({
+            kind: 'data-of-other-cluster',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(member),
+            problem: `has data of a different cluster, ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(of.clusterId)}, and the other hosts have data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(clusterId)}`,
+            next: 'leave its host out of hosts',
+        })),
+        ...answering.map((name) => ({
+            kind: 'unlisted-member-answers',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(name),
+            problem: 'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
+            next: 'add its host to hosts, so that it can be queried; if something else answers there, stop that',
+        })),
+        ...unknown.map((name) => ({
+            kind: 'data-of-unstarted-member',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(name),
+            problem: 'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
+            next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
+        })),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(rivals.length > 0, {
+            kind: 'split-cluster',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(...rivals),
+            problem: `could serve without ${standing.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
+            next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
+        }),
+    ];
+};
+/**
+ * Checks whether a host's data records that the member `memberId` has ever started. etcd 3.5.1 to 3.5.19
+ * writes that only to the raft log, and 3.6 only to the database.
+ */
+const recordsStartOf = ({ members, published = [] }, memberId) => published.includes(memberId) ||
+    members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0);
+/**
+ * Returns the members whose own data says that they have started, while most others' data says that they
+ * never have. This means that the others bootstrapped the cluster again, with the same IDs (see
+ * checks/identity.ts).
+ */
+const membersUnknownToOthers = ({ holders }) => holders
+    .filter((own) => {
+    const { memberId } = own.of;
+    // A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
+    // peers are counted.
+    const records = (by, isUp) => by.members.some(({ id }) => id === memberId) && recordsStartOf(by, memberId) === isUp;
+    const count = (isUp) => holders.filter((entry) => records(entry, isUp)).length;
+    // Members that bootstrapped it again know each other.
+    const others = holders.filter((entry) => records(entry, false));
+    const areTogether = others.every((one) => others.every(({ of }) => recordsStartOf(one, of.memberId)));
+    return records(own, true) && areTogether && count(false) >= count(true);
+})
+    .map(({ member }) => member);
+/**
+ * Returns members that the newest data does not list, but that are a quorum of their own member list.
+ * `--force-new-cluster` leaves such members behind; removing them one by one does not.
+ */
+const membersOfRivalQuorum = ({ holders, clusterId }, offlineData) => {
+    const left = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry));
+    const known = ({ members }) => members
+        .flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
+        .sort()
+        .join();
+    return left
+        .filter((entry) => {
+        const voters = known(entry).split(',');
+        const same = left.filter((other) => known(other) === known(entry) && voters.includes(other.of.memberId));
+        return voters.includes(entry.of.memberId) && same.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .quorumOf */ .NI)(voters.length);
+    })
+        .map(({ member }) => member);
+};
+const startFindings = (asked, observed, member, host) => {
+    const desired = withPresentLayout(asked, host);
+    // Without a unit, the data that was found may be that of another service.
+    const taken = host.service.loadState === 'not-found' ? (0,_other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_11__/* .otherServiceFindings */ .Q)(desired, member, host) : [];
+    const missing = taken.length > 0 ? taken : missingUnitOrBinaryFindings(desired, host);
+    return missing.length > 0
+        ? missing
+        : [
+            ...(host.adopted
+                ? incompleteDataFindings(desired, host)
+                : (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_5__/* .memberIdentityFindings */ .Bp)(desired, member, host, true)),
+            ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['start']) }),
+        ];
+};
+/** A member is started with the layout that its host has now. */
+const withPresentLayout = (desired, { adopted }) => adopted ? { ...desired, layout: adopted.layout } : desired;
+/** Reports an adopted member without its log or database. Its unit would bootstrap a cluster then. */
+const incompleteDataFindings = ({ layout }, { dataOf, dataDir }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(dataOf === undefined || dataDir.empty, {
+    kind: 'data-missing',
+    problem: `holds no member data in ${layout.dataDir}`,
+    next: 'bring its disk back (is it mounted?)',
+});
+/** Without `prune`, reports adopted voters that `hosts` lacks, because another cluster may be meant. */
+const unlistedVoterFindings = (desired, observed, { holders }) => desired.prune || !observed.hosts.some(({ adopted }) => adopted)
+    ? []
+    : (holders[0]?.members ?? [])
+        .filter((row) => !row.isLearner &&
+        !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .hasPeerAddress */ .l0)(row, peerUrl)))
+        .map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_7__/* .surplusFinding */ .mP)(desired, observed, row));
+const missingUnitOrBinaryFindings = ({ layout }, { service, binaries }) => [
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(service.loadState === 'not-found', {
+        kind: 'unit-missing',
+        problem: `has no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)}, so nothing there can start its member`,
+        next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run systemctl daemon-reload`,
+    }),
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(binaries.etcd === undefined, {
+        kind: 'binary-missing',
+        problem: `has no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')}`,
+        next: 'install the release that its member last ran',
+    }),
+];
+/**
+ * Plans to start stopped members with their present files, before any other work. The plan is blocked if that
+ * is unsafe. Returns undefined if none must be started first, or if that would not restore a lost quorum.
+ */
+const planStart = (desired, observed, now) => {
+    const judged = decideStart(desired, observed, now);
+    if (judged?.kind !== 'start')
+        return judged?.plan;
+    const { clusterId, members, reason } = judged;
+    const stopped = members.map(({ name }) => ({ member: name, reason }));
+    const warnings = (0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_2__/* .alarmsAfterRepair */ .A)(observed.cluster);
+    return {
+        kind: 'ready',
+        clusterId,
+        units: [],
+        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_14__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerdict: true }),
+        summary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_20__/* .count */ .U9)(members.length, 'stopped member')} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(clusterId)}`,
+        brief: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_20__/* .count */ .U9)(members.length, 'stopped member')}`,
+        ...(warnings.length > 0 && { warnings }),
+    };
+};
+/** Changes the advice for stopped members in a blocked plan to "run deploy", if a deploy would start them. */
+const withAdviceToDeploy = (plan, desired, observed, now) => {
+    if (plan.kind !== 'blocked')
+        return plan;
+    const names = startedByDeploy(desired, observed, now);
+    const isStarted = ({ about, down }) => down === true && about.kind === 'members' && about.names.every((name) => names.includes(name));
+    return {
+        ...plan,
+        findings: plan.findings.map((finding) => isStarted(finding)
+            ? { ...finding, next: 'operation deploy starts it with its data', advice: _plan_js__WEBPACK_IMPORTED_MODULE_12__/* .DEPLOY_FIRST */ .X2 }
+            : finding),
+    };
+};
+/** Returns the names of the stopped members that a deploy would start; none if it would be blocked. */
+const startedByDeploy = (desired, observed, now) => {
+    // A deploy needs every host in hosts.
+    if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ name }) => !observed.hosts.some(({ member }) => member === name)))
+        return [];
+    const judged = decideStart(desired, observed, now);
+    if (judged?.kind === 'blocked')
+        return [];
+    const rolled = blocksRestarts(desired, observed) ? [] : desired.members;
+    return (judged?.members ?? startableMembers(desired, observed, rolled, now)).map(({ name }) => name);
+};
+/**
+ * Decides which stopped members are started before anything else, or returns a blocked plan if that is
+ * unsafe. Returns undefined if none must or can be started first.
+ */
+const decideStart = (desired, observed, now) => {
+    if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed))
+        return undefined;
+    const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_15__/* .findSurvivors */ .jD)(desired, observed);
+    return standing === undefined
+        ? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartWithoutRoll(desired, observed, now))
+        : decideStartWithoutQuorum(desired, observed, standing, now);
+};
+/**
+ * Checks whether any host runs an etcd outside the member's service that has the member's address,
+ * directories or ports. That member then does not count as stopped.
+ */
+const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_10__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_21__/* .hostOf */ .w)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_10__/* .conflictsWithMember */ ._r));
+/**
+ * Checks whether the member's service has no etcd process: it was stopped, has exited, or waits to be
+ * restarted.
+ */
+const hasNoProcess = ({ process }) => process === undefined;
+/**
+ * Returns the size of the quorum, and the number of voters that run with their data and a certificate that
+ * the others accept. Returns undefined unless the quorum is lost.
+ */
+const quorumShortfall = (desired, observed, now) => {
+    const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_15__/* .findSurvivors */ .jD)(desired, observed);
+    if (standing === undefined)
+        return undefined;
+    const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !hasNoProcess(host));
+    return { quorum: standing.quorum, waiting: waiting.length };
+};
+/** Returns the voters with data, except those whose certificates are rejected and must be replaced first. */
+const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .stayingAndLeavingMembers */ .KB)(desired)
+    .map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_21__/* .hostOf */ .w)(observed, member) }))
+    .filter(({ member, host }) => {
+    const offlineData = holders.find((entry) => entry.member === member.name);
+    // The newest data is always among the holders, even if it records that its member was removed.
+    const votes = offlineData !== undefined &&
+        (offlineData.members.length === 0 ||
+            offlineData.members.some(({ id }) => id === offlineData.of.memberId));
+    return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .isCutOff */ .o7)(host, observed.hosts, now);
+});
+/**
+ * Chooses the stopped members whose start restores a lost quorum, or returns a blocked plan if they cannot be
+ * started safely. Returns undefined if none is stopped, or too few have usable data and certificates.
+ */
+const decideStartWithoutQuorum = (desired, observed, standing, now) => {
+    const isAnyStopped = standing.holders.some(({ member }) => observed.hosts.some((host) => host.member === member && hasNoProcess(host)));
+    if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_15__/* .hasDataForQuorum */ .dd)(standing) || !isAnyStopped)
+        return undefined;
+    const { clusterId, quorum } = standing;
+    const unsafe = [
+        ...unsafeStartFindings(standing, observed),
+        ...unlistedVoterFindings(desired, observed, standing),
+    ];
+    if (unsafe.length > 0)
+        return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(NOT_STARTED, { findings: unsafe }) };
+    const holders = usableVoters(desired, observed, standing, now);
+    const waiting = holders.filter(({ host }) => !hasNoProcess(host));
+    const stopped = holders
+        .filter(({ host }) => hasNoProcess(host))
+        .map(({ member, host }) => ({ member, findings: startFindings(desired, observed, member, host) }));
+    const members = stopped.flatMap(({ member, findings }) => (findings.length === 0 ? [member] : []));
+    if (waiting.length + members.length >= quorum) {
+        const reason = `stopped, with its data; the cluster has no quorum: ${quorum} of its members must run`;
+        return members.length === 0 ? undefined : { kind: 'start', clusterId, members, reason };
+    }
+    // New certificates may bring back the others.
+    if (waiting.length + stopped.length < quorum)
+        return undefined;
+    const findings = stopped.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(entry.member.name), entry.findings));
+    return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(NOT_STARTED, { findings }) };
+};
+const NOT_STARTED = 'the cluster is stopped, and its members cannot be started now';
+/**
+ * Chooses the stopped members to start before another one is replaced or removed, which is done only while
+ * all others serve. Returns undefined if there are none.
+ */
+const decideStartBeforeReplacement = (desired, observed, now) => {
+    const { cluster, hosts } = observed;
+    const change = cluster && (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_9__/* .membershipChange */ .pA)(desired, observed);
+    if (change === undefined || change.findings.length > 0)
+        return undefined;
+    // A member that starts could not connect to these: they get other certificates first.
+    if (hosts.some((host) => !hasNoProcess(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .isCutOff */ .o7)(host, hosts, now)))
+        return undefined;
+    const { staying, joining, leaving } = change;
+    const isReplaced = joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
+        leaving.some(({ listed, up }) => listed && !up);
+    const members = startableMembers(desired, observed, staying, now);
+    const reason = 'stopped, with its data; others are replaced or removed only while it serves';
+    return isReplaced && members.length > 0
+        ? { kind: 'start', clusterId: cluster.clusterId, members, reason }
+        : undefined;
+};
+const blocksRestarts = (desired, observed) => (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .restartFindings */ .Es)(desired, observed).length > 0;
+/**
+ * Chooses the members of a running cluster that no rolling restart would start; undefined if there are none.
+ * Those are other tools' stopped members, and all while a full database blocks restarts: its defragmentation
+ * needs them. Otherwise one that has failed is left to the rolling restart, because it may need other files.
+ */
+const decideStartWithoutRoll = (desired, observed, now) => {
+    const { cluster, hosts } = observed;
+    if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
+        return undefined;
+    const isBlocked = blocksRestarts(desired, observed);
+    const stopped = desired.members.filter((member) => {
+        const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_21__/* .hostOf */ .w)(observed, member);
+        const isVoter = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_22__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === false;
+        return ((isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
+            isVoter &&
+            hasNoProcess(host) &&
+            (0,_members_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .unprovenMemberFindings */ .WJ)(observed, [member]).length === 0);
+    });
+    if (stopped.length === 0)
+        return undefined;
+    const mismatches = (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_9__/* .membershipChange */ .pA)(desired, observed)?.findings ?? (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_22__/* .membershipDifferences */ .j6)(desired, cluster);
+    const members = mismatches.length > 0 ? [] : startableMembers(desired, observed, stopped, now);
+    const reason = 'stopped, with its data; it is started with its current configuration';
+    return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined;
+};
+/**
+ * Returns those of `members` that are stopped and can be started into the running cluster. A full database is
+ * no obstacle, because a start stops nothing and writes no key. Under another alarm, their data may be wrong.
+ */
+const startableMembers = (desired, observed, members, now) => {
+    const isSuspect = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE');
+    if (observed.cluster === undefined || isSuspect || (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_3__/* .authenticationFindings */ .NJ)(observed).length > 0)
+        return [];
+    return members.filter((member) => {
+        const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_21__/* .hostOf */ .w)(observed, member);
+        return (hasNoProcess(host) &&
+            !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .isCutOff */ .o7)(host, observed.hosts, now) &&
+            (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster).length === 0 &&
+            startFindings(desired, observed, member, host).length === 0);
+    });
+};
+
+
+/***/ }),
+
+/***/ 94740:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   K: function() { return /* binding */ comebackFindings; },
+/* harmony export */   u: function() { return /* binding */ pathsToStart; }
+/* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(5565);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69818);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
+/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(54864);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19180);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95969);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+/** Finds what would keep a member from coming back. A restart changes no file, so no revert could help. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Returns the paths without which a member does not start, apart from those that systemd knows. */
+const pathsToStart = (desired, { member, adopted }) => {
+    const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: member });
+    const files = layout.adopted
+        ? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
+        : [(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout))];
+    const config = (adopted?.override.config ?? adopted?.config)?.path ?? '';
+    return [...new Set([layout.dataDir, layout.walDir, ...files, config])].filter((path) => path.startsWith('/'));
+};
+/** Reports everything on a member's host that stands in the way of its restart, or of the host's reboot. */
+const comebackFindings = (asked, observed, name, now) => {
+    const member = asked.members.find((one) => one.name === name);
+    const [desired, host, facts] = [
+        (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(asked, member),
+        (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member),
+        (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .bootFactsOf */ .Js)(observed, name),
+    ];
+    const planned = { desired, observed, host, works: new Set(['start']) };
+    return [
+        ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)(planned),
+        ...noteFindings(planned),
+        ...missingPathFindings(desired, host, facts),
+        ...(0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_3__/* .refusedEditFindings */ .B)(asked, observed, member, facts),
+        ...programFindings(observed, host),
+        ...unusableTlsFindings(host, observed.hosts, now),
+        ...(desired.reboot ? [...bootStartFindings(desired, host), ...fleetingFindings(facts)] : []),
+        ...(desired.reboot ? routeFindings(desired, member, facts) : []),
+    ];
+};
+const noteFindings = ({ host, ...planned }) => [
+    ..._checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .privatePathsCheck */ .sv.find({
+        ...planned,
+        host: { ...host, exposed: (host.exposed ?? []).filter(({ of }) => of === 'state') },
+    }),
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(host.stateDir?.writable === false, {
+        kind: 'not-writable',
+        problem: `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$} cannot be written to`,
+        next: 'mount its file system read-write',
+    }),
+];
+/** Reports data and files that the running etcd holds open or has read, and that a new one would not find. */
+const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }) => [
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasMemberData && !deleted, {
+        kind: 'data-missing',
+        problem: `its data is not in ${layout.dataDir}`,
+        next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
+    }),
+    ...missing
+        .filter((path) => hasMemberData || ![layout.dataDir, layout.walDir].includes(path))
+        .map((path) => ({
+        kind: 'file-missing',
+        problem: `there is no ${path}, which it needs to start`,
+        next: 'restore it, or correct the input that sets its directory',
+    })),
+];
+/**
+ * Reports a binary that does not run, or whose release is neither the running one nor a later patch of it.
+ */
+const programFindings = (observed, host) => {
+    const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .pendingRelease */ .J4)(observed, host);
+    if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([change.from], change.to))) {
+        return [
+            {
+                kind: 'program-changed',
+                problem: `runs etcd ${change.from}, and would start as ${change.to}`,
+                next: 'run deploy with the version that you want, which checks that change and can roll it back',
+            },
+        ];
+    }
+    // Another tool's binary may be a script that reports no version.
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
+        kind: 'program-broken',
+        problem: 'its etcd binary does not run any more',
+        next: 'run deploy with version, which installs it again',
+    });
+};
+/** Reports TLS files with which a member's new connections would fail. Its open ones hide that. */
+const unusableTlsFindings = (host, hosts, now) => {
+    const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .peerCaOn */ .U)(host);
+    const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
+    // Another tool's member may have no CA file for peers.
+    const checksPeers = !host.adopted || peerCa !== '';
+    if (checksPeers && host.process?.caChangedSince && distrusted.length > 0) {
+        return [
+            {
+                kind: 'ca-edited',
+                problem: `its CA file was changed after it started, and does not cover ${distrusted.map(({ member }) => member).join(', ')}`,
+                next: 'put the CA of those certificates back into that file',
+            },
+        ];
+    }
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_4__/* .isCutOff */ .o7)(host, hosts, now), {
+        kind: 'certificate-unusable',
+        problem: 'its certificate has expired, does not match its key, or is trusted by no member',
+        next: 'run deploy, which renews it without a restart',
+        advice: _plan_js__WEBPACK_IMPORTED_MODULE_5__/* .DEPLOY_FIRST */ .X2,
+    });
+};
+/** A masked unit has its own finding. */
+const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_11__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
+    kind: 'unit-not-enabled',
+    problem: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
+    next: `run systemctl enable ${layout.serviceName} there`,
+});
+const MOVE_IT = 'move that to a disk';
+const FLEETING_WORDS = {
+    memory: (place) => [`${place}, which is in memory`, MOVE_IT],
+    temporary: (place) => [`${place}, which a boot may empty`, 'move that to another directory'],
+    unlisted: (place) => [
+        `${place}, which neither /etc/fstab nor a unit mounts at boot`,
+        'add it to /etc/fstab',
+    ],
+    noauto: (place) => [`${place}, which has noauto in /etc/fstab`, 'remove that option'],
+    'other-device': (place) => [
+        `${place}, for which /etc/fstab names another device than the mounted one`,
+        'correct that line (findmnt --verify)',
+    ],
+    passphrase: (place) => [
+        `${place}, which is encrypted, and is not unlocked automatically at boot`,
+        'give it a key file, a TPM or clevis, or reboot that host by hand',
+    ],
+    unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
+};
+/** Reports the paths that a reboot would lose, together if they share the cause. */
+const fleetingFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((alike) => {
+    const [where, next] = FLEETING_WORDS[alike[0].kind](alike[0].place);
+    const paths = [...new Set(alike.map(({ path }) => path))].join(', ');
+    return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next };
+});
+/** Reports a host whose reboot would end the run itself, or its way to all hosts. */
+const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction }) => {
+    if (runsAction) {
+        const problem = 'is the machine that runs etcd-deploy, so nothing would see it come back';
+        return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }];
+    }
+    const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port);
+    // A host that connects to its own address uses that as the source. The agent of a cloud's tunnel connects
+    // over loopback, and comes back by itself.
+    const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(route.from);
+    const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to;
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isNamed || isFromItself, {
+        kind: 'is-jump-host',
+        problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
+        next: 'reach the hosts through a machine that is not a member, or directly',
+    });
+};
+
+
+/***/ }),
+
+/***/ 50295:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AC: function() { return /* binding */ downServiceFindings; },
+/* harmony export */   Ar: function() { return /* binding */ adviceOnServicesDown; },
+/* harmony export */   Ew: function() { return /* binding */ otherEtcdUnits; },
+/* harmony export */   HT: function() { return /* binding */ neighbourRemarks; },
+/* harmony export */   J4: function() { return /* binding */ strandedServiceFindings; },
+/* harmony export */   so: function() { return /* binding */ neighbourFindings; }
+/* harmony export */ });
+/* unused harmony export unwantedServicesFile */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95969);
+/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13817);
+/** What else a reboot takes down: the other services of a host, and the members of other clusters. */
+
+
+
+
+
+
+
+const otherEtcdUnits = ({ foreignEtcd }) => [
+    ...new Set(foreignEtcd.flatMap(({ unit, container, byHand }) => unit.endsWith('.service') && container === undefined && !byHand ? unit : [])),
+];
+/** Reports members that share a host, and other clusters that cannot spare one more member. */
+const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
+    const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_3__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
+        .map((alike) => hosts.flatMap(({ member }) => (alike.some((one) => one.member === member) ? member : [])))
+        .filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)));
+    const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
+    return [
+        ...shared.sort().map((names) => ({
+            kind: 'members-share-host',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(...names),
+            problem: 'have the same boot ID, so one reboot would stop them together',
+            next: 'give each member a machine of its own, or use operation restart',
+        })),
+        ...hosts.flatMap(({ member, dormantEtcd = [] }) => dormantEtcd
+            .filter(({ name, enabled }) => enabled && affected.includes(name))
+            .map(({ name }) => ({
+            kind: 'other-cluster-member-down',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(member),
+            problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)([name])} is down there, and its cluster would lose a further member with a reboot`,
+            next: 'start it, or disable it if it is no longer a member',
+        }))),
+    ];
+};
+/** Returns the file in which a person lists the services that need not come back from a reboot. */
+const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
+const adviceOnServicesDown = (serviceName) => `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, run there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`;
+const isStartedByRun = ({ service }, unit) => [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit);
+/**
+ * Reports the services of a host that a reboot would take down for good, so that the run would stop there.
+ * Call it for a host whose `before-member` has run or is not set, because that may stop them.
+ */
+const strandedServiceFindings = ({ roll }, host, { services }) => {
+    const units = services.flatMap(({ unit, start }) => start === 'manual' && !isStartedByRun(host, unit) ? unit : []);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
+        kind: 'service-not-enabled',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(host.member),
+        problem: `these services run, and would not come back, because they are not enabled: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`,
+        next: 'enable each there (systemctl enable UNIT), or stop it if it is not wanted, or start it in after-member',
+    });
+};
+/**
+ * Reports the services that an earlier reboot has taken down, and that this run would not bring back. It does
+ * try that for a recent turn, before it touches another host (`finish-turns`).
+ */
+const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host) => {
+    const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .bootFactsOf */ .Js)(observed, host.member);
+    const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .recentNote */ .an)(facts) !== undefined &&
+        (state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit));
+    const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state));
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(down.length > 0, {
+        kind: 'service-down',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(host.member),
+        problem: `these services ran before its reboot, and are still down: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(down.map(({ unit }) => unit))}`,
+        next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
+    });
+});
+/** Returns what the plan says of the rest of a host that is rebooted. */
+const neighbourRemarks = (host, { services }) => {
+    const { member, foreignEtcd } = host;
+    // The plan has a line of its own for the units that depend on etcd, and the run starts them.
+    const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
+    const say = (start, words) => {
+        const units = others.flatMap((one) => (one.start === start ? one.unit : []));
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(units.length > 0, `${member}: ${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`);
+    };
+    const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
+    return {
+        clientEffects: say('boot', 'these services stop with the host, and must run again before the next one'),
+        warnings: [
+            ...say('manual', 'these services do not start at boot, so the run stops unless after-member starts them'),
+            ...say('transient', 'these services end with the reboot, and nothing starts them again'),
+            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(etcds.length > 0, `${member}: another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(etcds)}`),
+        ],
+    };
+};
+
+
+/***/ }),
+
+/***/ 41826:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   p: function() { return /* binding */ planUnfinishedRestore; },
+/* harmony export */   y: function() { return /* binding */ layoutOfRestore; }
+/* harmony export */ });
+/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(16918);
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+/* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+/* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87514);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32459);
+/* harmony import */ var _stages_restore_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(27909);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
+/* harmony import */ var _old_cluster_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22552);
+/*
+ * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it:
+ * otherwise the hosts would hold two clusters.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Plans the cancel of an unfinished restore as the first step of a deploy. The plan is blocked without
+ * `cancel-restore`, or if cancelling is unsafe; undefined if no host has such a restore.
+ */
+const planUnfinishedRestore = (desired, observed) => {
+    const items = _stages_restore_js__WEBPACK_IMPORTED_MODULE_8__/* .cancel */ .ZT.plan({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_WORK */ .I, desired, observed, skipsVerdict: true });
+    if (items.length === 0)
+        return (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__/* .refusalOfUnfinishedRestore */ .xf)(observed.hosts);
+    const findings = [
+        ...cancelRestoreFindings(desired, observed),
+        ...items.flatMap(({ member }) => cancelPreflightFindings(desired, observed, member)),
+    ];
+    if (findings.length > 0)
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)('the restore cannot be cancelled', { findings });
+    const clusterId = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__/* .unfinishedRestoresOn */ .wS)(observed.hosts).find(({ oldClusterId }) => oldClusterId)?.oldClusterId;
+    return {
+        kind: 'ready',
+        units: [],
+        stages: [{ kind: _stages_restore_js__WEBPACK_IMPORTED_MODULE_8__/* .cancel */ .ZT.kind, items }],
+        summary: `cancel the unfinished restore${clusterId ? `, and put cluster ${clusterId} back` : ''}`,
+        clusterId,
+        openEnd: 'the state of the members is known only once the restore is cancelled',
+    };
+};
+const cancelRestoreFindings = (desired, observed) => {
+    const { hosts } = observed;
+    const committed = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__/* .committedHosts */ .OC)(hosts).map(({ member }) => member);
+    if (committed.length > 0) {
+        const problem = 'has committed the restore';
+        return [
+            { kind: 'restore-committed', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...committed), problem, ..._cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .FINISH_COMMITTED_RESTORE */ .Cp },
+        ];
+    }
+    return [
+        ...hosts.flatMap((host) => cancelRestoreFindingsOn(host, hosts)),
+        ...unlistedRestoreHostFindings(desired, observed),
+    ];
+};
+const cancelRestoreFindingsOn = (host, hosts) => {
+    if (!host.restoring)
+        return [];
+    const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(host.member);
+    if (host.unfinishedRestore === undefined) {
+        return [
+            {
+                kind: 'restore-record-unreadable',
+                about,
+                problem: 'its record of the restore cannot be read, so it may have committed',
+                next: `use the version of the action that wrote it, or see ${_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTORE_PAGE */ .bl}`,
+            },
+        ];
+    }
+    const { oldClusterId } = host.unfinishedRestore;
+    const other = hosts.find(({ dataOf }) => oldClusterId && dataOf && dataOf.clusterId !== oldClusterId);
+    if (other !== undefined) {
+        return [
+            {
+                kind: 'several-clusters',
+                about,
+                problem: `would get the data of cluster ${oldClusterId} back, but ${other.member} holds data of cluster ${other.dataOf?.clusterId}`,
+                next: 'list only the hosts of one cluster in hosts',
+            },
+        ];
+    }
+    // Without its record, nothing would give the old data its name again once the disk is back.
+    return (host.unmounted ?? []).map((point) => ({
+        kind: 'disk-not-mounted',
+        about,
+        problem: `${point} is listed in /etc/fstab, but is not mounted`,
+        next: `mount it (mount ${point}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
+    }));
+};
+/**
+ * Reports members of an unfinished restore that may have committed it on hosts outside `hosts`. A blank
+ * listed host has lost any commit with its data. Reports none if a majority is listed and one listed host has
+ * its old data in place: all hosts set that aside before a commit, and a minority cannot be restored alone.
+ */
+const unlistedRestoreHostFindings = (desired, observed) => {
+    const records = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__/* .unfinishedRestoresOn */ .wS)(observed.hosts);
+    const recorded = Object.assign({}, ...records.map((one) => one.members));
+    const members = (0,_old_cluster_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedMembersWithHosts */ .hJ)({ desired, observed }, recorded);
+    const seen = members.flatMap(({ host }) => host ?? []);
+    const hasOldData = ({ dataOf }) => records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId);
+    if (new Set(seen).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .quorumOf */ .NI)(members.length) && seen.some(hasOldData))
+        return [];
+    return members
+        .filter(({ host }) => host === undefined)
+        .map(({ name, peerUrl }) => ({
+        kind: 'restore-host-unseen',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(name),
+        problem: `takes part in the restore and may have committed it, but its host (${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .urlHostname */ .ry)(peerUrl)}) is not listed in hosts`,
+        next: 'add its host to hosts, with that address or peer=; if it is permanently lost, list a blank host at its address, or finish ' +
+            'the restore, which loses all writes since the snapshot: run operation: restore again without that host, and list it in gone-members',
+    }));
+};
+/**
+ * Returns the layout that an unfinished restore has used, which may differ from the inputs: this host's if it
+ * has a unit, else that of the first host with one. Undefined if none has a unit.
+ */
+const layoutOfRestore = (desired, observed, host) => {
+    const model = [host, ...observed.hosts].find(({ service }) => service.unit);
+    if (model === undefined)
+        return undefined;
+    if (model.adopted)
+        return model.adopted.layout;
+    const { serviceUser } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)(model.service.unit?.text ?? '');
+    return { ...(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .layoutInUnit */ .CR)(desired, model), serviceUser };
+};
+const cancelPreflightFindings = (desired, observed, name) => {
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { name });
+    const layout = layoutOfRestore(desired, observed, host) ?? desired.layout;
+    // sh/lib/restore.sh does not switch to a user that a blank host does not have yet.
+    if (!host.userExists && !host.service.unit)
+        return [];
+    const works = new Set(['cancel-restore']);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, works }));
+};
+
+
+/***/ }),
+
+/***/ 22552:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Hz: function() { return /* binding */ committedRestore; },
+/* harmony export */   Rk: function() { return /* binding */ oldClusterId; },
+/* harmony export */   SI: function() { return /* binding */ oldMembersNotInHosts; },
+/* harmony export */   Sc: function() { return /* binding */ outsiderFindings; },
+/* harmony export */   XN: function() { return /* binding */ identityFindings; },
+/* harmony export */   Zf: function() { return /* binding */ repeatedRestore; },
+/* harmony export */   hJ: function() { return /* binding */ recordedMembersWithHosts; },
+/* harmony export */   hz: function() { return /* binding */ oldRevision; },
+/* harmony export */   kq: function() { return /* binding */ hostsWithMember; },
+/* harmony export */   s5: function() { return /* binding */ continuedIdentityFindings; },
+/* harmony export */   xE: function() { return /* binding */ restoreRecordOn; },
+/* harmony export */   y0: function() { return /* binding */ begunRestore; },
+/* harmony export */   y1: function() { return /* binding */ asksForSameRestore; }
+/* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1907);
+/* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+/** Decides what a restore would replace, whether it may, and how far an earlier one got. */
+
+
+
+
+
+
+
+
+
+const restoreRecordsIn = ({ traces }) => traces.flatMap(({ record }) => record ?? []);
+const restoreRecordOn = ({ traces }, name) => traces.find(({ member }) => member === name)?.record;
+/** Returns the record of an interrupted restore, from a host that could still put its old data back. */
+const begunRestore = (situation) => restoreRecordsIn(situation).find(({ phase }) => phase === 'begun');
+/** Returns the record of a restore that is committed on some host, and unfinished on some host. */
+const committedRestore = (situation) => {
+    const records = restoreRecordsIn(situation);
+    return records.find(({ phase, token }) => phase !== 'begun' && records.some((other) => other.token === token && (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestoreUnfinished */ .sz)(other)));
+};
+/**
+ * Checks whether `restore-from` and `confirm` ask for the recorded restore again, and not for a new restore
+ * that replaces its cluster.
+ */
+const asksForSameRestore = ({ from, asked: { confirm } }, record) => record.from === from &&
+    (confirm === '' ||
+        (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId));
+/** A job is run again soon, if at all. After this time the same inputs are about another disaster. */
+const REPEAT_WITHIN_MS = 24 * 3_600_000;
+/**
+ * Checks whether this run only repeats a recorded restore: it has the same `restore-from` and `confirm`, and
+ * comes within 24 hours. Without `confirm`, `latest` is no repeat once a later backup has been taken.
+ */
+const isRepeatOf = (situation, record) => {
+    const { asked, traces } = situation;
+    // Earlier releases did not record it, but needed it to replace a cluster.
+    const hadConfirm = (record.confirm ?? record.oldClusterId) !== '';
+    const own = traces.filter((trace) => trace.record?.token === record.token);
+    const hasLaterBackup = own.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup);
+    return (asksForSameRestore(situation, record) &&
+        own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
+        (asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup))));
+};
+/** Returns the record of the restore that this run repeats, if the hosts still hold its cluster. */
+const repeatedRestore = (situation) => begunRestore(situation)
+    ? undefined
+    : restoreRecordsIn(situation).find((record) => record.clusterId === oldClusterId(situation) && isRepeatOf(situation, record));
+/**
+ * Returns the hosts that have a member's data or process, or whose data an interrupted restore has set aside.
+ * Each comes with the ID of its cluster, which is empty if unreadable.
+ */
+const hostsWithMember = (situation) => situation.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
+    const record = restoreRecordOn(situation, member);
+    const setAside = record?.phase === 'begun' ? record.oldClusterId : '';
+    return hasMemberData || process || setAside ? [{ member, id: dataOf?.clusterId ?? setAside }] : [];
+});
+/** Returns the ID of the cluster that is on the hosts; empty if there is none, or its ID is unreadable. */
+const oldClusterId = (situation) => situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== '')?.id ?? '';
+/**
+ * Returns the highest revision that these hosts are known to have served; empty if none is known. A destroyed
+ * cluster's revision counts only if the hosts have no member now, or `snapshot` is of that cluster.
+ */
+const oldRevision = (situation, snapshot) => {
+    const { cluster, offlineData = [], hosts } = situation.observed;
+    const bringsBack = hostsWithMember(situation).length === 0 || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_3__/* .firstDestroyedMember */ .O)(hosts)?.clusterId === snapshot?.clusterId;
+    return (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .highestKnownRevision */ .XM)([
+        ...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
+        // An earlier restore has raised the revision, even if its data is lost by now.
+        ...restoreRecordsIn(situation).map((record) => record.phase === 'begun' ? record.oldRevision : (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .revisionAfterRestore */ .sH)(record)),
+        ...(bringsBack ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
+    ]);
+};
+const identityFindings = (situation) => {
+    const { desired, asked } = situation;
+    const [id, holding] = [oldClusterId(situation), hostsWithMember(situation)];
+    const strangers = holding.filter((holder) => holder.id !== '' && holder.id !== id);
+    if (strangers.length > 0) {
+        return strangers.map((holder) => ({
+            kind: 'several-clusters',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(holder.member),
+            problem: `holds data of cluster ${holder.id}, and other hosts of cluster ${id}`,
+            next: 'list only the hosts of one cluster in hosts',
+        }));
+    }
+    // A plan needs no confirmation, because it is how people learn the ID.
+    if (holding.length > 0 && asked.confirm === '' && desired.mode === 'do') {
+        return [
+            {
+                kind: 'confirm-missing',
+                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)('confirm'),
+                problem: `is not set, but the hosts hold data of ${id ? `cluster ${id}` : 'a cluster whose ID is unreadable'}`,
+                next: `to replace that data, set confirm to ${id || 'the ID that the cluster had, or to 1 if it is unknown'}; for a clone, use hosts without data`,
+            },
+        ];
+    }
+    return Object.entries({ confirm: asked.confirm, 'expect-cluster-id': desired.health.expectClusterId })
+        .filter(([, given]) => given !== '' && id !== '' && given !== id)
+        .map(([input, given]) => ({
+        kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)(input),
+        ...((0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_3__/* .isRestoredFrom */ .$)(situation.observed.hosts, id, given)
+            ? {
+                problem: `is set to cluster ${given}, which an earlier restore has replaced with cluster ${id}`,
+                next: `to restore again, which loses all writes since then, set ${input} to ${id}`,
+            }
+            : {
+                problem: `is set to cluster ${given}, but the data on these hosts belongs to cluster ${id}`,
+                next: `check hosts and ${input}`,
+            }),
+    }));
+};
+/** Reports an `expect-cluster-id` that is neither the old nor the new ID of a restore that is continued. */
+const continuedIdentityFindings = ({ desired }, { clusterId, oldClusterId: oldId, snapshot, expectClusterId }) => {
+    const expected = desired.health.expectClusterId;
+    // On blank hosts the input only selected the snapshot, and earlier releases did not record it.
+    const oldIds = oldId === '' ? [snapshot.clusterId, expectClusterId ?? expected] : [oldId];
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!['', clusterId, ...oldIds].includes(expected), {
+        kind: 'unexpected-cluster',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)('expect-cluster-id'),
+        problem: `is set to cluster ${expected}, but the restore on these hosts creates cluster ${clusterId}${oldId && ` in place of ${oldId}`}`,
+        next: 'check hosts and expect-cluster-id',
+    });
+};
+/**
+ * Returns each member in the record of a restore with its host, if that is listed. `peer=` may have changed
+ * since, so the address in `hosts` counts too, unless that host is another member of the record.
+ */
+const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.entries(recorded).map(([name, peerUrl]) => {
+    const isRecordedAddress = (address) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canonicalAddress */ .Z5)(address) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canonicalAddress */ .Z5)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)({ peerUrl }));
+    const found = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).find((member) => {
+        const isOtherMember = member.name !== name && Object.hasOwn(recorded, member.name);
+        const isListedThere = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member), ...(isOtherMember ? [] : [member.address])].some(isRecordedAddress);
+        // A name needs more: a host that leaves may have had it. Such a host is restoring without new data.
+        const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member);
+        const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress);
+        return isListedThere || (member.name === name && confirmsName);
+    });
+    return { name, peerUrl, host: found && (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, found) };
+});
+/**
+ * Returns the old members that this run cannot stop, because their hosts are not listed. If no host has a
+ * member list, the snapshot's list is used, provided that one of its members was on these hosts.
+ */
+const oldMembersNotInHosts = (situation, inSnapshot) => {
+    const { cluster, offlineData = [], hosts } = situation.observed;
+    const isOnHosts = (row) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(situation.desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .hasPeerAddress */ .l0)(row, peerUrl)) ||
+        hosts.some(({ dataOf }) => dataOf?.memberId === row.id);
+    const recorded = begunRestore(situation)?.members ?? {};
+    const known = [
+        ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
+        ...recordedMembersWithHosts(situation, recorded)
+            .filter(({ host }) => host === undefined)
+            .map(({ name, peerUrl }) => ({ id: '', name, peerUrls: [peerUrl], clientUrls: [], isLearner: false })),
+    ];
+    const isUnknown = known.length === 0 && Object.keys(recorded).length === 0;
+    const rows = isUnknown && inSnapshot.some(isOnHosts) ? inSnapshot : known;
+    return [...new Map(rows.filter((row) => !isOnHosts(row)).map((row) => [row.peerUrls.join(), row])).values()];
+};
+/**
+ * Checks whether a listed host has no data, but its present or destroyed unit is for the member `name`. Names
+ * are compared because a snapshot of etcd 3.5 may list a member's former address.
+ */
+const ranOnHosts = ({ observed }, name) => observed.hosts.some(({ member, hasMemberData, service, destroyed }) => member === name &&
+    !hasMemberData &&
+    (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)(service.unit?.text ?? destroyed?.unitText ?? '').name === name);
+/**
+ * Reports old members whose hosts are not in `hosts`, and that could go on serving the old data beside the
+ * restored cluster. One that does not answer passes if `gone-members` names it, or it last ran on a listed
+ * host.
+ */
+const outsiderFindings = (situation, found) => found
+    .filter(({ name, answers }) => answers || !(situation.asked.gone.includes(name) || ranOnHosts(situation, name)))
+    .map(({ name, answers }) => ({
+    kind: answers ? 'unlisted-member-answers' : 'member-may-return',
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(name),
+    problem: `is an old member whose host is not listed in hosts, and ${answers ? 'something answers at its peer address' : 'it could come back with the old data'}`,
+    next: `add its host to hosts, marked leave if it is not to be a member${answers ? '' : '; if it is permanently lost, list it in gone-members'}`,
+}));
+
+
+/***/ }),
+
+/***/ 88738:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Dv: function() { return /* binding */ sameMarker; },
+/* harmony export */   M4: function() { return /* binding */ describeMarker; },
+/* harmony export */   Zn: function() { return /* binding */ bootstrapMarker; },
+/* harmony export */   yF: function() { return /* binding */ versionInMarker; },
+/* harmony export */   z_: function() { return /* binding */ begunToken; }
+/* harmony export */ });
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77913);
+
+
+/** The prefixes of a marker's lines. The version is informational, and does not identify a bootstrap. */
+const TOKEN = 'initial-cluster-token=';
+const CLUSTER = 'initial-cluster=';
+const VERSION = 'version=';
+/** The form of a valid token. Anything else in a marker is not copied into the units of other hosts. */
+const PLAIN_TOKEN = /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/;
+/**
+ * Returns the text of the marker that a bootstrap leaves on each host: token, members and version.
+ * The marker distinguishes an unfinished bootstrap from a cluster that has lost disks. So it must be on every
+ * host before the first member starts, and must be removed as soon as the cluster is healthy.
+ */
+const bootstrapMarker = (desired) => [
+    `${TOKEN}${desired.etcd.clusterToken}`,
+    membersLine(desired),
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(desired.release.version !== '', `${VERSION}${desired.release.version}`),
+    '',
+].join('\n');
+const membersLine = ({ members }) => `${CLUSTER}${members
+    .map(({ name, peerUrl }) => `${name}=${peerUrl}`)
+    .sort()
+    .join(',')}`;
+const sameMarker = (a, b) => withoutVersion(a) === withoutVersion(b);
+const describeMarker = (text) => text.trim().split(/\s+/).join(' ');
+/**
+ * Returns the etcd version in a bootstrap marker, X.Y.Z; undefined if it has none, like the markers of older
+ * releases of this action.
+ */
+const versionInMarker = (text) => {
+    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .parseVersion */ .ot)(restOfLine(text, VERSION) ?? '');
+    return version && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .formatVersion */ .qh)(version);
+};
+/**
+ * Returns the token of an unfinished bootstrap of exactly these members. A marker on a host with data
+ * decides; otherwise all markers must agree. Returns undefined if there is no such token.
+ */
+const begunToken = (desired, hosts) => {
+    const tokenOf = ({ bootstrapMarker: text = '' }) => {
+        const token = trimmedLines(text).includes(membersLine(desired)) ? restOfLine(text, TOKEN) : undefined;
+        return token === undefined || !PLAIN_TOKEN.test(token) ? [] : [token];
+    };
+    const [inUse] = hosts.filter(({ hasMemberData }) => hasMemberData).flatMap(tokenOf);
+    if (inUse !== undefined)
+        return inUse;
+    const [noted, ...others] = new Set(hosts.flatMap(tokenOf));
+    return others.length === 0 ? noted : undefined;
+};
+const trimmedLines = (text) => text
+    .trim()
+    .split('\n')
+    .map((line) => line.trim());
+/** The lines other than the version identify the bootstrap. */
+const withoutVersion = (text) => trimmedLines(text)
+    .filter((line) => !line.startsWith(VERSION))
+    .join('\n');
+const restOfLine = (text, prefix) => trimmedLines(text)
+    .find((line) => line.startsWith(prefix))
+    ?.slice(prefix.length);
+
+
+/***/ }),
+
+/***/ 65656:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   _: function() { return /* binding */ databaseAheadFinding; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+/**
+ * Handles a surviving member whose database has applied entries that its log lacks. `--force-new-cluster`
+ * then panics and leaves the log unreadable, or is refused by newer releases (etcd pull request 22686). The
+ * database itself is intact, so a restore from it keeps every key.
+ */
+
+
+const appliedBy = ({ appliedBeyondLog = '0' }) => BigInt(appliedBeyondLog);
+/**
+ * Reports the database that is furthest ahead of the survivor's log, with the steps to restore from it. It
+ * may be another member's, whose newer writes a rebuild would discard.
+ */
+const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
+    const logEnd = BigInt(survivor.last?.index ?? 0);
+    const [ahead] = holders
+        .filter((holder) => appliedBy(holder) > logEnd)
+        .sort((a, b) => Number(appliedBy(b) - appliedBy(a)));
+    if (ahead === undefined)
+        return undefined;
+    const { member, of } = ahead;
+    const { serviceName, dataDir } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .layoutOf */ .aH)(desired, { name: member });
+    // A restore sets the data directory aside, and needs its source again if it is interrupted.
+    const copy = `/root/etcd-${of.clusterId}.db`;
+    const inputs = [
+        'operation: restore',
+        `restore-from: ${member}:${copy}`,
+        'allow-unhashed-snapshot: true',
+        `confirm: ${of.clusterId}`,
+        ...(gone.length > 0 ? [`gone-members: ${gone.join(',')}`] : []),
+    ];
+    return {
+        kind: 'database-ahead-of-log',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(member),
+        problem: `its database has applied index ${appliedBy(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
+        next: `restore from that database, without force-new-cluster: as root, run systemctl stop ${serviceName} && cp ${dataDir}/member/snap/db ${copy} there, then run ${inputs.join(', ')}`,
+    };
+};
+
+
+/***/ }),
+
+/***/ 65644:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   I6: function() { return /* binding */ memberOfRow; },
+/* harmony export */   NV: function() { return /* binding */ changesOnlyScheme; },
+/* harmony export */   Qh: function() { return /* binding */ findMovedMembers; },
+/* harmony export */   SY: function() { return /* binding */ rowOfHost; },
+/* harmony export */   aE: function() { return /* binding */ movedReason; },
+/* harmony export */   yr: function() { return /* binding */ peerUrlsAfterMove; }
+/* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39876);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _member_list_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98872);
+/** Finds the members whose peer URL in `hosts` differs from the member list. */
+
+
+
+
+
+
+
+/** The result has no usable SSH login. */
+const memberOfRow = ({ id, name, peerUrls, clientUrls }) => {
+    const [peerUrl = ''] = peerUrls;
+    const host = URL.canParse(peerUrl) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .bareHost */ .n0)(new URL(peerUrl).hostname) : '';
+    return {
+        name: name || id,
+        address: host,
+        clientUrl: clientUrls[0] ?? '',
+        peerUrl,
+        ssh: { user: '', host, port: 0 },
+    };
+};
+/** Returns a reason to restart a member whose entry in the member list has another peer URL. */
+const movedReason = ({ member: { peerUrl }, row }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .hasPeerUrl */ .Wc)(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`);
+/** Checks whether a member keeps its address and port, so that its peer URL only gains or loses TLS. */
+const changesOnlyScheme = ({ member, row }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .hasPeerAddress */ .l0)(row, member.peerUrl);
+/** Returns the peer URLs to list for a moved member, with commas. With only a new scheme, it keeps all. */
+const peerUrlsAfterMove = ({ member, row }) => {
+    if (!changesOnlyScheme({ member, row }))
+        return member.peerUrl;
+    const scheme = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isPlainUrl */ .Aj)(member.peerUrl) ? 'http' : 'https';
+    return [...new Set(row.peerUrls.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .withScheme */ .GV)(url, scheme)))].join();
+};
+/**
+ * Finds the voters whose address or peer port in `hosts` differs from the member list. Learners are removed
+ * and added again instead. Before 3.5.31 and 3.6.12, and in all of 3.4, `etcdctl member update` would list a
+ * learner as a voter (etcd server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes).
+ */
+const findMovedMembers = (desired, observed) => {
+    const { cluster, hosts } = observed;
+    if (cluster === undefined)
+        return [];
+    return desired.members.flatMap((member) => {
+        const host = hosts.find((candidate) => candidate.member === member.name);
+        const row = host && rowOfHost(desired, host, cluster);
+        if (row === undefined || row.isLearner)
+            return [];
+        if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_5__/* .listedAt */ .PL)(cluster, member.peerUrl))
+            return [];
+        // The only member of a cluster has no peers that could show it to be up.
+        const answers = cluster.statuses?.some((status) => status.member === member.name) === true;
+        const up = answers || hosts.some(({ peers }) => peers?.includes(row.id) === true);
+        const { address, words } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .inputsFromUnit */ .Ae)(host?.service.unit?.text ?? '');
+        const was = address === undefined || host?.adopted ? undefined : { address, ...words };
+        return [{ member, row, up, ...(was && [was, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressWords */ .QK) && { was }) }];
+    });
+};
+/**
+ * Returns the member list entry of a host's member, by the IDs in its data. If its service has other
+ * directories than the inputs, no IDs are known, so name and peer URL must match. A host that has lost its
+ * data has no entry.
+ */
+const rowOfHost = ({ layout }, host, { clusterId, members }) => {
+    const { dataOf, unitHolds } = host;
+    if (dataOf)
+        return members.find(({ id }) => id === dataOf.memberId && clusterId === dataOf.clusterId);
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host) ?? (unitHolds?.length ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host) : undefined);
+    if (settings === undefined)
+        return undefined;
+    const isInPlace = settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout);
+    return isInPlace
+        ? undefined
+        : members.find(({ name, peerUrls }) => name === host.member && peerUrls.some((url) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensAt */ .Ag)(settings, url)));
+};
+
+
+/***/ }),
+
+/***/ 28903:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Bp: function() { return /* binding */ localDropIns; },
+/* harmony export */   Uu: function() { return /* binding */ staysOurs; },
+/* harmony export */   Z_: function() { return /* binding */ oldUnitWarnings; },
+/* harmony export */   Zd: function() { return /* binding */ hasOtherPlaces; },
+/* harmony export */   jR: function() { return /* binding */ obsoleteFiles; },
+/* harmony export */   oO: function() { return /* binding */ withoutOldUnit; }
+/* harmony export */ });
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
+
+
+
+
+
+
+
+/**
+ * Checks whether a unit of ours has another `bin-dir`, `ca-dir` or user than `layout`. False for another
+ * tool's unit, and for one that was damaged by hand.
+ */
+const hasOtherPlaces = (unitText, layout) => {
+    const { binDir, caDir, serviceUser, hasOurNames } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(unitText);
+    // A unit that was damaged by hand is rewritten by an ordinary restart.
+    const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(unitText) && hasOurNames && binDir !== undefined;
+    return (isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser));
+};
+/** Checks whether a service has our unit, and is not about to get other places or another name. */
+const staysOurs = ({ layout, ownLayout }, { units, serviceName }) => {
+    const text = units[0]?.unitText ?? '';
+    return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout))));
+};
+/**
+ * Checks whether a drop-in sets etcd's command, user, service type, working directory or variables, which our
+ * unit sets in the new layout.
+ */
+const setsStart = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
+    (key === 'Environment' && value.includes('ETCD_')));
+/** Returns the drop-ins that an administrator has installed for only this service. */
+const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}.d/`));
+/** Returns the files that are removed when a member gets the unit of `to`. */
+const obsoleteFiles = (host, to) => {
+    const { adopted } = host;
+    const { layout, override } = adopted;
+    if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
+    return [
+        ...localDropIns(adopted)
+            .filter(setsStart)
+            .map(({ path }) => path),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
+        ...(override.config === undefined ? [] : [override.config.path]),
+    ];
+};
+/** Returns a host's environment and drop-ins as they are without the old unit and its obsolete files. */
+const withoutOldUnit = (host, to) => {
+    const gone = [
+        ...obsoleteFiles(host, to),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
+    ];
+    const given = (host.environment?.given ?? []).filter(({ file = '', by = '' }) => !gone.includes(file) && !gone.includes(by));
+    const dropIns = (host.service.dropIns ?? []).filter((path) => !gone.includes(path));
+    return { ...host, environment: { given }, service: { ...host.service, dropIns } };
+};
+/** Lines of a unit that our unit replaces with its own, or does not need. */
+const REPLACED = /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/;
+/**
+ * Warns of the settings that another tool's unit had and the new `unit` lacks, and that running that tool or
+ * changing its package could still harm the member.
+ */
+const oldUnitWarnings = (host, to, unit) => {
+    if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
+        return [];
+    const { adopted } = host;
+    const files = adopted.units.filter(({ path }, index) => index === 0 || obsoleteFiles(host, to).includes(path));
+    const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(text).map(({ key }) => key);
+    const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
+    const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
+    const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'));
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lost.length > 0, `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`),
+        adopted.units[0]?.path === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
+            ? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
+            : `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,
+    ].map((warning) => `${host.member}: ${warning}`);
+};
+
+
+/***/ }),
+
+/***/ 19018:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   ZA: function() { return /* binding */ whyNotForceable; },
+/* harmony export */   dE: function() { return /* binding */ mayRegainQuorum; },
+/* harmony export */   dd: function() { return /* binding */ hasDataForQuorum; },
+/* harmony export */   jD: function() { return /* binding */ findSurvivors; },
+/* harmony export */   yf: function() { return /* binding */ hasNewerLog; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
+/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67208);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+/** Works out which members still have their data after a loss of quorum. */
+
+
+
+
+/**
+ * Works out which voters still have their data. It inspects the cluster that `confirm` names, or else the
+ * cluster that is on most hosts. Returns undefined if there is a quorum, or no readable data.
+ */
+const findSurvivors = (desired, { offlineData = [], hosts }) => {
+    const clusterId = chooseClusterId(offlineData, desired.force?.clusterId);
+    const found = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst);
+    const damaged = hosts.filter((host) => host.damaged !== undefined).map(({ member }) => member);
+    const usable = found
+        .filter(({ member }) => !damaged.includes(member))
+        // A copy on another host is not a second vote.
+        .filter(({ of }, at, all) => all.findIndex((other) => other.of.memberId === of.memberId) === at);
+    // Removed members and learners may have data too. The most recent voter has the best member list.
+    const best = usable.find((entry) => isDataOfVoter(entry, entry.members)) ?? usable[0];
+    const reference = best ?? found[0];
+    if (clusterId === undefined || reference === undefined)
+        return undefined;
+    const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .stayingAndLeavingMembers */ .KB)(desired);
+    const indexInHosts = (row) => {
+        const place = everyone.findIndex(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .hasPeerAddress */ .l0)(row, peerUrl));
+        return place < 0 ? everyone.length : place;
+    };
+    const voters = reference.members
+        .filter(({ isLearner }) => !isLearner)
+        .sort((one, other) => indexInHosts(one) - indexInHosts(other));
+    const holders = usable.filter((entry) => entry === best || isDataOfVoter(entry, reference.members));
+    const without = voters.filter(({ id }) => !holders.some(({ of }) => of.memberId === id));
+    const asked = everyone.map(({ name }) => name);
+    const nameOf = (entry) => everyone[indexInHosts(entry)]?.name ?? (entry.name || entry.id);
+    return {
+        clusterId,
+        holders,
+        // If its database lists no members, assume those in `hosts`.
+        missing: voters.length > 0
+            ? without.filter(({ name }) => name !== '').map(nameOf)
+            : asked.filter((name) => !holders.some(({ member }) => member === name)),
+        possibleMembers: (reference.perhaps ?? [])
+            .filter(({ id }) => !found.some(({ of }) => of.memberId === id))
+            .map(nameOf),
+        unstarted: without.filter(({ name }) => name === '').map(nameOf),
+        quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(voters.length || asked.length),
+        majorities: usable.flatMap(({ members, perhaps = [] }) => [
+            ...majorityOf(members, usable),
+            ...(perhaps.length === 0 ? [] : majorityOf([...members, ...perhaps], usable)),
+        ]),
+        others: offlineData.filter(({ of }) => of.clusterId !== clusterId),
+        unread: hosts
+            .filter(({ member, hasMemberData }) => hasMemberData && !damaged.includes(member) && !offlineData.some((entry) => entry.member === member))
+            .map(({ member }) => member),
+        answering: voters
+            .filter(({ id }) => found.some(({ answering = [] }) => answering.includes(id)))
+            .map(nameOf),
+    };
+};
+const majorityOf = (members, usable) => {
+    const voters = members.filter(({ isLearner }) => !isLearner);
+    const present = usable.filter((entry) => isDataOfVoter(entry, voters));
+    const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .quorumOf */ .NI)(voters.length);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(voters.length > 0 && present.length >= quorum, {
+        members: present.map(({ member }) => member),
+        quorum,
+    });
+};
+/** Checks whether enough members have their data to form a quorum once they are started. */
+const hasDataForQuorum = ({ holders, quorum, majorities }) => holders.length >= quorum || majorities.length > 0;
+/**
+ * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
+ * present, so that nobody is advised to give them up.
+ */
+const mayRegainQuorum = (standing) => {
+    const { holders, unread, answering, quorum } = standing;
+    return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum;
+};
+/** A log whose end is unknown is behind every other log. */
+const hasNewerLog = (one, other) => compareLogs(one, other) > 0;
+const chooseClusterId = (offlineData, preferred = '') => {
+    const ids = offlineData.map(({ of }) => of.clusterId);
+    const hostsOf = (id) => ids.filter((other) => other === id).length;
+    return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0];
+};
+/** Checks whether the data belongs to a voter in `members`. An empty list means unknown, and returns true. */
+const isDataOfVoter = ({ of }, members) => members.length === 0 || members.some(({ id, isLearner }) => id === of.memberId && !isLearner);
+const newestLogFirst = (one, other) => compareLogs(other, one);
+/** Compares logs as raft does: by the term of the last entry, then by its index. */
+const compareLogs = ({ last: one }, { last: other }) => compareDecimals(one?.term, other?.term) || compareDecimals(one?.index, other?.index);
+/** Compares two 64-bit numbers in decimal. A missing one is the smallest. */
+const compareDecimals = (one = '-1', other = '-1') => {
+    const difference = BigInt(one) - BigInt(other);
+    return difference > 0n ? 1 : difference < 0n ? -1 : 0;
+};
+/**
+ * Returns a clause on why sh/data/force-new-cluster.sh cannot start a member that another tool has set up;
+ * undefined if it can, or if the member is in this action's layout.
+ */
+const whyNotForceable = ({ adopted, service, exposed = [] }) => {
+    if (adopted === undefined)
+        return undefined;
+    if (adopted.config)
+        return `etcd reads only ${adopted.config.path}`;
+    if ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_0__/* .valuesInEffect */ .Tn)(service.unit?.text ?? '', 'Type').at(-1) !== 'notify')
+        return 'its unit does not report when etcd is ready';
+    if (adopted.layout.walDir !== '')
+        return 'its WAL is outside its data directory';
+    const shared = exposed.find(({ of }) => of === 'data');
+    return shared && `users other than root can write to ${shared.path}`;
+};
+
+
+/***/ }),
+
+/***/ 41744:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   X: function() { return /* binding */ compareWithShown; },
+/* harmony export */   j: function() { return /* binding */ actionsIn; }
+/* harmony export */ });
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31317);
+
+
+/**
+ * Checks whether a stage in a later step of a run may be carried out only if the plan has shown it. That
+ * holds for every stage that restarts a member.
+ */
+const needsApproval = ({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].digest !== 'nothing' && !_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].incidental;
+/** Lists what needs approval in a step: target, stages and files. Empty if no stage needs approval. */
+const actionsIn = (step) => {
+    const { stages, files = [], clusterId = '', version, caStep, members } = step;
+    const actions = stages.filter(needsApproval).flatMap(actionsInStage);
+    if (actions.length === 0)
+        return [];
+    const target = [
+        `the cluster is ${clusterId}`,
+        `the release is ${version}`,
+        `the members are ${[...members].sort().join(', ')}`,
+        ...(caStep === undefined ? [] : [`the change of the CA is at "${caStep}"`]),
+    ];
+    return [
+        ...target.map((text) => ({ key: text, text })),
+        ...actions,
+        ...files.map(({ member, path, before, after }) => ({
+            key: JSON.stringify([member, path, before, after]),
+            text: `${member}: ${path} changes in a way that was not shown`,
+        })),
+    ];
+};
+/**
+ * Lists a stage's actions: one per item, but for `roll` one per restart and per part that it changes, and for
+ * `snapshot` one in all. `late-certificates` counts as `certificates`.
+ */
+const actionsInStage = (stage) => {
+    // The host of a snapshot depends on who leads.
+    if (stage.kind === 'snapshot')
+        return [{ key: 'snapshot', text: 'a snapshot is taken' }];
+    if (stage.kind === 'roll') {
+        return stage.items.flatMap(({ member, parts, reason }) => 
+        // Every restart brings a new process.
+        [...new Set(['process', ...parts])].map((part) => ({
+            key: JSON.stringify(['roll', member, part]),
+            text: `${member}: restart (${parts.join(', ')}): ${reason}`,
+        })));
+    }
+    const kind = stage.kind === 'late-certificates' ? 'certificates' : stage.kind;
+    return stage.items.map(({ reason, ...item }) => ({
+        key: JSON.stringify([
+            kind === stage.kind ? (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .asReported */ .Kl)(stage).kind : kind,
+            Object.entries(item)
+                .filter(([name]) => name !== 'cutOff')
+                .sort(([a], [b]) => (a < b ? -1 : 1)),
+        ]),
+        text: `${item.member}: ${kind}: ${reason}`,
+    }));
+};
+/**
+ * Finds the first shown step that covers all actions of `step`, and returns the shown steps after it; all of
+ * them if `step` has no action. If none covers it, returns the actions that the closest one lacks.
+ */
+const compareWithShown = (step, shown) => {
+    const actions = actionsIn(step);
+    if (actions.length === 0)
+        return { kind: 'as-shown', remaining: shown };
+    const surplus = shown.map((candidate) => {
+        const approved = new Set(actionsIn(candidate).map(({ key }) => key));
+        return actions.filter(({ key }) => !approved.has(key));
+    });
+    const match = surplus.findIndex(({ length }) => length === 0);
+    if (match >= 0)
+        return { kind: 'as-shown', remaining: shown.slice(match + 1) };
+    const [closest] = surplus.sort((a, b) => a.length - b.length);
+    return { kind: 'different', differences: [...new Set(closest?.map(({ text }) => text) ?? [step.summary])] };
+};
+
+
+/***/ }),
+
+/***/ 29453:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  TI: function() { return /* binding */ isApprovedBy; },
+  Gb: function() { return /* binding */ planDigest; },
+  KI: function() { return /* binding */ settingsDigest; },
+  Y3: function() { return /* binding */ workFingerprint; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
+var raft_members = __webpack_require__(94772);
+// EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
+var text_diff = __webpack_require__(29529);
+// EXTERNAL MODULE: ./src/plan/differences/unit.ts
+var unit = __webpack_require__(6784);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var plan_stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
+var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/steps/compare.ts
+var compare = __webpack_require__(41744);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var releases_release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+;// CONCATENATED MODULE: ./src/plan/steps/digest-contents.ts
+/*
+ * What the digest covers beyond stages and units: the contents that executors take from the inputs. Each part
+ * is present only if the plan writes such contents, so that an unused input cannot void an approval.
+ *
+ * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
+ * docs/plan-digest.md lists the inputs that are excluded on purpose.
+ */
+
+
+
+
+
+
+/**
+ * Returns those contents for a whole run. They come from `asked`, because the target of the first step may
+ * still have the old CA, subject or members.
+ */
+const digestedContents = (plan, { asked, hosts }) => {
+    const stages = (0,plan_plan/* allStages */.Dk)(plan);
+    const archives = hosts.flatMap((host) => unofficialArchives(asked.release, stages, host)).sort();
+    const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages);
+    const addsUnit = stages.some(({ items }) => items.some((item) => 'act' in item && item.act === 'write-unit'));
+    return {
+        // The name of a unit is not in its text.
+        ...(addsUnit && { serviceName: asked.layout.serviceName }),
+        ...((0,planners/* certifiedIn */.p8)(stages).length > 0 && { certificates: certificateContents(asked) }),
+        ...((0,plan_stage/* replacesCa */.AD)(laterStages) && { finalCa: (0,text_diff/* sha256 */.sc)(asked.certificates.caPem) }),
+        ...(archives.length > 0 && { archives }),
+        ...((0,plan_stage/* membersIn */.Jp)(stages, 'snapshot').length > 0 &&
+            snapshotSettings(asked, (0,plan_stage/* membersIn */.Jp)(laterStages, 'snapshot').length > 0)),
+    };
+};
+/** Returns the inputs that decide what members and snapshots contain, whichever stages a plan has. */
+const digestedSettings = (asked) => ({
+    etcd: asked.etcd,
+    layout: asked.layout,
+    leftOut: asked.leftOut,
+    // A restore may be finished without a lost host, and compares its members by itself.
+    certificates: certificateContents({ ...asked, members: [] }),
+    listen: [...new Set(asked.members.flatMap(({ listen = [] }) => listen))].sort(),
+    snapshot: asked.snapshot.when,
+    archives: [asked.release.archiveSha256, asked.release.downloadBaseUrl],
+    ...snapshotSettings(asked, false),
+});
+const certificateContents = (asked) => {
+    // The first two only select the stages. The issuer is known only with `ca-key`, which a plan may lack.
+    const { rotation, renewBeforeMs, issuerPem, clients, ...contents } = asked.certificates;
+    return {
+        ...contents,
+        sans: contents.sans.toSorted(),
+        members: asked.members.map(({ ssh, detours, ...addresses }) => addresses),
+        // An adopted member's certificate is copied, except for the inputs that are set.
+        ...(asked.layouts && {
+            given: desired/* KEPT_INPUTS */.fe.filter((input) => input.startsWith('certificate-') && (0,desired/* isGiven */.qR)(asked, input)),
+            // Its client and peer certificates may be due at different times, which the stages do not show.
+            renewBeforeMs,
+        }),
+    };
+};
+/** The version identifies an archive only if its checksum is built in. Without any, the mirror decides. */
+const unofficialArchives = (release, stages, { member, machine }) => stages
+    .flatMap((stage) => (stage.kind === 'fetch' ? stage.items.filter((item) => item.member === member) : []))
+    .flatMap(({ version }) => {
+    const arch = (0,releases_release/* archOfMachine */.J4)(machine);
+    const pinned = (0,releases_release/* pinnedDigest */.tN)(version, arch);
+    const source = (0,releases_release/* givenDigest */.q7)(release.archiveSha256, version, arch) ?? pinned ?? release.downloadBaseUrl;
+    return source === pinned ? [] : `${member} ${version} ${source}`;
+});
+/** Digests without a directory stand for this one, even if the input's default should change. */
+const IMPLIED_SNAPSHOT_DIR = '/var/backups/etcd';
+const snapshotSettings = ({ snapshot }, isTakenLater) => {
+    const { when, dir, keep, isKeepOmitted, download, encryptTo, verify, ...others } = snapshot;
+    return {
+        ...others,
+        ...(dir !== IMPLIED_SNAPSHOT_DIR && { snapshotDir: dir }),
+        // The host records this number, and later backups delete by it.
+        ...(!isKeepOmitted && { snapshotKeep: keep }),
+        // The digest lists no stages for the later steps of an upgrade or a CA rotation.
+        ...(isTakenLater && when === 'always' && { snapshotWhen: when }),
+    };
+};
+
+;// CONCATENATED MODULE: ./src/plan/steps/digest.ts
+
+
+
+
+
+
+
+/**
+ * Returns the SHA-256 by which a whole run is approved; empty for a blocked plan. It covers the cluster, the
+ * stages, and what they write. It omits what changes by itself: reasons, the time, the leader, and the host
+ * of the snapshot. It also omits an unconfirmed change of an earlier run. The hosts roll that back, so a plan
+ * that was approved before that run died stays approved.
+ */
+const planDigest = (plan, target, from) => plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, target, from), countSnapshotDeletions(plan));
+/**
+ * The names of the deleted snapshots are left out, because each backup changes which snapshots are the
+ * oldest.
+ */
+const digestOf = (facts, deletions) => (0,text_diff/* sha256 */.sc)(canonicalJson({ ...facts, ...(deletions > 0 && { deletions }) }));
+const countSnapshotDeletions = ({ stages }) => stages.flatMap((stage) => stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : []).length;
+/**
+ * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
+ * progress, so its approval is tied to this digest instead.
+ */
+const settingsDigest = (asked) => (0,text_diff/* sha256 */.sc)(canonicalJson(digestedSettings(asked)));
+/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
+const MAX_DELETIONS = 1000;
+/**
+ * Checks whether `digest` approves a plan. The approved plan may have had more snapshots to delete, or the
+ * stage `member-rows` for other members (see `plansIfBusy`).
+ */
+const isApprovedBy = (digest, plan, target, observed, asked) => {
+    const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) => digestedFacts(variant, target, { asked, hosts: observed.hosts }));
+    const least = countSnapshotDeletions(plan);
+    const most = least + ((0,plan_stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0 ? MAX_DELETIONS : 0);
+    for (let deletions = least; deletions <= most; deletions++)
+        if (variants.some((facts) => digestOf(facts, deletions) === digest))
+            return true;
+    return false;
+};
+/**
+ * Returns the variants of a minor upgrade's plan that differ only in who gets the stage `member-rows`. A
+ * member gets it as a precaution if its database is too busy to be read. That rewrites the member list
+ * unchanged, and must not void an approval.
+ */
+const plansIfBusy = (plan, { upgrade, cluster }) => {
+    if (!plan.upgrade?.minor || !upgrade?.rows || !cluster)
+        return [];
+    const choices = upgrade.rows.reduce((before, { member, rows }) => {
+        const isIncomplete = rows.length > 0 && !(0,raft_members/* sameMembers */.Od)(rows, cluster.members);
+        return [...(isIncomplete ? [] : before), ...before.map((members) => [...members, member])];
+    }, [[]]);
+    const others = plan.stages.filter(({ kind }) => kind !== 'member-rows');
+    const at = others.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging');
+    return choices.map((members) => {
+        const items = members.map((member) => ({ member, reason: '' }));
+        const stages = items.length === 0 ? others : others.toSpliced(at, 0, { kind: 'member-rows', items });
+        return { ...plan, stages };
+    });
+};
+/** Raising this voids every approval. */
+const DIGEST_SCHEMA = 2;
+/** Returns what the digest covers, except the number of deleted snapshots. */
+const digestedFacts = (plan, target, { asked, hosts }) => ({
+    schema: DIGEST_SCHEMA,
+    clusterId: plan.clusterId ?? '',
+    // The target may have a generated token, which differs in each run.
+    clusterToken: asked.etcd.clusterToken,
+    version: target.release.version,
+    versions: (plan.upgrade?.from ?? []).map(({ member, version }) => `${member} ${version}`).sort(),
+    caCertificates: (0,text_diff/* sha256 */.sc)(target.certificates.caPem),
+    units: target.members.map((member) => [
+        member.name,
+        (0,text_diff/* sha256 */.sc)((0,unit/* wantedUnit */.uM)({ ...target, etcd: asked.etcd }, member)),
+    ]),
+    // A move of data is approved by its directories and by `units`.
+    files: ((0,plan_stage/* membersIn */.Jp)(plan.stages, 'relocate').length > 0 ? [] : (plan.files ?? []))
+        .map(({ member, path, before, after }) => [member, path, before, after])
+        .sort(),
+    ...digestedLaterSteps(plan, target.waypoints ?? []),
+    ...digestedContents(plan, { asked, hosts }),
+    stages: workFingerprint(plan.stages.filter(({ kind }) => planners/* STAGES */.an[kind].digest !== 'nothing')),
+});
+/**
+ * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or
+ * a CA change, that is their release and phase. For any other run it is also every action.
+ */
+const digestedLaterSteps = ({ steps = [] }, waypoints) => {
+    const following = steps.slice(1);
+    const isOnlyWaypoints = following.length <= waypoints.length &&
+        following.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'verify').length > 0) &&
+        following.every(({ stages }) => (0,plan_stage/* membersIn */.Jp)(stages, 'users', 'authentication').length === 0);
+    const later = waypoints.map(({ release: { version }, certificates: { caChange } }) => caChange === undefined ? version : `${version} ${caChange.step}`);
+    return {
+        ...(later.length > 0 && { later }),
+        ...(!isOnlyWaypoints && {
+            steps: following.map((step) => (0,compare/* actionsIn */.j)(step)
+                .map(({ key }) => key)
+                .sort()),
+        }),
+    };
+};
+/** Returns what stages do and where, without reasons. The same work gives the same text. */
+const workFingerprint = (stages) => canonicalJson(stages.map((stage) => [(0,plan_stage/* asReported */.Kl)(stage).kind, ...digestedItems(stage)]));
+/** Returns a stage's items as sorted JSON without short-lived fields; none if only its kind counts. */
+const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest === 'kind'
+    ? []
+    : items
+        .map((item) => canonicalJson({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }))
+        .sort();
+const canonicalJson = (value) => JSON.stringify(value, (_, inner) => typeof inner === 'object' && inner !== null && !Array.isArray(inner)
+    ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
+    : inner);
+
+
+/***/ }),
+
+/***/ 51738:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   r: function() { return /* binding */ observedAfter; }
+/* harmony export */ });
+/* unused harmony export withDropIn */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(7126);
+/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74593);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+/* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(39175);
+/* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(60121);
+/* harmony import */ var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(6048);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(74445);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(31317);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
+/* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(28903);
+/*
+ * The forecast is what an observation of the hosts will show once a step has succeeded. Facts that no stage
+ * changes are carried over. Facts that cannot be known, such as raft snapshots, are left out, which the
+ * planner reads as "no objection". Every step is checked again against the real hosts before it begins.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns what an observation of the hosts and the cluster will show once a step has succeeded. The function
+ * is pure.
+ */
+const observedAfter = (observed, step) => {
+    const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed;
+    const members = memberListAfter(observed, step);
+    const hosts = observed.hosts.map((host) => {
+        const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .stayingAndLeavingMembers */ .KB)(step.target).find(({ name }) => name === host.member);
+        return member
+            ? hostAfter(host, {
+                ...step,
+                target: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(step.target, member),
+                member,
+                cluster: { ...cluster, members },
+            })
+            : host;
+    });
+    const serving = servingAfter(step);
+    const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_8__/* .certifiedIn */ .p8)(step.stages);
+    const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step);
+    // The marker files of a downgrade stay until all members run the same minor release.
+    const isHalfWay = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_13__/* .hasDowngradeNote */ .a)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_14__/* .minorOf */ .Hs)(version))).size > 1;
+    const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true } : host));
+    const switchesOff = step.stages.some((stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated));
+    return {
+        hosts: withLivePeers(noted, members, serving),
+        links: observed.links.filter(({ to }) => !serving.includes(to)),
+        cluster: {
+            ...cluster,
+            members,
+            ...(statuses && { statuses }),
+        },
+        silent: silent.filter(({ member }) => !serving.includes(member)),
+        // A new certificate may have a name that etcd's authentication accepts.
+        refused: refused.filter((refusal) => !switchesOff && !refusal.members.some((name) => certified.includes(name))),
+        upgrade: upgradeFactsAfter(upgrade, cluster, step),
+        ...(observed.networks && { networks: observed.networks }),
+        ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
+        ...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
+        ...(usersUnread !== undefined && { usersUnread }),
+    };
+};
+/** Stages that end with a new process of the member. */
+const STARTS = ['join', 'relocate', 'roll'];
+/**
+ * Returns the names of the members that are known to serve when the step ends, because it starts them or
+ * gives them a new address or certificate.
+ */
+const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates');
+const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
+    const removed = stages.flatMap((stage) => stage.kind === 'take-out' || stage.kind === 'remove' ? stage.items.map(({ id }) => id) : []);
+    const rows = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]));
+    const published = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, 'join', 'roll', 'readdress');
+    for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
+        const known = [
+            (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, peerUrl)?.id,
+            hosts.find(({ member }) => member === name)?.dataOf?.memberId,
+        ];
+        // etcd makes the id of a new member from the time at which it is added.
+        const id = known.find((candidate) => candidate !== undefined && rows.has(candidate)) ?? `(new ${name})`;
+        rows.set(id, { id, name, peerUrls: [peerUrl], clientUrls: [clientUrl], isLearner: false });
+    }
+    return [...rows.values()];
+};
+/** The leader is assumed to stay the same. */
+const statusesAfter = (before, hosts, step) => {
+    const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(step.stages, 'take-out', 'remove');
+    const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(step.stages, ...STARTS);
+    const serving = servingAfter(step);
+    return hosts.flatMap(({ member, binaries }) => {
+        const own = removed.includes(member) ? undefined : before.find((status) => status.member === member);
+        if (!serving.includes(member) || (own && !started.includes(member)))
+            return own ?? [];
+        // A member that did not answer before gets the data of the others.
+        const data = own ?? { storageVersion: '', ...before[0], isLeader: false };
+        return { ...data, member, version: binaries.etcd?.version ?? '' };
+    });
+};
+/**
+ * Forecasts that each host is connected to all other members that are up, as the step's health checks ensure.
+ * The hosts are unchanged if `serving` is empty, because the step then checks no member.
+ */
+const withLivePeers = (hosts, listed, serving) => {
+    if (serving.length === 0)
+        return hosts;
+    const isUp = ({ id, name }) => hosts.some(({ member, process, peers = [] }) => peers.includes(id) || (member === name && process !== undefined));
+    const up = listed.filter(isUp);
+    return hosts.map((host) => host.peers ? { ...host, peers: up.filter(({ name }) => name !== host.member).map(({ id }) => id) } : host);
+};
+const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
+    const { v2 = [], rows = [] } = facts;
+    const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, 'take-out', 'remove', 'join');
+    const rolls = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
+    const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, 'member-rows')];
+    // A raft snapshot, which the members write on an upgrade path, clears the log but not the store.
+    const lasting = v2.filter((fact) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .hasV2DataInStore */ .zb)(fact) || !(rolls || replaced.includes(fact.member)));
+    const others = target.members.filter(({ name }) => !lasting.some(({ member }) => member === name));
+    return {
+        ...facts,
+        v2: [...lasting, ...others.map(({ name }) => ({ member: name, kind: 'none', reason: '' }))],
+        rows: rows.filter((stored) => !completed.includes(stored.member) && !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameMembers */ .Od)(stored.rows, cluster.members)),
+    };
+};
+/**
+ * Forecasts a host's facts after a step, from the stages that work on it, or from the `setup` of its unit if
+ * it has one. Always drops `unconfirmed`, `downgradeNote` and `raftMembers`.
+ */
+const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) => {
+    const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
+    const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member));
+    const parts = items.flatMap((item) => ('parts' in item ? item.parts : []));
+    const setup = work.units.find(({ member }) => member === host.member)?.setup;
+    if (setup) {
+        const prepared = { ...(setup.copy ? withRelease(host, work) : host), ...setup.foreseen };
+        return withNewProcess(withDataAndEnabled(prepared, work), work);
+    }
+    const effects = [
+        [isIn('resume', 'revert-leftovers', ...STARTS), withoutNotedDependents],
+        [parts.includes('layout'), withNewLayout],
+        [isIn('join', 'tools') || parts.includes('release'), withRelease],
+        [isIn('join') || parts.includes('ca'), withCa],
+        [(0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_8__/* .certifiedIn */ .p8)(work.stages).includes(host.member), withNewCertificate],
+        [isIn('tls-files'), (plain, { target }) => ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(plain) ? (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .withAddedTlsFiles */ .lK)(plain, target) : plain)],
+        [isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
+        [isIn('join', 'relocate', 'correct'), withDataAndEnabled],
+        [isIn('correct'), withPrivateKey],
+        [isIn(...STARTS), withNewProcess],
+        [isIn('retire'), withoutMember],
+        [isIn('revert-authentication'), ({ unprovenSwitch, ...undone }) => undone],
+        [isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
+    ];
+    return effects.reduce((changed, [applies, effect]) => (applies ? effect(changed, work) : changed), host);
+};
+const withoutNotedDependents = ({ service: { notedDependents, ...service }, ...host }) => ({
+    ...host,
+    service,
+});
+/**
+ * Forecasts a host in its new layout: the old unit is gone, the new places have release, CA file, key, unit
+ * and data, and the service is enabled. Needs `adopted` and `destination`, else only drops facts.
+ */
+const withNewLayout = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
+    if (!adopted || !destination)
+        return host;
+    const { binDir, caDir, binaries, files, exposed = [] } = destination;
+    const { layout } = work.target;
+    const { environment = { given: [] }, service } = (0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .withoutOldUnit */ .oO)({ ...host, adopted }, layout);
+    const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposed };
+    return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce((changed, effect) => effect(changed, work), moved);
+};
+/** The checksum of a new binary is a placeholder. */
+const withRelease = (host, { target }) => {
+    const { version } = target.release;
+    const binary = host.binaries.etcd?.version === version ? host.binaries.etcd : { version, sha256: `(of ${version})` };
+    return { ...host, binaries: { etcd: binary, etcdctl: binary, etcdutl: binary } };
+};
+const withCa = (host, { target: { layout, certificates } }) => ({
+    ...host,
+    files: {
+        ...host.files,
+        ca: { path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca, mode: '644', owner: 'root', text: certificates.caPem },
+    },
+});
+const withNewCertificate = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
+    if (host.adopted && work.target.layouts)
+        return { ...host, files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_5__/* .withRenewedInPlace */ .Z)(host.files) };
+    const certificate = (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_6__/* .foreseenCertificate */ .vI)(work.target, work.member, host.files.ca?.text ?? '');
+    const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate };
+    return withPrivateKey({ ...host, files }, work);
+};
+const withPrivateKey = (host, { target: { layout } }) => {
+    const key = { path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' };
+    return { ...host, files: { ...host.files, serverKey: key, peerKey: key } };
+};
+const withUnit = (host, { units }) => {
+    const planned = units.find(({ member }) => member === host.member);
+    if (planned?.flags && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
+        return withDropIn(host, planned);
+    const text = planned?.settled ?? '';
+    const unit = { mode: '644', owner: 'root', text };
+    return { ...host, service: { ...host.service, loadState: 'loaded', needsReload: false, unit } };
+};
+const withDataAndEnabled = (host, { target, member, cluster }) => {
+    const filled = (directory) => ({
+        ...directory,
+        exists: true,
+        empty: false,
+        mode: '700',
+        owner: target.layout.serviceUser,
+    });
+    const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    return {
+        ...host,
+        ...(row && { dataOf: { clusterId: cluster.clusterId, memberId: row.id } }),
+        hasMemberData: true,
+        dataDir: filled(host.dataDir),
+        walDir: target.layout.walDir === '' ? undefined : filled(host.walDir ?? host.dataDir),
+        service: { ...host.service, unitFileState: 'enabled' },
+    };
+};
+/** Forecasts a host whose member has just started on the files that the host has by then. */
+const withNewProcess = ({ damaged, deleted, locked, addresses, unitHolds, raftSnapshot, ...host }, { target }) => ({
+    ...host,
+    ...(host.environment && { environment: { given: host.environment.given } }),
+    userExists: true,
+    service: { ...host.service, activeState: 'active', subState: 'running', needsReload: false },
+    process: {
+        pid: host.service.mainPid,
+        exeSha256: host.binaries.etcd?.sha256 ?? '',
+        // Another tool's line may have variables, which only the process shows.
+        argv: (target.layout.adopted && host.process?.argv) ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? [],
+    },
+});
+/** Forecasts a host whose service is stopped and disabled, and whose data is set aside. */
+const withoutMember = ({ dataOf, damaged, deleted, locked, addresses, peers, handshake, ...host }) => ({
+    ...host,
+    hasMemberData: false,
+    process: undefined,
+    listeners: [],
+    service: { ...host.service, activeState: 'inactive', subState: 'dead', unitFileState: 'disabled' },
+});
+/** Forecasts an adopted member after it was restarted with a new drop-in. */
+const withDropIn = (host, { settled: unitText, config }) => {
+    const { adopted, service } = host;
+    const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
+    const files = { dropIn: unitText, ...(config !== undefined && { config }) };
+    const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host), (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(paths.dropIn), files);
+    const override = {
+        unitText,
+        ...(config !== undefined && { config: { path: paths.config, lines: config } }),
+    };
+    const unit = { mode: '644', owner: 'root', text: (0,_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_7__/* .joinUnits */ .ot)([...adopted.units, override]) };
+    return {
+        ...host,
+        adopted: { ...adopted, override },
+        service: { ...service, unit },
+        process: { pid: service.mainPid, exeSha256: '', argv },
+    };
+};
+
+
+/***/ }),
+
+/***/ 19691:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   T: function() { return /* binding */ waypointsTo; },
+/* harmony export */   k: function() { return /* binding */ caChangeSteps; }
+/* harmony export */ });
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
+/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77449);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572);
+
+
+
+
+
+
+
+/**
+ * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped, or
+ * another tool owns the CA files. Members first trust both CAs, then get new certificates, then trust only
+ * the new CA, because etcd reads its CA file only at the start (client/pkg/transport/listener.go). Clients
+ * must trust the new CA before the second step, so only the first is returned unless `ca-rotation` is
+ * `finish`.
+ */
+const caChangeSteps = ({ certificates, layouts }, hosts, now) => {
+    // The CA files of another tool are never changed (adopted/certificates.ts).
+    if (layouts !== undefined)
+        return undefined;
+    const oldPem = oldCas(certificates.caPem, hosts, now);
+    if (oldPem === '')
+        return undefined;
+    const both = { ...certificates, caPem: certificates.caPem + oldPem };
+    const trust = { ...both, caChange: { step: 'trust', oldPem } };
+    if (certificates.rotation !== 'finish')
+        return [trust];
+    return [
+        trust,
+        // Without `ca-key`, all that is known of the issuer is that it is in `ca-cert`.
+        { ...both, issuerPem: certificates.issuerPem ?? certificates.caPem, caChange: { step: 'renew', oldPem } },
+        { ...certificates, caChange: { step: 'drop', oldPem } },
+    ];
+};
+/**
+ * Returns the PEM of the CAs that every member's CA file has and `ca-cert` lacks. A CA that only some members
+ * have is left out, so that it is neither spread nor brought back. An expired CA counts only while a member
+ * still has a certificate from it.
+ */
+const oldCas = (caPem, hosts, now) => {
+    if (caPem === '')
+        return '';
+    const bundles = hosts.map(({ files }) => files.ca?.text ?? '');
+    const isShown = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
+    return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .otherCasInAll */ .o$)(bundles, caPem)
+        .filter(({ pem, notAfter }) => notAfter > now || isShown(pem))
+        .map(({ pem }) => pem)
+        .join('');
+};
+/**
+ * Returns the states that the cluster passes through, in order. Some may be reached already. If the CA
+ * changes too, members trust both CAs from the first rolling restart on. The old CA is dropped last, on the
+ * final release.
+ */
+const waypointsTo = (asked, observed, now) => {
+    const releases = upgradePath(asked, observed);
+    const caSteps = caChangeSteps(asked, observed.hosts, now);
+    if (caSteps === undefined)
+        return releases;
+    const [certificates, ...others] = caSteps;
+    const [first, ...between] = releases;
+    return [
+        { ...first, certificates },
+        ...between.map((waypoint) => ({ ...waypoint, certificates })),
+        ...others.map((step) => ({ ...asked, certificates: step })),
+    ];
+};
+/**
+ * Returns the waypoints that etcd's rules require (etcd/releases/upgrade-rules.ts), with `asked` last; only
+ * `asked` if no stop is needed or possible. If a member is down and cannot start on 3.6, the only stop is the
+ * others' release.
+ */
+const upgradePath = (asked, observed) => {
+    const { version } = asked.release;
+    const from = observed.hosts.map((host) => ({
+        member: host.member,
+        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .a)(host, observed.cluster),
+    }));
+    // A member that is down and cannot start on 3.6 is first started on the release of the others.
+    const back = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .incompleteMemberListFindings */ .Z8)(asked, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestServedVersion */ .Ox)(observed) : '';
+    if (back !== '')
+        return [{ ...asked, release: { ...asked.release, version: back } }, asked];
+    const direct = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeUpgrade */ .Md)({ from, to: version, flags: [] });
+    const [, next = version] = direct.ok ? [] : direct.path;
+    // A member that is past the next stop would need a downgrade, which a person must decide on.
+    const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(member.version, next) > 0);
+    if (direct.ok || isAhead || direct.path.at(-1) !== version)
+        return [asked];
+    const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
+        ...asked,
+        release: { ...asked.release, version: release },
+        ...(needsFreshLog(release, between[index + 1] ?? version) && {
+            etcd: withFrequentRaftSnapshots(asked.etcd),
+        }),
+    }));
+    return first === undefined ? [asked] : [first, ...others, asked];
+};
+/**
+ * Checks whether the upgrade from `release` to `next` needs a raft log without old entries, because `next`
+ * fails to start on those that older releases may have left.
+ */
+const needsFreshLog = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .HOPS */ .Jq.some((hop) => hop.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(release) && hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(next) && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldLogObstacle */ .dU)(hop, next) !== undefined);
+const withFrequentRaftSnapshots = (etcd) => ({
+    ...etcd,
+    args: [...etcd.args.filter(({ name }) => name !== _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.name), _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR],
+});
+
+
+/***/ }),
+
+/***/ 14780:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  lG: function() { return /* binding */ inputsAfterTlsStep; },
+  s2: function() { return /* binding */ needsTlsBeforeLayout; },
+  rD: function() { return /* binding */ openTlsSteps; },
+  FA: function() { return /* binding */ planTlsStep; },
+  NV: function() { return /* binding */ refusalOfTls; },
+  lR: function() { return /* binding */ tlsNotes; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
+var settings_tls = __webpack_require__(16887);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/change/change.ts
+var change = __webpack_require__(2646);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/members/new-address.ts
+var new_address = __webpack_require__(78604);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan_plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
+var added_tls = __webpack_require__(38451);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/moved-members.ts
+var moved_members = __webpack_require__(65644);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
+var kept_inputs = __webpack_require__(35171);
+// EXTERNAL MODULE: ./src/plan/locate/places.ts
+var places = __webpack_require__(75480);
+// EXTERNAL MODULE: ./src/plan/members/copy-model.ts
+var copy_model = __webpack_require__(35878);
+;// CONCATENATED MODULE: ./src/plan/tls/obstacles.ts
+/** Finds what keeps another tool's cluster from getting TLS while it serves. */
+
+
+
+
+
+
+
+/** Reports TLS settings of the other tool that plain HTTP has kept without effect, and that would do harm. */
+const unusedSettingFindings = (member, host, now) => {
+    const settings = (0,added_tls/* startFlagsOf */.VP)(host);
+    const { files, adopted } = host;
+    const hasTheirs = (port, flag) => (0,settings_tls/* listensOnlyPlain */.tD)(settings, port) &&
+        !['', (0,added_tls/* addedTlsFiles */.dw)(host).serverCertificate].includes((0,cluster_desired/* lastFlag */.p3)(settings, flag) ?? '');
+    // A single member on loopback gets its peers at its own address.
+    const asPeer = (0,places/* isLocalUrl */.Lr)(member.peerUrl) ? member : { ...member, address: (0,addresses/* peerAddressOf */.uN)(member) };
+    // `names` marks a certificate that an earlier step of the run will have issued.
+    const fits = (file, holder, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(holder, file.text, caPem, now));
+    const fitsPeers = adopted.peerCaPem !== '' && fits(files.peerCertificate, asPeer, adopted.peerCaPem);
+    const removeOrRenew = (prefix) => `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run operation: restart; or first renew that certificate in a deploy without tls`;
+    return [
+        ...(0,findings/* when */.z)(hasTheirs('peer', 'peer-cert-file') && !fitsPeers, {
+            what: `a certificate for peers that is not valid for ${asPeer.address} under a CA in --peer-trusted-ca-file`,
+            next: removeOrRenew('peer-'),
+        }),
+        ...(0,findings/* when */.z)(hasTheirs('client', 'cert-file') && !fits(files.serverCertificate, member, ''), {
+            what: `a certificate for clients that is not valid for ${member.address}`,
+            next: removeOrRenew(''),
+        }),
+        ...(0,findings/* when */.z)((0,settings_tls/* listensOnlyPlain */.tD)(settings, 'client') && (0,settings_tls/* namesUsersByCertificate */.DY)(settings), {
+            what: "--client-cert-auth, which beside plain HTTP lets anybody act under the member's name",
+            next: 'remove --client-cert-auth from its settings, and run operation: restart',
+        }),
+    ].map(({ what, next }) => ({
+        kind: 'tls-with-unused-setting',
+        problem: `has a setting that takes effect only with TLS: ${what}`,
+        next,
+    }));
+};
+/** Reports the settings of a member that leave no way to TLS with a CA while it serves. */
+const tlsObstacles = (member, host, now) => {
+    const settings = (0,added_tls/* startFlagsOf */.VP)(host);
+    return [
+        ...(0,findings/* when */.z)((0,settings_tls/* servesWithAutoTls */.d1)(settings), {
+            kind: 'tls-with-auto-tls',
+            problem: 'makes its own certificates (auto-tls), and a port that demands one from a CA would at once reject the members and clients that have none yet',
+            next: 'leave tls out; for TLS with a CA, deploy a new cluster and restore a backup of this one there',
+            advice: { set: { tls: '' } },
+        }),
+        ...(0,findings/* when */.z)(Boolean((0,cluster_desired/* lastFlag */.p3)(settings, 'listen-client-http-urls')) && (0,settings_tls/* servesPlainClients */.p_)(settings), {
+            kind: 'tls-with-http-port',
+            problem: 'runs with --listen-client-http-urls, so its client port cannot serve plain HTTP and TLS at once',
+            next: 'point its HTTP clients at the client port, remove that setting, and run operation: restart',
+        }),
+        ...unusedSettingFindings(member, host, now),
+    ];
+};
+
+;// CONCATENATED MODULE: ./src/plan/tls/steps.ts
+/*
+ * Plans the migration from plain HTTP to TLS, as up to three ordinary rolling restarts in the other tool's
+ * layout. No member takes a step before all members have taken the previous one, because a member needs its
+ * certificate before another member demands it. In each observation, the members' settings show which step is
+ * next.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Returns the hosts of the members that stay and have another tool's unit; none unless `tls` is set. */
+const hostsToSecure = ({ tls, members }, observed) => (tls === undefined ? [] : members)
+    .map((member) => (0,hosts/* hostOf */.w)(observed, member))
+    .filter(adopted/* isAdopted */.YP)
+    .filter((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
+/** Returns the steps that `tls` asks for and some member has not taken yet, in order. */
+const openTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* startFlagsOf */.VP)(host), step)));
+const refusalOfTls = (desired, observed, now) => (0,blocked/* blockedIfAny */.mV)('the cluster cannot be moved to TLS', [
+    ...hostsToSecure(desired, observed).flatMap((host) => (0,findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), tlsObstacles(desired.members.find(({ name }) => name === host.member), host, now))),
+    ...(0,findings/* when */.z)(desired.givenLayout?.caDir !== undefined && openTlsSteps(desired, observed).includes('listen'), {
+        kind: 'tls-with-ca-dir',
+        about: (0,plan_plan/* aboutInput */.qj)('ca-dir'),
+        problem: 'selects the TLS files for querying adopted members, but these members have none yet',
+        next: 'leave it out',
+        advice: { set: { 'ca-dir': '' } },
+    }),
+]);
+const PURPOSES = {
+    listen: 'to have certificates, and to accept clients with TLS',
+    peers: 'to use TLS between members',
+    close: 'to disable plain HTTP',
+};
+const effectsOnClients = (desired, host) => {
+    const settings = (0,added_tls/* startFlagsOf */.VP)(host);
+    if (desired.tlsStep === 'peers' || !(0,settings_tls/* servesPlainClients */.p_)(settings))
+        return [];
+    if (desired.tlsStep === 'listen')
+        return ['its client port serves TLS too; it still serves and advertises plain HTTP'];
+    const [local] = (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').filter(({ isPlain, address }) => isPlain && (0,addresses/* isLoopbackAddress */.Ow)(address));
+    return [
+        'it advertises https, and no longer answers clients that use plain HTTP',
+        ...(0,findings/* when */.z)(local !== undefined && !(0,cluster_desired/* isGiven */.qR)(desired, 'local-http-listener'), `tools on its host need TLS at port ${local?.port} of loopback too, unless local-http-listener is true`),
+    ];
+};
+/** Returns a member with the URLs that it has after a step. Its client port has TLS before the last. */
+const memberAfter = (step, member) => ({
+    ...member,
+    ...(step === 'peers' && { peerUrl: (0,cluster_member/* withScheme */.GV)(member.peerUrl, 'https') }),
+    ...(step === 'close' && { clientUrl: (0,cluster_member/* withScheme */.GV)(member.clientUrl, 'https') }),
+});
+/** Plans or refuses one step, for a cluster that is as `reached` asks in everything else. */
+const planTlsStep = (reached, observed, step, now) => {
+    const members = reached.members.map((member) => memberAfter(step, member));
+    const desired = { ...reached, members, tlsStep: step };
+    const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
+    const plan = (0,change/* planChange */.A)(desired, (0,new_address/* withNewAddresses */.h7)(observed, moved), { now, moved });
+    if (plan.kind === 'blocked')
+        return { plan, desired };
+    const restarted = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
+    const clientEffects = hostsToSecure(desired, observed)
+        .filter(({ member }) => restarted.includes(member))
+        .flatMap((host) => effectsOnClients(desired, host).map((effect) => `${host.member}: ${effect}`));
+    const summary = (0,plan_plan/* summaryOf */.YG)(plan.clusterId, `restart ${(0,src_text/* count */.U9)(restarted.length, 'member')} ${PURPOSES[step]}`);
+    return { desired, plan: { ...plan, ...summary, ...(clientEffects.length > 0 && { clientEffects }) } };
+};
+/**
+ * Checks whether members must get TLS in their current layout, which `current` has, before they get this
+ * action's. False if that layout would be refused afterwards anyway.
+ */
+const needsTlsBeforeLayout = (current, observed) => {
+    const { members, tls } = current;
+    const { members: listed = [], statuses = [] } = observed.cluster ?? {};
+    return (openTlsSteps(current, observed).length > 0 &&
+        listed.length === members.length &&
+        members.every(({ peerUrl }) => listed.some((row) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl))) &&
+        new Set(statuses.map(({ version }) => version)).size === 1 &&
+        (tls === 'only' || !members.some(({ clientUrl }) => (0,cluster_member/* isPlainUrl */.Aj)(clientUrl))));
+};
+/**
+ * Returns the inputs as the observation after a step toward TLS will complete them: with the members' new
+ * URLs or, for `layout: own`, the new settings that the members inherit. After any other step, the inputs are
+ * returned unchanged.
+ */
+const inputsAfterTlsStep = (asked, target, forecast) => {
+    if (target.tlsStep === undefined)
+        return asked;
+    if (!asked.ownLayout) {
+        const after = (member) => target.members.find(({ name }) => name === member.name) ?? member;
+        return { ...asked, members: asked.members.map(after) };
+    }
+    const { inherited, ...etcd } = asked.etcd;
+    return { ...asked, etcd: (0,kept_inputs/* fillUnsetInputs */.uC)({ ...asked, etcd }, forecast).etcd };
+};
+/** Returns a note if `tls: both` meets a cluster without plain HTTP, where it may be meant as a way back. */
+const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when */.z)(operation === 'deploy' &&
+    tls === 'both' &&
+    cluster !== undefined &&
+    !hosts.some((host) => {
+        const settings = (0,adopted/* isAdopted */.YP)(host) ? (0,added_tls/* startFlagsOf */.VP)(host) : (0,settings_settings/* serviceSettings */.xw)(host)?.known;
+        return settings !== undefined && (0,settings_tls/* servesPlainClients */.p_)(settings);
+    }), 'plain HTTP stays off: tls: both keeps it where it is served, and no input brings it back');
+
+
+/***/ }),
+
+/***/ 35171:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  uC: function() { return /* binding */ fillUnsetInputs; },
+  qr: function() { return /* binding */ guessUnsetInputs; },
+  WG: function() { return /* binding */ keptDirectories; },
+  aW: function() { return /* binding */ needsAnotherPass; },
+  B1: function() { return /* binding */ withNames; },
+  no: function() { return /* binding */ withSettledInputs; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
+var neighbours = __webpack_require__(54374);
+// EXTERNAL MODULE: ./src/plan/state/present-members.ts
+var present_members = __webpack_require__(78332);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-addresses.ts
+var kept_addresses = __webpack_require__(1260);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/pki/certificate.ts
+var certificate = __webpack_require__(14839);
+// EXTERNAL MODULE: ./src/pki/der.ts
+var der = __webpack_require__(52787);
+// EXTERNAL MODULE: ./src/pki/issue.ts
+var issue = __webpack_require__(79863);
+// EXTERNAL MODULE: ./src/pki/trust.ts
+var trust = __webpack_require__(69818);
+;// CONCATENATED MODULE: ./src/plan/unset-inputs/kept-certificates.ts
+/** Fills in the inputs for certificates that are left out, from the certificates that the members have. */
+
+
+
+
+
+
+
+
+const KEYS = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'];
+/**
+ * Returns the members' server or peer certificates that were issued by `ca-cert`, or by a CA that all members
+ * trust. Others are ignored, or a host could get any subject and name signed by putting them into a
+ * certificate of its own.
+ */
+const trustedCertificates = ({ certificates: { caPem } }, present, role) => {
+    const bundles = present.map(({ host }) => host.files.ca?.text ?? '');
+    const trusted = [caPem, ...(0,trust/* otherCasInAll */.o$)(bundles, caPem).map(({ pem }) => pem)].join('\n');
+    return present
+        .map(({ host }) => host.files[role]?.text ?? '')
+        .filter((pem) => (0,trust/* isTrustedBy */.Z8)(pem, trusted))
+        .flatMap((pem) => (0,certificate/* readCertificate */.w$)(pem) ?? []);
+};
+/**
+ * Returns the certificate settings with mode, subject, key type and extra names as the members' present
+ * certificates have them, unless an input sets them.
+ */
+const keptCertificates = (asked, observed, present) => {
+    const keep = (0,present_members/* inputChooser */.ue)(asked);
+    const { certificates } = asked;
+    // etcd's users and `--peer-cert-allowed-cn` know a member by the pair with which it connects.
+    const leaves = trustedCertificates(asked, present, 'peerCertificate');
+    // A copy of one member's certificate on another host is an error, and does not cover that host.
+    const fitting = present.flatMap(({ host, address = '' }) => {
+        const leaf = (0,certificate/* readCertificate */.w$)(host.files.peerCertificate?.text ?? '');
+        return leaf && sansIn(leaf).includes(canonicalSans([address])[0] ?? '') ? { pem: leaf.pem, address } : [];
+    });
+    const isShared = 2 * leaves.filter(issue/* saysShared */.SI).length >= Math.max(leaves.length, 1) ||
+        fitting.some((one) => fitting.some(({ pem, address }) => pem === one.pem && address !== one.address));
+    const subjects = leaves
+        .map(({ subject }) => subject)
+        .filter((subject) => subject.length > 0 && (0,der/* checkSubject */.jj)(subject).length === 0);
+    const isTakenOver = present.some(({ isOurs }) => !isOurs);
+    const mode = keep('certificate-mode', certificates.mode, isShared ? ['shared'] : []);
+    const coverOthers = isTakenOver || isShared || mode === 'shared' || new Set(leaves.map(({ pem }) => pem)).size < leaves.length;
+    // Otherwise a member's own address is in a minority of the certificates, unless there is only one.
+    const own = leaves.length < 2
+        ? [
+            ...present.flatMap(({ address }) => address ?? []),
+            ...asked.members.flatMap((member) => (0,addresses/* allAddressesOf */.dG)(member).slice(1)),
+        ]
+        : [];
+    const implied = [
+        '127.0.0.1',
+        'localhost',
+        ...(coverOthers ? memberAddresses(asked, observed, present) : own),
+        // Hosts behind NAT may all have the same private address.
+        ...present.flatMap(({ address = '', words }) => (0,addresses/* allAddressesOf */.dG)({ address, ...words }).slice(1)),
+    ];
+    const names = isTakenOver
+        ? sansOfAny([...trustedCertificates(asked, present, 'serverCertificate'), ...leaves])
+        : sansOfMajority(leaves);
+    return {
+        ...certificates,
+        mode,
+        subject: keep('certificate-subject', certificates.subject, subjects),
+        key: keep('certificate-key', certificates.key, leaves.map(({ key }) => KEYS.find((known) => known === key))),
+        sans: keep('certificate-sans', certificates.sans, [
+            names.filter((name) => !canonicalSans(implied).includes(name)),
+        ]),
+    };
+};
+/**
+ * Returns DNS names (lower case, no final dot) and then IP addresses, each once and in the form in which they
+ * are compared.
+ */
+const canonicalSans = (names) => {
+    const { dns, ips } = (0,der/* splitSansByKind */.DS)(names);
+    return [...dns, ...ips];
+};
+const sansIn = ({ sans }) => canonicalSans([...sans.dns, ...sans.ips]);
+const sansOfMajority = (leaves) => {
+    const all = leaves.flatMap(sansIn);
+    return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length);
+};
+/** Clients may connect by any name or address that one of the certificates covers. */
+const sansOfAny = (leaves) => canonicalSans(leaves.flatMap(sansIn));
+/**
+ * Returns the addresses of present and removed members, which are not to be kept as extra names in new
+ * certificates. The old address of a member that has moved and stays is not returned: its host still
+ * connects from there, so certificates must keep it.
+ */
+const memberAddresses = (asked, { cluster, hosts }, present) => {
+    const staying = present.filter(({ host }) => hosts.indexOf(host) < asked.members.length);
+    const urls = [
+        ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls),
+        ...present
+            .flatMap(({ settings }) => settings.value('initial-cluster').split(','))
+            .map((entry) => entry.split('='))
+            .flatMap(([name, url = '']) => (staying.some((one) => one.name === name) ? [] : url)),
+    ];
+    return [
+        ...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).flatMap(addresses/* allAddressesOf */.dG),
+        ...present.flatMap(({ address }) => address ?? []),
+        ...urls
+            .filter((url) => url.startsWith('http') && URL.canParse(url))
+            .map((url) => (0,cluster_member/* bareHost */.n0)(new URL(url).hostname)),
+    ];
+};
+
+// EXTERNAL MODULE: ./src/etcd/settings/environment.ts
+var settings_environment = __webpack_require__(53903);
+// EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
+var peer_names = __webpack_require__(729);
+;// CONCATENATED MODULE: ./src/plan/unset-inputs/members-only.ts
+
+
+
+/**
+ * Returns `{ membersOnly: true }` if most members have the flag for it, and for a new cluster whose subject
+ * has a common name that no client is to get. Otherwise returns `{}`.
+ */
+const keptMembersOnly = ({ subject, clients = [] }, hosts, present) => {
+    const isNew = present.length === 0 && hosts.every(leavesPeerPortToUs);
+    const kept = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
+    const name = (0,peer_names/* commonNameIn */.cp)(subject);
+    const isOnlyTheirs = (0,peer_names/* canBeAllowed */.SU)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
+    return (0,present_members/* mostCommon */.fA)(kept, isNew && isOnlyTheirs) ? { membersOnly: true } : {};
+};
+/** Checks that a host has no member, and no variable with which etcd would refuse the flag. */
+const leavesPeerPortToUs = ({ hasMemberData, process, unitHolds = [], environment }) => !hasMemberData &&
+    process === undefined &&
+    unitHolds.length === 0 &&
+    !(environment ? (0,settings_environment/* nextStartVariables */.fZ)(environment) : []).some(({ name }) => [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1].includes((0,settings_environment/* flagForVariable */.oE)(name) ?? ''));
+
+;// CONCATENATED MODULE: ./src/plan/unset-inputs/kept-inputs.ts
+/*
+ * Fills in the inputs that are left out with what the cluster has. If its members differ, the most common
+ * value counts, so that a member which was edited by hand is corrected. A new cluster gets the defaults.
+ */
+
+
+
+
+
+
+
+
+
+/**
+ * Fills in the inputs that are not set from what the cluster has: ports, names, layout, settings and
+ * certificates. Leaving members get their listed address. `observed` must be in the order of `hosts`.
+ */
+const fillUnsetInputs = (asked, observed) => {
+    const present = (0,present_members/* presentMembers */.P6)(asked, observed.hosts);
+    const units = observed.hosts.map((host) => present.find((one) => one.host === host));
+    const addressed = (0,kept_addresses/* withKeptAddresses */.l5)(asked, units, present.length > 0 ? observed.cluster : undefined);
+    const located = withKeptPortsAndNames(withLeavingAsListed(addressed, observed, present), observed, present);
+    const isTakenOver = present.some(({ isOurs }) => !isOurs);
+    const free = (0,neighbours/* freePlaces */.$2)(located, observed.hosts, isTakenOver && located.etcd.peerPort !== places/* USUAL_PEER_PORT */.uQ);
+    const certificates = keptCertificates(addressed, observed, present);
+    return {
+        ...located,
+        layout: keptLayout(asked, present, free),
+        etcd: {
+            ...keptSettings(located, present, free.metricsPort),
+            ...keptInheritance(located, observed, present),
+            ...keptMembersOnly(certificates, observed.hosts, present),
+        },
+        certificates,
+    };
+};
+/**
+ * Fills in the ports, names, layout and settings that are not set from the hosts' units alone, so that the
+ * first observation is made where the members probably are. `unitTexts` is in the order of `hosts`. A wrong
+ * guess only costs another observation.
+ */
+const guessUnsetInputs = (asked, unitTexts) => {
+    const units = unitTexts.map(present_members/* describeOurUnit */.Aj);
+    const known = units.filter((unit) => unit !== undefined);
+    if (known.length === 0)
+        return asked;
+    const atPorts = withKeptPorts((0,kept_addresses/* withKeptAddresses */.l5)(asked, units), known);
+    const located = withNamesIfDistinct(atPorts, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => keptName(member, units[index])));
+    return {
+        ...located,
+        layout: keptLayout(asked, known, asked.layout),
+        etcd: keptSettings(located, known, flags/* METRICS_PORT */.Ip),
+    };
+};
+/**
+ * Copies the member names, certificate settings and inherited flags from `found` into `asked`, so that they
+ * stay the same for the rest of a run. A later observation could miss the name of a member that is being
+ * replaced, take a removed member's address for an extra SAN, or miss a flag that an upgrade overrides
+ * temporarily.
+ */
+const withSettledInputs = (asked, found) => {
+    const { certificates, etcd } = found;
+    const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(found).map(({ name }) => name);
+    return {
+        ...withNames(asked, names),
+        certificates,
+        etcd: { ...asked.etcd, ...(etcd.inherited && { inherited: etcd.inherited }) },
+        leftOut: (asked.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
+    };
+};
+/** `names` is in the order of `hosts`. */
+const withNames = (asked, names) => (0,cluster_desired/* withMembersReplaced */.U7)(asked, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).map((member, index) => ({ ...member, name: names[index] })));
+/**
+ * Checks whether the hosts must be read again, because `next` has another layout, other members or other
+ * metrics ports than `lookedWith`.
+ */
+const needsAnotherPass = (lookedWith, next) => {
+    const scope = (desired) => JSON.stringify([
+        Object.entries(desired.layout).sort(),
+        (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired),
+        (0,flags/* metricsPorts */.iV)(desired.etcd),
+    ]);
+    return scope(lookedWith) !== scope(next);
+};
+/**
+ * Gives each member marked `leave` its address from etcd's member list. A member is skipped if the unit on
+ * its host is for another name, or a line of `hosts` has that address.
+ */
+const withLeavingAsListed = (asked, { cluster }, present) => {
+    const taken = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).map(({ peerUrl }) => (0,cluster_member/* urlHostname */.ry)(peerUrl));
+    const asListed = (member) => {
+        const isOnHost = present.some(({ host, name }) => host.member === member.name && name === member.name);
+        const [url = ''] = cluster?.members.find(({ name }) => name === member.name)?.peerUrls ?? [];
+        const hostname = (0,cluster_member/* urlHostname */.ry)(url);
+        if (!isOnHost || !URL.canParse(url) || taken.includes(hostname))
+            return member;
+        if (member.peer !== undefined)
+            return { ...member, peer: (0,cluster_member/* bareHost */.n0)(hostname), peerUrl: `https://${hostname}:${asked.etcd.peerPort}` };
+        return {
+            ...member,
+            address: (0,cluster_member/* bareHost */.n0)(hostname),
+            clientUrl: `https://${hostname}:${asked.etcd.clientPort}`,
+            peerUrl: `https://${hostname}:${asked.etcd.peerPort}`,
+        };
+    };
+    return asked.leaving ? { ...asked, leaving: asked.leaving.map(asListed) } : asked;
+};
+const withKeptPorts = (asked, present) => {
+    const keep = (0,present_members/* inputChooser */.ue)(asked);
+    const clientPort = keep('client-port', asked.etcd.clientPort, present.map((one) => one.clientPort));
+    const peerPort = keep('peer-port', asked.etcd.peerPort, present.map((one) => one.peerPort));
+    const atPorts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).map((member) => ({
+        ...member,
+        clientUrl: member.clientUrl.replace(/:\d+$/, `:${clientPort}`),
+        peerUrl: member.peerUrl.replace(/:\d+$/, `:${peerPort}`),
+    }));
+    return (0,cluster_desired/* withMembersReplaced */.U7)({ ...asked, etcd: { ...asked.etcd, clientPort, peerPort } }, atPorts);
+};
+const withKeptPortsAndNames = (asked, { hosts, cluster }, present) => {
+    const atPorts = withKeptPorts(asked, present);
+    const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(atPorts).map((member, index) => {
+        // Only the member list has the name of a member whose host was wiped.
+        const listed = present.length > 0 ? cluster?.members.find((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)) : undefined;
+        return keptName(member, present.find(({ host }) => host === hosts[index]), listed?.name);
+    });
+    return withNamesIfDistinct(atPorts, names);
+};
+/** `names` is in the order of `hosts`. */
+const withNamesIfDistinct = (asked, names) => new Set(names).size < names.length ? asked : withNames(asked, names);
+/**
+ * Returns the name that `hosts` gives a member, or else a valid one from the member list or its unit, or else
+ * its default name. A unit with another address does not count, because it may be on a copy of another
+ * member's disk.
+ */
+const keptName = ({ name, address }, own, listed = '') => {
+    const found = listed || (own?.address === address ? (own.name ?? '') : '');
+    return name === (0,cluster_member/* defaultMemberName */.f6)(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name;
+};
+const keptLayout = (asked, present, free) => {
+    const keep = (0,present_members/* inputChooser */.ue)(asked);
+    const { layout } = asked;
+    const ours = present.filter(({ isOurs }) => isOurs);
+    return {
+        serviceName: layout.serviceName,
+        binDir: keep('bin-dir', layout.binDir, ours.map(({ binDir }) => binDir), free.binDir),
+        caDir: keep('ca-dir', layout.caDir, ours.map(({ caDir }) => caDir), free.caDir),
+        serviceUser: keep('service-user', layout.serviceUser, ours.map(({ serviceUser }) => serviceUser)),
+        ...keptDirectories(asked, present, free.dataDir),
+    };
+};
+/**
+ * Returns the data and WAL directories as the inputs set them, or else as most members have them, with the
+ * layout's marks for inherited ones. Even `layout: own` moves them only if an input asks for it.
+ */
+const keptDirectories = (asked, present, usual = asked.layout.dataDir) => {
+    const dataDir = (0,present_members/* inputChooser */.ue)(asked)('data-dir', asked.layout.dataDir, present.map((one) => one.dataDir), usual);
+    const log = (0,present_members/* mostCommon */.fA)(present.map((one) => one.log), '');
+    const inherits = present.some(({ inherited }) => inherited !== undefined);
+    const walDir = (0,cluster_desired/* isGiven */.qR)(asked, 'wal-dir') ? asked.layout.walDir : inherits ? log : log.replace(/\/wal$/, '');
+    return {
+        dataDir,
+        walDir,
+        ...(inherits && { inheritsDirectories: true }),
+        ...(inherits && log !== '' && walDir === log && { isLogInWalDir: true }),
+    };
+};
+/** `freePort` is the metrics port if no member has one. */
+const keptSettings = (asked, present, freePort) => {
+    const keep = (0,present_members/* inputChooser */.ue)(asked);
+    const { metricsUrls: askedUrls = [], ...etcd } = asked.etcd;
+    const ours = present.filter(({ isOurs }) => isOurs);
+    const metricsUrls = keep('metrics-urls', askedUrls, present.map((one) => one.metricsUrls));
+    const metricsPort = (0,present_members/* mostCommon */.fA)(present.map((one) => one.metricsPort), freePort);
+    return {
+        ...etcd,
+        hardening: keep('hardening', etcd.hardening, ours.map(({ hardening }) => hardening)),
+        localHttpListener: keep('local-http-listener', etcd.localHttpListener, present.map((one) => one.localHttpListener)),
+        ...(metricsUrls.length > 0 && { metricsUrls }),
+        ...(metricsPort !== flags/* METRICS_PORT */.Ip && { metricsPort }),
+    };
+};
+/**
+ * Returns the settings that each member keeps from the unit of the tool that set it up; a new member gets
+ * what most others have. Returns nothing if no member has any, or `desired` has them already.
+ */
+const keptInheritance = (desired, { hosts }, present) => {
+    const all = present.flatMap(({ inherited }) => inherited ?? []);
+    if (all[0] === undefined || desired.etcd.inherited)
+        return {};
+    const usual = (0,present_members/* mostCommon */.fA)(all, all[0]);
+    const isShared = ({ value }) => all.every(({ urls }) => urls.some((url) => url.value === value));
+    const forNew = { ...usual, urls: usual.urls.filter(isShared) };
+    return {
+        inherited: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map(({ name }, index) => ({
+            member: name,
+            ...(present.find(({ host }) => host === hosts[index])?.inherited ?? forNew),
+        })),
+    };
+};
+
+
+/***/ }),
+
+/***/ 18860:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   CM: function() { return /* binding */ resolveRelease; },
+/* harmony export */   G6: function() { return /* binding */ blockNewRisks; },
+/* harmony export */   LM: function() { return /* binding */ withBegunToken; },
+/* harmony export */   ny: function() { return /* binding */ NEW_TOKEN; },
+/* harmony export */   q6: function() { return /* binding */ withKeptFlags; },
+/* harmony export */   sM: function() { return /* binding */ withNewToken; },
+/* harmony export */   ub: function() { return /* binding */ withToken; },
+/* harmony export */   z$: function() { return /* binding */ unknownFlagFindings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(20532);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(88738);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80572);
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
+const unknownFlagFindings = ({ etcd }, version, next = 'correct it, or leave it out') => etcd.args.flatMap((flag) => {
+    const why = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .whyFlagUnknown */ .RD)(version, flag);
+    if (why === undefined)
+        return [];
+    return [
+        {
+            kind: 'flag-unknown-to-release',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
+            problem: `--${flag.name} ${why}`,
+            next,
+        },
+    ];
+});
+/**
+ * Blocks a deploy whose `etcd-args` would add an unsafe flag to a member. A cluster that already runs with
+ * the flag keeps it, so that its workflow goes on working. Other findings of the plan are kept.
+ */
+const blockNewRisks = (plan, desired, observed) => {
+    const findings = desired.operation === 'deploy' ? newRiskFindings(desired, observed) : [];
+    if (findings.length === 0)
+        return plan;
+    return plan.kind === 'blocked'
+        ? { ...plan, findings: [...plan.findings, ...findings] }
+        : (0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('etcd-args contains flags that cannot be added to a member', { findings });
+};
+/** Reports unsafe flags in `etcd-args`, except those that all members of an existing cluster have. */
+const newRiskFindings = ({ etcd }, { hosts }) => {
+    // A unit on a host without data belongs to no cluster.
+    const members = hosts.filter((host) => host.hasMemberData && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .serviceSettings */ .xw)(host) !== undefined);
+    return etcd.args.flatMap((flag) => {
+        const check = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)('', flag, etcd.args);
+        if (check?.verdict !== 'kept')
+            return [];
+        const without = members.filter((host) => !hasUnsafeFlag(host, flag)).map(({ member }) => member);
+        if (members.length > 0 && without.length === 0)
+            return [];
+        const why = without.length === members.length
+            ? 'only a cluster that already runs with it may keep it'
+            : `${without.join(' and ')} ${without.length === 1 ? 'runs' : 'run'} without it`;
+        return [
+            {
+                kind: 'flag-unsafe',
+                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
+                problem: `${check.flag} ${check.clause}`,
+                next: `leave it out: ${why}`,
+            },
+        ];
+    });
+};
+const hasUnsafeFlag = (host, { name }) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host)].some((settings) => settings !== undefined &&
+    flagAliases(name).some((known) => {
+        const { value } = settings.get(known);
+        return value !== undefined && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)('', { name: known, value })?.verdict === 'kept';
+    }));
+/** A flag may have different names in different releases, because many flags began as experimental. */
+const flagAliases = (name) => [
+    name,
+    name.startsWith('experimental-') ? name.slice('experimental-'.length) : `experimental-${name}`,
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(name === 'log-outputs', 'log-output'),
+];
+/**
+ * Resolves `version`. If it is not set, an existing cluster keeps its release, an unfinished bootstrap keeps
+ * the one that it started with, and a new cluster gets the recommended one. Returns findings if members
+ * disagree.
+ */
+const resolveRelease = (desired, observed, situation) => {
+    if (desired.release.version !== '')
+        return { ok: true, release: desired.release, logLine: '' };
+    return situation === 'existing'
+        ? releaseOfCluster(desired, observed)
+        : releaseOfBootstrap(desired, observed);
+};
+const SET_VERSION = 'set version to the release that every member should run';
+/**
+ * Returns the release that all members run and would start again, or findings if there is none. Half a
+ * downgrade is undone, because the consent to it was for one run.
+ */
+const releaseOfCluster = (desired, { hosts, cluster }) => {
+    const members = hosts.map((host) => ({ host, runs: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .a)(host, cluster) }));
+    const versions = new Set(members.map(({ runs }) => runs));
+    const findings = members.flatMap(({ host, runs }) => {
+        const problems = [
+            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(versions.size > 1 && runs !== '', describeVersion(host, runs)),
+            ...whyReleaseNotKept(desired, host, runs),
+        ];
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(problems.length > 0, {
+            kind: 'version-ambiguous',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(host.member),
+            problem: problems.join(', and '),
+            next: SET_VERSION,
+        });
+    });
+    const newest = [...versions].sort(_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .compareMinors */ .I2).at(-1) ?? '';
+    if (findings.length > 0 && newest !== '' && (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__/* .hasDowngradeNote */ .a)(hosts)) {
+        const logLine = `version is not set, and an earlier run did not finish a downgrade: all members get etcd ${newest}`;
+        return { ok: true, release: { ...desired.release, version: newest }, logLine };
+    }
+    const [version = ''] = versions;
+    if (findings.length > 0 || version === '')
+        return { ok: false, findings };
+    return {
+        ok: true,
+        release: { ...desired.release, version, kept: true },
+        logLine: `version is not set: keeping etcd ${version}, which every member runs`,
+    };
+};
+const describeVersion = ({ process }, version) => process === undefined ? `is down and would start ${version}` : `runs ${version}`;
+const whyReleaseNotKept = ({ layout }, host, runs) => {
+    const { etcd, etcdctl } = host.binaries;
+    const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd');
+    const started = host.process?.argv[0] ?? (host.service.unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit.text)?.[0]);
+    if (etcd === undefined) {
+        const where = started === undefined || started === path ? '' : `: it starts ${started} (is bin-dir right?)`;
+        return [`there is no ${path}${where}`];
+    }
+    if (etcd.version === '')
+        return [`${path} does not run`];
+    if (runs === '')
+        return [`does not report its version, and runs a different binary than ${path} (${etcd.version})`];
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcd.version !== runs, `${path} is ${etcd.version}, which it would run after a restart`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcdctl === undefined, `there is no ${path}ctl to query it with`),
+    ];
+};
+/**
+ * Returns the release that a bootstrap was started with, or else the recommended one. Returns findings if the
+ * hosts started with different releases.
+ */
+const releaseOfBootstrap = (desired, { hosts }) => {
+    const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
+        const version = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .bootstrapMarker */ .Zn)(desired))
+            ? (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .versionInMarker */ .yF)(marker)
+            : undefined;
+        return version === undefined ? [] : [{ member, version }];
+    });
+    // An older action wrote no version into the marker. Its members run what is installed.
+    const begun = ours.length > 0 ? ours : hosts.flatMap(installedVersionIfHasData);
+    const [version, ...others] = new Set(begun.map((entry) => entry.version));
+    if (others.length > 0) {
+        return {
+            ok: false,
+            findings: begun.map((entry) => ({
+                kind: 'bootstrap-versions-differ',
+                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(entry.member),
+                problem: `its bootstrap was started with etcd ${entry.version}`,
+                next: SET_VERSION,
+            })),
+        };
+    }
+    return version === undefined
+        ? {
+            ok: true,
+            release: { ...desired.release, version: _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED */ .Q$ },
+            logLine: `version is not set: using etcd ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED */ .Q$}, which this version of the action recommends`,
+        }
+        : {
+            ok: true,
+            release: { ...desired.release, version },
+            logLine: `version is not set: using etcd ${version}, which this bootstrap was started with`,
+        };
+};
+const installedVersionIfHasData = ({ member, hasMemberData, binaries }) => hasMemberData && binaries.etcd !== undefined && binaries.etcd.version !== ''
+    ? [{ member, version: binaries.etcd.version }]
+    : [];
+/**
+ * The placeholder for a generated token in plans and digests, which must be the same each time. No input can
+ * have this value.
+ */
+const NEW_TOKEN = '(unique)';
+/** Fills in an unset `cluster-token`: from an unfinished bootstrap, or else with `NEW_TOKEN`. */
+const withBegunToken = (asked, { hosts }) => asked.etcd.clusterToken === '' ? withToken(asked, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .begunToken */ .z_)(asked, hosts) ?? NEW_TOKEN) : asked;
+const withNewToken = (desired, generated) => desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, generated) : desired;
+const withToken = (desired, clusterToken) => ({
+    ...desired,
+    etcd: { ...desired.etcd, clusterToken },
+});
+/**
+ * Returns `desired` with the flags that each member keeps: its cluster token, and tuning values that this
+ * action once set. `NEW_TOKEN` becomes the first kept token, or empty, since etcd reads the token only at
+ * bootstrap.
+ */
+const withKeptFlags = (desired, asked, { hosts }, tuning = _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TUNING */ .oT) => {
+    const kept = desired.members.flatMap(({ name }) => {
+        const host = hosts.find(({ member }) => member === name);
+        if (host === undefined)
+            return [];
+        const flags = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsToKeep */ .sb)(asked.etcd, flagReader(host), tuning);
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(flags.length > 0, { member: host.member, flags });
+    });
+    const tokens = kept.flatMap(({ flags }) => flags.filter(({ name }) => name === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TOKEN */ .CV));
+    const { etcd } = desired;
+    const clusterToken = etcd.clusterToken === NEW_TOKEN ? (tokens[0]?.value ?? '') : etcd.clusterToken;
+    return { ...desired, etcd: { ...etcd, clusterToken, ...(kept.length > 0 && { kept }) } };
+};
+const flagReader = (host) => {
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host);
+    return (name) => settings?.get(name).value;
+};
+
+
+/***/ }),
+
+/***/ 28112:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  dW: function() { return /* binding */ planUnprovenSwitch; },
+  fK: function() { return /* binding */ withUsersLast; },
+  MH: function() { return /* binding */ withoutComparedPasswords; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/auth/users.ts
+var auth_users = __webpack_require__(46501);
+// EXTERNAL MODULE: ./src/cluster/keys/keys.ts
+var keys = __webpack_require__(56447);
+// EXTERNAL MODULE: ./src/cluster/observed.ts
+var observed = __webpack_require__(96556);
+// EXTERNAL MODULE: ./src/cluster/status/answers.ts
+var status_answers = __webpack_require__(51286);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/plan/adopted/not-ours.ts
+var not_ours = __webpack_require__(64516);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
+var authentication = __webpack_require__(16905);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var plan_findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/plan-kind.ts
+var plan_kind = __webpack_require__(93095);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
+var planned_work = __webpack_require__(32459);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
+var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/steps/forecast.ts
+var forecast = __webpack_require__(51738);
+// EXTERNAL MODULE: ./src/plan/users/client-access.ts + 1 modules
+var client_access = __webpack_require__(38412);
+// EXTERNAL MODULE: ./src/plan/users/client-auth.ts
+var client_auth = __webpack_require__(90128);
+;// CONCATENATED MODULE: ./src/plan/users/difference.ts
+/** How a user differs from what it must be, and what removes the difference. */
+
+
+
+const rangeKey = ({ from, to }) => JSON.stringify([from, to]);
+/** Returns one text for all sets of permissions that allow reading and writing in the same ranges. */
+const essenceOf = (permissions) => ['read', 'write']
+    .map((right) => [...new Set(permissions.filter((one) => (0,auth_users/* includesRight */.Iq)(one, right)).map(rangeKey))].sort())
+    .join('\n');
+const SAME_RIGHTS = { grants: [], revokes: [], gains: [], loses: [] };
+/**
+ * Returns the change that gives a user exactly its declared permissions; undefined if the roles that the user
+ * `has` already give them. Roles other than the action's own are never edited, because other users may have
+ * them.
+ */
+const rightsChange = (user, has, seen) => {
+    if (user.isRoot)
+        return has.includes(auth_users/* ROOT */.Dl) ? undefined : { ...SAME_RIGHTS, gains: [auth_users/* ROOT */.Dl] };
+    const wanted = user.grants.map(auth_users/* permissionOf */.Fp);
+    const present = permissionsOfRoles(has, seen);
+    if (!has.includes(auth_users/* ROOT */.Dl) && essenceOf(present) === essenceOf(wanted))
+        return undefined;
+    const own = (0,auth_users/* roleOfUser */.dV)(user.name);
+    const stored = seen.roles.find(({ name }) => name === own)?.permissions;
+    const isStored = (one) => stored?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) === true;
+    const ranges = new Set(wanted.map(rangeKey));
+    return {
+        ...(stored === undefined && { addsRole: true }),
+        grants: user.grants.filter((grant) => !isStored((0,auth_users/* permissionOf */.Fp)(grant))),
+        revokes: (stored ?? []).filter((one) => !ranges.has(rangeKey(one))),
+        gains: has.includes(own) ? [] : [own],
+        loses: has.filter((role) => role !== own),
+    };
+};
+/** Returns what is done about the password of a user that exists, and why; undefined if nothing is. */
+const passwordChange = ({ name, usesPassword }, { password }, { seen, switchesOn, etcdUser }) => {
+    if (!usesPassword)
+        return undefined;
+    // etcd ignores a new password for a user that was added without one, and does not say which users were.
+    // Nobody has a token yet, so it does no harm to add the user again.
+    if (switchesOn)
+        return ['replace', 'its password is set, because etcd cannot compare it while authentication is off'];
+    if (!seen.isOn || password === 'same' || name === etcdUser)
+        return undefined;
+    if (password === 'none')
+        return ['replace', 'it was added without a password, so it is added again, and denied for that moment'];
+    return password === 'different'
+        ? ['password', 'it gets its new password, which invalidates its tokens']
+        : ['password', 'its password is set if it differs, which cannot be checked without user-passwords'];
+};
+const containsRange = (outer, { from, to }) => outer.from <= from &&
+    (outer.to === keys/* ALL_KEYS */.nX.to || (to !== keys/* ALL_KEYS */.nX.to && from < outer.to && to <= outer.to));
+/** Returns the reads and writes in `permissions` that a user's declared prefixes no longer cover. */
+const uncoveredBy = ({ isRoot, grants }, permissions) => permissions.flatMap((held) => ['read', 'write'].flatMap((right) => {
+    const isKept = isRoot ||
+        grants.some((grant) => (0,auth_users/* includesRight */.Iq)(grant, right) && containsRange((0,auth_users/* permissionOf */.Fp)(grant), held));
+    return (0,plan_findings/* when */.z)((0,auth_users/* includesRight */.Iq)(held, right) && !isKept, { ...held, right });
+}));
+const permissionsOfRoles = (names, { roles }) => roles.filter(({ name }) => names.includes(name)).flatMap(({ permissions }) => permissions);
+/** Checks whether a user can now read keys, through any of its roles, that it will not be able to read. */
+const losesReadAccess = (user, seen) => {
+    const has = seen.users.find(({ name }) => name === user.name)?.roles ?? [];
+    const held = has.includes(auth_users/* ROOT */.Dl) ? [{ ...keys/* ALL_KEYS */.nX, right: 'read' }] : permissionsOfRoles(has, seen);
+    return uncoveredBy(user, held).some(({ right }) => right === 'read');
+};
+/** The description includes every permission and role that the user loses. */
+const describeRightsChange = (user, { revokes, loses }, seen) => {
+    // A grant replaces the permission on the same range, so that one is narrowed without being revoked.
+    const staying = permissionsOfRoles([(0,auth_users/* roleOfUser */.dV)(user.name)], seen).filter((one) => !revokes.includes(one));
+    const lost = [
+        ...[...revokes, ...uncoveredBy(user, staying)].map(({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : (0,keys/* showKey */.Nh)(from)}`),
+        ...loses.map((role) => `the role ${(0,auth_users/* showName */.$i)(role)}`),
+    ];
+    return `it gets ${(0,auth_users/* describeRights */.RH)(user)}${lost.length > 0 ? `, and loses ${lost.join(', ')}` : ''}`;
+};
+/** Returns what makes a user what it must be; undefined if it is. */
+const userChange = (user, question) => {
+    const { name, usesPassword, neededAs } = user;
+    const existing = question.seen.users.find((candidate) => candidate.name === name);
+    const has = existing?.roles ?? [];
+    const rights = rightsChange(user, has, question.seen);
+    const [account, why] = existing
+        ? (passwordChange(user, existing, question) ?? [])
+        : usesPassword
+            ? ['add-with-password', 'it logs in with a password']
+            : ['add', 'it logs in with a certificate'];
+    if (account === undefined && rights === undefined)
+        return undefined;
+    const { gains, loses, ...ofRole } = rights ?? SAME_RIGHTS;
+    const kept = has.filter((role) => !loses.includes(role));
+    const reasons = [neededAs ?? why, ...(0,plan_findings/* when */.z)(neededAs !== undefined && account === 'replace', why)];
+    return {
+        user: name,
+        ...(account && { account }),
+        ...ofRole,
+        ...(account === 'replace' ? { gains: [...kept, ...gains], loses: [] } : { gains, loses }),
+        reason: [...reasons, rights && describeRightsChange(user, rights, question.seen)]
+            .filter(Boolean)
+            .join('; '),
+    };
+};
+
+;// CONCATENATED MODULE: ./src/plan/users/connected-clients.ts
+
+
+const CLOSE_WATCHES = 'to close them, run the operation restart after this deploy';
+/**
+ * Warns of watches that outlive their permission. etcd checks it only when a watch is created
+ * (server/etcdserver/api/v3rpc/watch.go, isWatchPermitted).
+ */
+const openWatchWarnings = ({ users = [] }, { seen, endsOn }) => {
+    if (!endsOn)
+        return [];
+    if (!seen.isOn)
+        return [
+            `watches that were opened before authentication is enabled keep receiving new values; ${CLOSE_WATCHES}`,
+        ];
+    const names = users.filter((user) => losesReadAccess(user, seen)).map(({ name }) => name);
+    return (0,plan_findings/* when */.z)(names.length > 0, `read access is revoked from ${names.join(', ')}, but watches that are already open keep receiving new values; ${CLOSE_WATCHES}`);
+};
+/**
+ * Describes the effect on JWT tokens. Each holds the revision of the auth store, which every change raises
+ * (server/auth/store.go, isOpPermitted).
+ */
+const jwtEffects = ({ authConfigs, seen, endsOn, changes }) => (0,plan_findings/* when */.z)(seen.isOn && endsOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt), 'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"');
+
+;// CONCATENATED MODULE: ./src/plan/users/plan-users.ts
+/** Plans `users` and `authentication`. They come last, when every member has its final settings. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Plans to disable authentication if an earlier run enabled it and did not verify the logins, whatever the
+ * inputs ask for now. Returns undefined if no run did that, or if the members must be brought back first.
+ */
+const planUnprovenSwitch = (observed) => {
+    const { hosts, cluster, silent = [] } = observed;
+    const unproven = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
+        if (unprovenSwitch === undefined)
+            return [];
+        const isOutdated = unprovenSwitch !== (cluster ?? dataOf)?.clusterId;
+        const what = isOutdated ? 'it was set for another cluster' : 'an earlier run enabled it';
+        return { member, isOutdated, reason: `${what}, and ended before it had verified the logins` };
+    });
+    const answers = cluster !== undefined || silent.some(({ reason }) => (0,status_answers/* authenticationRefusal */.dz)(reason));
+    if (unproven.length === 0 || !answers)
+        return undefined;
+    return {
+        kind: 'ready',
+        stages: [{ kind: 'revert-authentication', items: unproven }],
+        summary: 'disable authentication, which an earlier run enabled but did not verify',
+        clusterId: cluster?.clusterId,
+        units: [],
+    };
+};
+/** A new cluster has no users. */
+const NO_USERS = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] };
+/**
+ * The checks apply whenever authentication is enabled, whichever inputs are set. If that is unknown, only a
+ * certificate without a CN has to wait for them, because issuing it cannot be rolled back.
+ */
+const needsUserChecks = (desired, { cluster, users, usersUnread }) => (0,auth_users/* managesUsers */.F8)(desired) ||
+    users?.isOn === true ||
+    ((0,auth_users/* hasNamelessClients */.lj)(desired) && (cluster === undefined || usersUnread !== undefined));
+/**
+ * Adds the work on users to the step that would end a run. That work becomes part of a bootstrap, or of a
+ * step that changes no member. After any other step it is a separate step, so that it is based on a new
+ * observation.
+ */
+const withUsersLast = (step, observed) => {
+    const { plan, target } = step;
+    if (!needsUserChecks(target, observed) || plan.kind === 'blocked' || !target.isFinal)
+        return step;
+    const isBootstrap = (0,plan_kind/* planKind */.yM)(plan) === 'bootstrap';
+    if (isBootstrap || (0,plan_kind/* onlyFinishesEarlierWork */.Dl)(plan.stages)) {
+        const isNew = isBootstrap && observed.cluster === undefined;
+        const work = planUsers(target, isNew ? { ...observed, users: NO_USERS } : observed);
+        return { ...step, plan: 'kind' in work ? work : withUsersWork(plan, work, observed) };
+    }
+    const { cluster } = observed;
+    const later = cluster && planUsers(target, (0,forecast/* observedAfter */.r)({ ...observed, cluster }, { ...plan, target }));
+    return later && !('kind' in later) && later.stages.length === 0
+        ? { ...step, plan: withUsersWork(plan, later, observed) }
+        : { ...step, target: { ...target, isFinal: false } };
+};
+const withUsersWork = (plan, work, { cluster }) => {
+    const joined = (list) => work[list].length > 0 && { [list]: [...(plan[list] ?? []), ...work[list]] };
+    const said = { ...plan, ...joined('notes'), ...joined('warnings'), ...joined('clientEffects') };
+    if (work.stages.length === 0)
+        return said;
+    const isNew = ({ kind }) => !plan.stages.some((own) => own.kind === kind);
+    return {
+        ...said,
+        stages: [...plan.stages, ...work.stages.filter(isNew)],
+        ...(plan.stages.length === 0
+            ? { summary: `change ${(0,observed/* clusterNamed */.Q)(cluster?.clusterId)}: ${work.summary}`, brief: work.summary }
+            : { followedBy: [...(plan.followedBy ?? []), work.summary] }),
+    };
+};
+/** Before it, members could end up with different data once authentication is on (etcd issue 14571). */
+const FIRST_SOUND_RELEASE = '3.5.6';
+/** Plans the work on users in a cluster whose members are as `desired` says, or refuses it. */
+const planUsers = (desired, observed) => {
+    const seen = observed.users;
+    if (seen === undefined)
+        return refusalOfUnreadUsers(observed);
+    const authConfigs = (0,client_auth/* authConfigsOf */.PS)(desired, observed);
+    const endsOn = desired.authentication ?? seen.isOn;
+    const work = usersWorkOf(desired, observed, { seen, authConfigs });
+    const { changes, switches } = work;
+    const { version } = desired.release;
+    const hasWork = changes.length + switches.length > 0;
+    const auth = { authConfigs, seen, endsOn, changes };
+    const access = (0,client_access/* checkClientAccess */.W)(desired, auth);
+    const findings = [
+        ...(hasWork ? (0,not_ours/* containerFindings */.Cx)(observed) : []),
+        ...(0,plan_findings/* when */.z)(hasWork && (endsOn || changes.length > 0) && (0,cluster_version/* isDowngrade */.qk)([FIRST_SOUND_RELEASE], version), {
+            kind: 'release-before-users',
+            about: (0,plan/* aboutInput */.qj)('version'),
+            problem: `the members of etcd ${version} can end up with different data once authentication is on`,
+            next: `set version to ${FIRST_SOUND_RELEASE} or later; the same run then sets up the users`,
+        }),
+        ...missingProgramFindings(observed, work),
+        ...(0,client_auth/* lockOutFindings */.u0)(desired, auth),
+        ...access.findings,
+    ];
+    if (findings.length > 0) {
+        const summary = (0,auth_users/* managesUsers */.F8)(desired)
+            ? 'users and authentication cannot be set as the inputs say'
+            : "the requested certificates conflict with the cluster's authentication";
+        return (0,blocked/* blocked */.Z5)(summary, { findings });
+    }
+    // With these facts, no other stage than `verify` has work.
+    const stages = (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, usersWork: work, skipsVerdict: false }).filter(({ kind }) => ['verify', 'users', 'authentication', 'logins'].includes(kind));
+    const remarks = remarksOnUsers(desired, { seen, authConfigs });
+    return {
+        stages: hasWork || work.logins.length > 0 ? stages : [],
+        summary: summariseUsersWork(work),
+        ...remarks,
+        warnings: [
+            ...access.warnings,
+            ...remarks.warnings,
+            ...(observed.cluster ? openWatchWarnings(desired, auth) : []),
+        ],
+        clientEffects: [...remarks.clientEffects, ...jwtEffects(auth)],
+    };
+};
+/** Reports a host that cannot run the timer, or try the logins on its member. */
+const missingProgramFindings = ({ hosts }, { switches = [], logins = [] }) => hosts.flatMap(({ member, offers, adopted, binaries }) => {
+    const hasTimer = switches.some((item) => item.member === member && item.isOn);
+    return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
+        ...(0,plan_findings/* when */.z)(hasTimer && offers?.lacks.includes('systemd-run'), {
+            kind: 'program-missing',
+            problem: 'it has no systemd-run, which is needed to roll back if enabling authentication fails',
+            next: 'install the package systemd there',
+        }),
+        ...(0,plan_findings/* when */.z)(adopted && !binaries.etcdctl && logins.some((item) => item.member === member), {
+            kind: 'program-missing',
+            problem: 'it has no etcdctl, which is needed to test the logins on its member',
+            next: 'copy the etcdctl of another member beside its etcd',
+        }),
+    ]);
+});
+const refusalOfUnreadUsers = (observed) => {
+    const denied = (0,authentication/* authenticationFindings */.NJ)(observed, 'read and change users');
+    const unread = {
+        kind: 'users-unread',
+        about: plan/* ABOUT_CLUSTER */.Dw,
+        problem: `its users cannot be read: ${observed.usersUnread ?? 'no member answers'}`,
+        next: 'check it with operation health, then run again',
+    };
+    return (0,blocked/* blocked */.Z5)('users and authentication cannot be compared with the inputs', {
+        findings: denied.length > 0 ? denied : [unread],
+    });
+};
+/** All changes go through the first member, which also gets the timer. */
+const usersWorkOf = (desired, { hosts }, { seen, authConfigs }) => {
+    const { users = [], authentication: endsOn = seen.isOn, etcdUser, members } = desired;
+    const member = members[0].name;
+    const switchesOn = endsOn && !seen.isOn;
+    const changes = [...(switchesOn ? (0,client_auth/* neededUsers */.Uz)(desired, authConfigs) : []), ...users].flatMap((user) => {
+        const change = userChange(user, { seen, switchesOn, etcdUser });
+        return change ? { member, ...change } : [];
+    });
+    const isOwed = (0,auth_users/* managesUsers */.F8)(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers);
+    const who = [...users.map(({ name }) => name), 'this action'].join(', ');
+    const reason = `${who}: each has its declared permissions, and no more`;
+    return {
+        changes,
+        switches: (0,plan_findings/* when */.z)(endsOn !== seen.isOn, {
+            member,
+            isOn: endsOn,
+            reason: endsOn
+                ? `a timer on ${member} disables it again, unless all logins work`
+                : 'users and roles stay, and apply again when it is enabled',
+        }),
+        logins: endsOn && (switchesOn || changes.length > 0 || isOwed)
+            ? members.map(({ name }) => ({ member: name, reason }))
+            : [],
+    };
+};
+const summariseUsersWork = ({ changes = [], switches = [] }) => {
+    const added = changes.filter(({ account }) => account?.startsWith('add')).length;
+    const parts = [
+        ...(0,plan_findings/* when */.z)(added > 0, `add ${(0,src_text/* count */.U9)(added, 'user')}`),
+        ...(0,plan_findings/* when */.z)(changes.length > added, `change ${(0,src_text/* count */.U9)(changes.length - added, 'user')}`),
+        ...switches.map(({ isOn }) => `${isOn ? 'enable' : 'disable'} authentication`),
+    ];
+    return parts.join(', ') || 'test the logins, which an earlier run did not verify';
+};
+const remarksOnUsers = (desired, { seen, authConfigs }) => {
+    const { users = [], authentication: endsOn = seen.isOn } = desired;
+    const switchesOn = endsOn && !seen.isOn;
+    const known = [auth_users/* ROOT */.Dl, ...(0,client_auth/* ownNames */.Dx)(desired, authConfigs), ...users.map(({ name }) => name)];
+    const others = seen.names.filter((name) => !known.includes(name));
+    const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name);
+    const uncompared = withPassword.filter((name) => seen.names.includes(name));
+    const listed = (0,keys/* listSample */.no)(others.map((name) => (0,keys/* prefixRange */.EE)(name).from).reduce(keys/* sampleWithKey */.gY, keys/* NO_KEYS */.vu));
+    return {
+        notes: [
+            ...(0,plan_findings/* when */.z)((0,auth_users/* managesUsers */.F8)(desired) && others.length > 0, `users that are not in the input users are left as they are: ${listed}`),
+            ...(0,plan_findings/* when */.z)(!endsOn && !seen.isOn && users.length > 0, 'authentication is off, so users restrict nobody until authentication is set to true'),
+            ...(0,plan_findings/* when */.z)(!endsOn && !seen.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
+        ],
+        warnings: [
+            ...(0,plan_findings/* when */.z)(switchesOn, 'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared'),
+            ...(0,plan_findings/* when */.z)(switchesOn && authConfigs.some(({ readsNames }) => readsNames), 'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first'),
+            // etcd takes a certificate without a CN for an unknown user, and its Go client logs in again only if it
+            // is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
+            ...(0,plan_findings/* when */.z)(switchesOn && withPassword.length > 0 && authConfigs.some(({ readsNames }) => readsNames), 'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first'),
+            ...(0,plan_findings/* when */.z)(switchesOn && withPassword.length > 0, 'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first'),
+            ...(0,plan_findings/* when */.z)(seen.isOn && !endsOn, 'without authentication, every client that can connect can read and write all keys'),
+        ],
+        clientEffects: (0,plan_findings/* when */.z)(switchesOn, 'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once'),
+    };
+};
+/**
+ * Returns an observation as it would have been without `user-passwords`; undefined if that makes no
+ * difference.
+ */
+const withoutComparedPasswords = (observed) => {
+    const seen = observed.users;
+    if (!seen?.users.some(({ password }) => password !== undefined))
+        return undefined;
+    return { ...observed, users: { ...seen, users: seen.users.map(({ password, ...user }) => user) } };
+};
+
+
+/***/ }),
+
+/***/ 13817:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EN: function() { return /* binding */ listUnits; },
+/* harmony export */   QI: function() { return /* binding */ withDependentEffects; },
+/* harmony export */   _9: function() { return /* binding */ dependentEffects; },
+/* harmony export */   dW: function() { return /* binding */ startedIn; },
+/* harmony export */   wd: function() { return /* binding */ stoppedForGood; }
+/* harmony export */ });
+/* unused harmony export idleDependentWarnings */
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74445);
+
+
+
+/** Stages that end with a member that was started, so that its dependents must run too. */
+const STARTING = [
+    'resume',
+    'force',
+    'bootstrap',
+    'start',
+    'join',
+    'relocate',
+    'roll',
+    'finish-turns',
+    'restart',
+    'reboot',
+    'restore-open',
+];
+/** Returns the members whose etcd stays stopped after these stages. */
+const stoppedForGood = (stages) => {
+    // A restore also switches the hosts that leave, but its verdict is only about those that stay.
+    const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'verify');
+    const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
+    return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
+};
+const startedByCancel = (stages) => stages.flatMap(({ kind, items }) => kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : []);
+/**
+ * Returns the members that these stages start and leave running. The units that depend on them must run
+ * afterwards too.
+ */
+const startedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, ...STARTING), ...startedByCancel(stages)])].filter((member) => !stoppedForGood(stages).includes(member));
+/** Returns the members that these stages stop for longer than a restart. */
+const pausedIn = (stages) => [
+    ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
+    ...stages.flatMap(({ kind, items }) => kind === 'make-ready' ? items.flatMap(({ act, member }) => (act === 'clear' ? member : [])) : []),
+];
+/**
+ * Returns the names of units for a message: sorted, on one line, and cut to a limit. Control characters are
+ * made harmless, because the names come from a host.
+ */
+const listUnits = (units) => (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .visibleLine */ .P8)([...units].sort().join(', '), 1000);
+const effectOnRunningDependents = (stages, member) => {
+    if (stoppedForGood(stages).includes(member))
+        return 'stopped with etcd, and not started again';
+    if (pausedIn(stages).includes(member))
+        return 'stopped with etcd, and started again once it is back';
+    return (0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'roll', 'restart', 'bootstrap').includes(member)
+        ? 'restarted with etcd'
+        : undefined;
+};
+const dependentEffects = (stages, hosts) => hosts.flatMap(({ member, service: { dependents = [], notedDependents = [] } }) => {
+    const fate = effectOnRunningDependents(stages, member);
+    const stopped = notedDependents.filter((unit) => !dependents.includes(unit));
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(fate !== undefined && dependents.length > 0, `${member}: ${listUnits(dependents)} will be ${fate}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(stopped.length > 0 && startedIn(stages).includes(member), `${member}: ${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`),
+    ];
+});
+/**
+ * Returns a warning for each host on which these stages start etcd, but not the enabled units that need it
+ * and are down. Such a unit may have stopped with etcd, or been stopped on purpose, so starting it is left to
+ * the user.
+ */
+const idleDependentWarnings = (stages, hosts) => hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
+    const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit));
+    return idle.length > 0 && startedIn(stages).includes(member)
+        ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with systemctl start: ${listUnits(idle)}`
+        : [];
+});
+/** Returns a warning for each host with units that an earlier run has started in vain. */
+const leftDownWarnings = (hosts) => hosts.flatMap(({ member, service: { downDependents } }) => downDependents
+    ? `${member}: these units have been down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`
+    : []);
+/**
+ * Adds to each step of a plan what it does to the units that depend on etcd, before its other effects on
+ * clients. The first step also warns of such units that stay down.
+ */
+const withDependentEffects = (plan, hosts) => {
+    if (plan.kind === 'blocked')
+        return plan;
+    const withEffects = (step, index = 0) => {
+        // Units that an earlier run stopped are started in the first step.
+        const known = index === 0
+            ? hosts
+            : hosts.map((host) => ({ ...host, service: { ...host.service, notedDependents: [] } }));
+        const effects = dependentEffects(step.stages, known);
+        const warnings = index === 0 ? [...leftDownWarnings(hosts), ...idleDependentWarnings(step.stages, hosts)] : [];
+        return {
+            ...step,
+            ...(effects.length > 0 && { clientEffects: [...effects, ...(step.clientEffects ?? [])] }),
+            ...(warnings.length > 0 && { warnings: [...(step.warnings ?? []), ...warnings] }),
+        };
+    };
+    return { ...withEffects(plan), ...(plan.steps && { steps: plan.steps.map(withEffects) }) };
+};
+
+
+/***/ }),
+
+/***/ 92369:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   E: function() { return /* binding */ flagsDroppedFrom; },
+/* harmony export */   u: function() { return /* binding */ withDroppedFlags; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(49427);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
+/**
+ * `etcd-args` is the whole list of a cluster's extra flags. A run whose list lacks one takes it away, which
+ * nobody has written down anywhere: a copied workflow, or a cluster's list that replaces that of `defaults`.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns the flags that a member runs with, that `etcd-args` does not name, and that the run removes or sets
+ * back to a default. Leaves out risky ones, and those that `etcd-args` would not accept.
+ */
+const flagsDroppedFrom = (asked, observed, member) => {
+    const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member)];
+    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? [];
+    const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .keepsOtherLayout */ .H)(desired, host);
+    if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !isTheirs))
+        return [];
+    const flagsAfter = isTheirs
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .servedVersion */ .a)(host, observed.cluster))
+        : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member);
+    return running.flatMap(({ name, value, from }) => {
+        // Our unit has only flags, and leaves the variables around it as they are.
+        if (value === undefined || (!isTheirs && from !== 'flag'))
+            return [];
+        const flag = { name, value };
+        const after = flagsAfter.find((other) => other.name === name)?.value;
+        const isUnnoticed = after !== value &&
+            !desired.etcd.args.some((other) => other.name === name) &&
+            // In our unit it follows the members' name, and goes only if `etcd-args` says whom to admit instead.
+            (isTheirs || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .ALLOWED_CN */ .Dz) &&
+            !(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.value) &&
+            !(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
+            (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)(desired.release.version, flag)?.verdict !== 'refused';
+        return isUnnoticed ? [{ ...flag, after }] : [];
+    });
+};
+const withDroppedFlags = (plan, asked, observed) => {
+    if (asked.operation !== 'deploy' || plan.stages.length === 0)
+        return plan;
+    const warnings = asked.members.flatMap((member) => flagsDroppedFrom(asked, observed, member).map(({ name, value, after }) => {
+        const fate = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
+        const flag = `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)}`;
+        return `${member.name}: etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`;
+    }));
+    return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
+};
+
+
+/***/ }),
+
+/***/ 29126:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Le: function() { return /* binding */ v2RestoreFindings; },
+/* harmony export */   Vu: function() { return /* binding */ withV2KeyChecks; },
+/* harmony export */   _m: function() { return /* binding */ v2RestoreWarnings; },
+/* harmony export */   x_: function() { return /* binding */ v2KeysNotInSnapshot; }
+/* harmony export */ });
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(28895);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74445);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(51738);
+
+
+
+
+
+
+
+
+const MANUAL = 'see docs/backup.md#keys-of-the-v2-api';
+const SAVE = 'save them with a GET of /v2/keys/?recursive=true';
+/**
+ * Returns a phrase for the keys of the v2 API that a cluster has, or may have if they could not be listed.
+ * Returns undefined if a listing showed none.
+ */
+const describeV2KeysAtStake = ({ enabledOn, listed, stored, error }) => {
+    if (listed)
+        return listed.keys > 0 ? (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(listed) : undefined;
+    const why = enabledOn.length === 0 ? 'that API is off' : (error ?? 'no member that enables it answers');
+    const earlier = stored ? `; the last raft snapshot has at least ${(0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(stored)}` : '';
+    return `any keys of the v2 API (they could not be listed: ${why}${earlier})`;
+};
+/**
+ * Returns a phrase for the keys of the v2 API that a cluster has or may have outside its database, and so in
+ * no snapshot; undefined if there are none.
+ */
+const describeV2KeysOutsideDatabase = ({ v2Keys }) => v2Keys && !v2Keys.areInDatabase ? describeV2KeysAtStake(v2Keys) : undefined;
+/**
+ * Checks whether the user must still set `allow-v2-loss` before keys of the v2 API are lost. False if it is
+ * set, the v2 API is off, or the cluster is down: keys that cannot be listed must not delay a recovery.
+ */
+const v2LossNeedsConsent = ({ allowV2Loss }, { v2Keys, cluster }) => !allowV2Loss &&
+    (v2Keys?.listed !== undefined ||
+        (v2Keys?.error !== undefined && cluster?.statuses?.some(({ raft }) => raft !== undefined) === true));
+const v2KeysNotInSnapshot = (observed) => {
+    const keys = describeV2KeysOutsideDatabase(observed);
+    if (keys === undefined)
+        return [];
+    const next = observed.v2Keys?.enabledOn.length
+        ? `${SAVE}, or move their clients to the v3 API`
+        : `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE}`;
+    return [`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`];
+};
+const v2RestoreFindings = (desired, observed) => {
+    const keys = describeV2KeysOutsideDatabase(observed);
+    if (keys === undefined || !v2LossNeedsConsent(desired, observed))
+        return [];
+    return [
+        {
+            kind: 'v2-keys-dropped',
+            about: _plan_js__WEBPACK_IMPORTED_MODULE_4__/* .ABOUT_CLUSTER */ .Dw,
+            problem: `would lose ${keys}, which no snapshot of etcd holds`,
+            next: `${SAVE} if they are needed, then set allow-v2-loss: true (${MANUAL})`,
+        },
+    ];
+};
+const v2RestoreWarnings = (observed) => {
+    const keys = describeV2KeysOutsideDatabase(observed);
+    return keys === undefined
+        ? []
+        : [
+            `the restore drops ${keys}: they remain only in the old data, which is kept as member.removed-* in each member's data directory`,
+        ];
+};
+const startsWithV2 = (host) => {
+    const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .startOf */ .GH)(host)) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host);
+    return (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .servesV2 */ .B8)(host.binaries.etcd?.version ?? '', settings?.get(_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du).value);
+};
+/**
+ * Returns the members that serve the v2 API before a step, and that the step restarts without it. If no
+ * member serves it after the step, those that leave count too.
+ */
+const membersLosingV2 = (plan, target, observed) => {
+    const { v2Keys: { enabledOn = [] } = {}, cluster = { clusterId: '', members: [] } } = observed;
+    const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'roll', 'relocate', 'join');
+    const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'remove', 'take-out');
+    if (enabledOn.length === 0 || started.length + leaving.length === 0)
+        return [];
+    const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__/* .observedAfter */ .r)({ ...observed, cluster }, { ...plan, target })
+        .hosts.filter((host) => started.includes(host.member)
+        ? startsWithV2(host)
+        : enabledOn.includes(host.member) && !leaving.includes(host.member))
+        .map(({ member }) => member);
+    // Members may also give way to new ones that never had the API.
+    return enabledOn.filter((name) => !serving.includes(name) && (started.includes(name) || !serving.length));
+};
+const withV2SwitchOffChecked = (plan, target, observed) => {
+    const keys = observed.v2Keys && describeV2KeysAtStake(observed.v2Keys);
+    const members = keys === undefined ? [] : membersLosingV2(plan, target, observed);
+    if (members.length === 0)
+        return plan;
+    if (!v2LossNeedsConsent(target, observed)) {
+        const effect = `${members.join(', ')} will no longer serve ${keys}: they stay in the data until they are deleted or expire`;
+        return { ...plan, clientEffects: [...(plan.clientEffects ?? []), effect] };
+    }
+    const finding = {
+        kind: 'v2-switched-off',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...members),
+        problem: `would no longer serve ${keys}`,
+        next: `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+    };
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
+};
+/**
+ * Adds to a step the warning that its snapshot lacks keys of the v2 API, and a note if the step disables that
+ * API. Blocks the step if disabling the API needs `allow-v2-loss`.
+ */
+const withV2KeyChecks = (step, observed) => {
+    if (step.plan.kind === 'blocked' || observed.v2Keys === undefined)
+        return step;
+    const { stages, warnings = [] } = step.plan;
+    const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((clause) => `snapshot of ${member}: ${clause}`));
+    const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] };
+    return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) };
+};
+
+
+/***/ }),
+
+/***/ 38470:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  P: function() { return /* binding */ newMemberFinder; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/host/facts.ts
+var facts = __webpack_require__(38001);
+// EXTERNAL MODULE: ./src/observe/observe.ts + 6 modules
+var observe = __webpack_require__(8174);
+// EXTERNAL MODULE: ./src/plan/locate/search.ts
+var locate_search = __webpack_require__(29292);
+// EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts
+var obstacles = __webpack_require__(97921);
+// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
+var neighbours = __webpack_require__(54374);
+// EXTERNAL MODULE: ./src/plan/state/old-unit.ts
+var old_unit = __webpack_require__(28903);
+// EXTERNAL MODULE: ./src/plan/state/present-members.ts
+var present_members = __webpack_require__(78332);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
+var kept_inputs = __webpack_require__(35171);
+// EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
+var read_latency = __webpack_require__(39847);
+// EXTERNAL MODULE: ./src/run/run.ts
+var run_run = __webpack_require__(19240);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
+var found_start = __webpack_require__(59164);
+// EXTERNAL MODULE: ./src/host/entries.ts
+var entries = __webpack_require__(55158);
+// EXTERNAL MODULE: ./src/host/find-etcds.ts
+var find_etcds = __webpack_require__(30277);
+// EXTERNAL MODULE: ./src/host/network.ts
+var network = __webpack_require__(26256);
+// EXTERNAL MODULE: ./src/plan/locate/adopted-layout.ts
+var adopted_layout = __webpack_require__(6048);
+// EXTERNAL MODULE: ./src/plan/locate/places.ts
+var places = __webpack_require__(75480);
+// EXTERNAL MODULE: ./src/plan/members/model.ts
+var model = __webpack_require__(61114);
+// EXTERNAL MODULE: ./src/plan/unset-inputs/kept-addresses.ts
+var kept_addresses = __webpack_require__(1260);
+// EXTERNAL MODULE: ./src/run/locate/search.ts
+var search = __webpack_require__(47434);
+// EXTERNAL MODULE: ./src/run/locate/sites.ts
+var locate_sites = __webpack_require__(33680);
+;// CONCATENATED MODULE: ./src/run/locate/adopted.ts
+/** Observes a cluster that another tool has set up, for the operations that configure members. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Checks whether an etcd's service or container has "events" in its name, while no input chooses a service or
+ * port. Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
+ */
+const isUnchosenEventsEtcd = (etcd, { serviceName, peerPort, clientPort }) => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner);
+/**
+ * Searches the hosts for the cluster that `given` describes, and observes it at the places found. Returns
+ * undefined if no member is another tool's or must leave its layout. Changes nothing. Throws Failure.
+ */
+const observeAdopted = async (run, sessions, given) => {
+    const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired);
+    const searched = await Promise.all(members.map(async (member, index) => {
+        const host = await (0,search/* searchHost */.r0)(sessions[index], member);
+        return { ...host, etcds: host.etcds.filter((etcd) => !isUnchosenEventsEtcd(etcd, given)) };
+    }));
+    const { desired: request } = run.inputs;
+    const { operation, etcd } = request;
+    const matching = (0,places/* chooseCluster */.mV)(searched, given, 'running or stopped');
+    if (matching.kind === 'several' ||
+        (matching.kind === 'none' && (0,places/* seemsMisaddressed */.Ez)(searched, given, etcd.peerPort)))
+        throw (0,search/* failureBeforeAnyChange */.IZ)(matching.facts);
+    const choice = matching.kind === 'none' && operation === 'deploy'
+        ? (0,places/* chooseClusterAtOtherPorts */.Zw)(searched, given, request)
+        : matching;
+    if (choice?.kind !== 'found')
+        return undefined;
+    const { etcds, model } = choice;
+    const hosts = await Promise.all(members.map((member, index) => {
+        const found = (0,places/* withAdvertisedUrls */.ew)(member, etcds[index], model);
+        const needsPeers = operation === 'deploy' && members.length > 1 && etcds[index]?.running;
+        return examineMemberOnHost(run, sessions[index], needsPeers ? (0,places/* withReachablePeerUrl */.bN)(found, etcds[index]) : found, etcds[index]);
+    }));
+    if (hosts.every(({ discovery }) => discovery === undefined))
+        return undefined;
+    const firstPassAs = async (desired) => {
+        const sites = (0,locate_sites/* makeSites */.nl)(sessions, desired, hosts.map(({ discovery }) => discovery));
+        const facts = hosts.map((host) => host.facts);
+        return { desired, sites, firstPass: await (0,observe/* observeFirstPass */.Mg)(desired, sites, facts) };
+    };
+    const first = await firstPassAs(desiredForAdoptedCluster(run, hosts, model, []));
+    // Only the member list has the name of a member whose host was wiped.
+    const listed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? []);
+    const { firstPass, ...located } = joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await firstPassAs(listed);
+    (0,search/* requireToolkits */.Lo)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
+    const timeReads = (0,read_latency/* earlyReadTimer */.pU)(located.desired, located.sites, firstPass.observed);
+    return withPathFacts({
+        ...located,
+        timeReads,
+        observed: await firstPass.complete(),
+        recentReads: firstPass.recentReads,
+    });
+};
+const joinedMemberNames = (desired) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)
+    .map(({ name }) => name)
+    .join();
+/**
+ * Returns `found` with the `paths` and `addressesOfName` that a joining member needs to be set up like
+ * another tool's members, read from the hosts.
+ */
+const withPathFacts = async (found) => {
+    const { desired, sites, observed } = found;
+    const hosts = (0,model/* pathQuestions */.j2)(desired, observed.hosts).map(async (questions, index) => {
+        const [host, session] = [observed.hosts[index], sites[index]];
+        if (questions.length === 0)
+            return host;
+        const { address } = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)[index];
+        const [paths, addresses] = await Promise.all([
+            (0,entries/* describePaths */.E9)(session, questions),
+            host.hasMemberData || (0,member/* isIpAddress */.oX)(address) ? undefined : (0,network/* addressesOfName */.TZ)(session, address),
+        ]);
+        return { ...host, paths, ...(addresses && { addressesOfName: addresses }) };
+    });
+    return { ...found, observed: { ...observed, hosts: await Promise.all(hosts) } };
+};
+/**
+ * Reads the service and files of one host's etcd, and returns its name, discovery and facts. A container gets
+ * no facts. A host without etcd, or with this action's unit and no new layout ahead, gets no discovery
+ * either.
+ */
+const examineMemberOnHost = async (run, session, member, etcd) => {
+    if (etcd === undefined)
+        return { member, etcdName: '' };
+    const named = (start) => ({
+        member: (0,kept_addresses/* withWayToListeners */.Q6)(member, (0,found_start/* startSettings */.Y_)(start)),
+        etcdName: (0,found_start/* startSettings */.Y_)(start)?.value('name') ?? '',
+    });
+    const { serviceName, ...container } = etcd;
+    if (serviceName === undefined || (0,found_start/* startsContainer */.bW)(etcd))
+        return { ...named(etcd), discovery: await (0,search/* discoverMember */.An)(run, session, member, container) };
+    const service = await (0,find_etcds/* readService */.uS)(session, serviceName);
+    if (service === undefined || (0,old_unit/* staysOurs */.Uu)(run.inputs.desired, service))
+        return named(etcd);
+    const read = async (before, wanted) => {
+        const rights = etcd.running?.process ?? service.rights;
+        const files = wanted.length === 0 ? [] : await (0,find_etcds/* checkMemberFiles */.CM)(session, rights, wanted, serviceName);
+        return { ...before, files: [...before.files, ...files] };
+    };
+    // With `layout: own` the inputs say where the files must go, and not where they are.
+    const given = run.inputs.desired.ownLayout ? {} : run.inputs.givenPlaces;
+    const unread = { etcd, service, files: [] };
+    const configured = await read(unread, (0,adopted_layout/* wantedConfigs */.hI)(unread));
+    const examined = await read(configured, (0,adopted_layout/* filesToCheckForAdopted */.v9)(configured, given));
+    const { discovery, facts } = (0,adopted_layout/* describeAdopted */.px)(member, examined, given);
+    return { ...named((0,adopted_layout/* asRunningEtcd */.cE)(examined)), discovery, facts };
+};
+/**
+ * Returns the inputs with the names, URLs, ports and layouts that the search of the hosts has shown. `model`
+ * is the etcd of one member, and `listed` is the member list, if it is known.
+ */
+const desiredForAdoptedCluster = ({ inputs: { desired, givenPlaces } }, hosts, model, listed) => {
+    const own = hosts.flatMap(({ member, etcdName: name }) => name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false });
+    const everyone = (0,places/* withListedNames */.aU)(hosts.map(({ member }) => member), [...listed.filter(({ name }) => name !== ''), ...own]);
+    const atPorts = (0,search/* withPortsOf */.yl)((0,cluster_desired/* withMembersReplaced */.U7)(desired, everyone), model);
+    // A given name differs from the found one while the service is being renamed.
+    const { serviceName = atPorts.layout.serviceName } = givenPlaces;
+    const located = { ...atPorts, layout: { ...atPorts.layout, serviceName } };
+    const layouts = hosts.flatMap(({ facts }, index) => facts ? [[everyone[index].name, facts.adopted.layout]] : []);
+    const [first] = layouts;
+    if (desired.ownLayout || first === undefined)
+        return located;
+    const hasOurs = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined);
+    return {
+        ...located,
+        layout: hasOurs ? located.layout : first[1],
+        layouts: Object.fromEntries(layouts),
+        givenLayout: givenPlaces,
+    };
+};
+
+// EXTERNAL MODULE: ./src/run/locate/units.ts
+var units = __webpack_require__(58111);
+;// CONCATENATED MODULE: ./src/run/locate/for-changes.ts
+/**
+ * Finds and observes the members for the operations that configure them. The first pass of the observation
+ * follows the inputs and the units, and runs only once if they describe the hosts. Otherwise its result shows
+ * which places to inspect next. Only the last attempt is completed, because at wrong places healthy members
+ * seem to have lost their quorum.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Returns a function that finds and observes the members, in any tool's layout, and fills in the inputs that
+ * are not set. Each call begins where the last one found the members.
+ */
+const newMemberFinder = (run, sessions) => {
+    let asked = run.inputs.desired;
+    let last;
+    let search;
+    const adopted = async (desired) => {
+        const found = search && (await observeAdopted((0,run_run/* runFor */.PJ)(run, desired), sessions, search));
+        if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted))
+            return found;
+        const completed = await withNewLayoutFacts(asked, found);
+        last = completed.desired;
+        return completed;
+    };
+    return async () => {
+        const again = last && (await adopted(last));
+        if (again)
+            return again;
+        const { desired, firstPass } = await firstPassInOwnLayout(asked, last, sessions);
+        const former = formerPlaces(desired, firstPass.observed);
+        last = former ? { ...desired, ownLayout: true } : desired;
+        search = former ?? (0,locate_search/* placesToSearchFor */.f)(desired, firstPass.observed, run.inputs.givenPlaces);
+        const found = await adopted(last);
+        if (found)
+            return found;
+        search = undefined;
+        asked = (0,kept_inputs/* withSettledInputs */.no)(asked, last);
+        const { complete, recentReads } = firstPass;
+        const sites = (0,locate_sites/* makeSites */.nl)(sessions, desired);
+        const timeReads = (0,read_latency/* earlyReadTimer */.pU)(desired, sites, firstPass.observed);
+        return { desired, sites, observed: await complete(), recentReads, timeReads };
+    };
+};
+/**
+ * Each repetition of the observation's first pass may show one more thing: the service, its places, and the
+ * name of a member without a unit.
+ */
+const MAX_PASSES = 4;
+const withServiceName = (desired, serviceName) => ({
+    ...desired,
+    layout: { ...desired.layout, serviceName },
+});
+const guessFromUnits = async (asked, sessions) => (0,kept_inputs/* guessUnsetInputs */.qr)(asked, (await (0,units/* readUnits */.g9)(sessions, asked)).map((reply) => reply?.unit ?? ''));
+/**
+ * Runs the first pass of an observation of the hosts in this action's layout, and fills in the unset inputs,
+ * including the service name. Repeats the pass a few times while it shows other places. Returns the inputs
+ * with the result of the last repetition. `last` has the inputs of the previous observation. Throws Failure.
+ */
+const firstPassInOwnLayout = async (asked, last, sessions) => {
+    let desired = last ?? (await guessFromUnits(asked, sessions));
+    for (let passes = 1;; passes++) {
+        const firstPass = await (0,observe/* observeFirstPass */.Mg)(desired, (0,locate_sites/* makeSites */.nl)(sessions, desired));
+        const service = !last && passes === 1 ? (0,neighbours/* otherServiceMeant */.tv)(asked, firstPass.observed.hosts) : undefined;
+        const next = service
+            ? await guessFromUnits(withServiceName(asked, service), sessions)
+            : (0,kept_inputs/* fillUnsetInputs */.uC)(withServiceName(asked, desired.layout.serviceName), firstPass.observed);
+        if (!(0,kept_inputs/* needsAnotherPass */.aW)(desired, next))
+            return { desired: next, firstPass };
+        if (passes === MAX_PASSES)
+            return { desired, firstPass };
+        desired = next;
+    }
+};
+/**
+ * Returns the peer port or service name to search for if this action's members run under another service name
+ * or at other places than a deploy asks for; otherwise undefined.
+ */
+const formerPlaces = (desired, { hosts }) => {
+    if (desired.operation !== 'deploy')
+        return undefined;
+    const peerPort = (0,neighbours/* peerPortOfServiceToRename */.No)(desired, hosts);
+    if (peerPort !== undefined)
+        return { peerPort };
+    const moves = hosts.some(({ process, service }) => process && (0,old_unit/* hasOtherPlaces */.Zd)(service.unit?.text ?? '', desired.layout));
+    return moves ? { serviceName: desired.layout.serviceName } : undefined;
+};
+/**
+ * Completes an observation of members that must leave their layout: fills in the new layout, and reads what
+ * each host has at the new places. If the default `ca-dir` is taken, chooses another, unless the input is set
+ * or a member is already this action's.
+ */
+const withNewLayoutFacts = async (asked, found) => {
+    const { hosts } = found.observed;
+    const { serviceName } = found.desired.layout;
+    const named = (0,kept_inputs/* withNames */.B1)(withServiceName(asked, serviceName), hosts.map(({ member }) => member));
+    const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...named, ownLayout: true }, found.observed);
+    const observe = async (desired) => ({
+        desired,
+        sites: found.sites.map((site) => (0,locate_sites/* makeSite */.KK)(site, desired, site.discovery)),
+        observed: {
+            ...found.observed,
+            hosts: await Promise.all(hosts.map((host, index) => withNewLayoutFactsOfHost(desired, host, found.sites[index]))),
+        },
+    });
+    const first = await observe(kept);
+    const isChosen = (0,cluster_desired/* isGiven */.qR)(asked, 'ca-dir') || (0,present_members/* presentMembers */.P6)(kept, hosts).some(({ isOurs }) => isOurs);
+    // The default directory is often Kubernetes' own.
+    const isTaken = ({ destination, ...host }) => destination !== undefined &&
+        (((0,obstacles/* hasOtherCa */.vu)(kept, destination) && !(0,obstacles/* keepsTlsFiles */.xA)(kept, host)) ||
+            (destination.exposed ?? []).some(({ of }) => of === 'ca'));
+    return isChosen || !first.observed.hosts.some(isTaken)
+        ? first
+        : observe({ ...kept, layout: { ...kept.layout, caDir: (0,neighbours/* separateCaDir */.P6)(serviceName) } });
+};
+/**
+ * Reads what an adopted member's host has at the places of the new layout, and adds that as `destination`. An
+ * unconfirmed change there also sets the host's `unconfirmed`. Other hosts stay unchanged.
+ */
+const withNewLayoutFactsOfHost = async (desired, host, session) => {
+    if (host.adopted === undefined)
+        return host;
+    const { etcd, snapshot } = desired;
+    const request = {
+        ports: (0,flags/* metricsPorts */.iV)(etcd),
+        snapshotDir: snapshot.when === 'never' ? undefined : snapshot.dir,
+    };
+    const { host: destination } = await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, desired), request);
+    return { ...host, destination, ...(destination.unconfirmed && { unconfirmed: true }) };
+};
+
+
+/***/ })
+
+};
+;
+if (globalThis.etcdDeployBuild !== '2e73b31f617cac7f8c650e0210eb8295b0e0cd50b6214eea0e68e82acb6dbf7a') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,0 +1,83 @@
+import { errorClause, Failure } from '../failure.js'
+import { planRun } from '../plan/make-plan.js'
+import { shownPlan } from '../plan/plan.js'
+import { fromRecordedObservation, type Recorded, recordedInputs } from '../plan/record.js'
+import { planDigest } from '../plan/steps/digest.js'
+import { withHostNotices } from '../plan/warnings/host-notices.js'
+import { comparePlans } from './compare-plans.js'
+import { type PlanDocument, planJson, REPORT_SCHEMA, type ReportDocument } from './json.js'
+import { planLines } from './lines.js'
+
+/** The result of making the plan of a report again. */
+export interface Replayed {
+  /** The plan, and where it differs from that of the report, for people. */
+  readonly lines: readonly string[]
+  /** The plan does the same as the one in the report, whatever its wording. */
+  readonly same: boolean
+}
+
+/**
+ * Plans again from a report's recorded facts, without any connection. Returns lines with the plan and its
+ * differences from the reported one. Throws Failure if no plan can be made from the text.
+ */
+export const replay = (text: string): Replayed => {
+  const report = parseReport(text)
+  try {
+    return replanAndCompare(report)
+  } catch (cause) {
+    const what = 'no plan can be made from this report'
+    throw new Failure({ what, why: errorClause(cause), cause })
+  }
+}
+
+const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
+  const { now, hides } = recorded
+  const [asked, observed] = [recordedInputs(recorded), fromRecordedObservation(recorded.observed)]
+  const made = planRun(asked, observed, { now: new Date(now) })
+  const shown = shownPlan(withHostNotices(made.plan, observed.hosts))
+  const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })
+  const { differences, unreported } = comparePlans(plan, planJson(shown))
+  const same = differences.length === 0
+  return {
+    same,
+    lines: [
+      ...planLines(shown),
+      ...(same
+        ? ['The plan is the same as in the report.']
+        : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
+      ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
+      ...(again === (digest ?? '')
+        ? []
+        : [
+            `The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
+          ]),
+      ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
+    ],
+  }
+}
+
+type Report = ReportDocument & { readonly recorded: Recorded; readonly plan: PlanDocument }
+
+const parseReport = (text: string): Report => {
+  let report: Partial<Report>
+  try {
+    report = (JSON.parse(text.trim()) ?? {}) as Partial<Report>
+  } catch (cause) {
+    throw new Failure({ what: 'this is not a report', why: 'it is not JSON', next: GIVE_A_REPORT, cause })
+  }
+  if (report.schema !== REPORT_SCHEMA) {
+    const why =
+      report.schema === undefined ? 'it has no schema field' : `its schema is ${String(report.schema)}`
+    throw new Failure({ what: 'this report cannot be replayed', why, next: GIVE_A_REPORT })
+  }
+  if (!report.recorded || !report.plan) {
+    throw new Failure({
+      what: 'there is nothing to replay',
+      why: 'the run of this report made no plan, or an older release wrote it',
+      next: GIVE_A_REPORT,
+    })
+  }
+  return report as Report
+}
+
+const GIVE_A_REPORT = 'give the JSON report of a deploy or plan (output report)'

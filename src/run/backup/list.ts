@@ -1,0 +1,20 @@
+import { oldDataLines, snapshotLines } from '../../report/snapshots.js'
+import { findOldData } from '../locate/old-data.js'
+import type { Run } from '../run.js'
+import { withReachable } from '../sessions.js'
+import { collectSnapshots, startSnapshotLists } from './snapshots.js'
+
+/**
+ * Runs the operation `snapshots`: logs and reports the snapshots and the data that was set aside, on all
+ * hosts that can be reached. Changes nothing.
+ */
+export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
+  withReachable(run, async (sessions) => {
+    const found = await run.part('List the snapshots', () =>
+      collectSnapshots(run, startSnapshotLists(run, sessions)),
+    )
+    for (const line of snapshotLines(found)) run.ci.info(line)
+    const { found: oldData } = await run.part('List the old data', () => findOldData(run, sessions))
+    run.progress.oldData = oldData
+    for (const line of oldDataLines(oldData)) run.ci.info(line)
+  })

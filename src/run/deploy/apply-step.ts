@@ -1,0 +1,31 @@
+import { carryOut, removeAbandonedFiles } from '../../apply/carry-out.js'
+import type { Site } from '../../host/site.js'
+import type { ReadyPlan } from '../../plan/plan.js'
+import type { Stage } from '../../plan/stage.js'
+import { createApplyContext, type StepContext } from '../context/context.js'
+import { signAhead } from '../context/materials.js'
+import type { Run } from '../run.js'
+import { credentialsFor } from './credentials.js'
+import { rateSandboxes } from './sandbox.js'
+
+export interface StepToApply extends StepContext {
+  readonly plan: ReadyPlan
+  /** The stages of `plan` that come before the next observation. */
+  readonly stages: readonly Stage[]
+  /** The members as they were observed. `sites` has the layouts that the step gives them. */
+  readonly sitesBefore: readonly Site[]
+  /** The work of the stage `verify`. */
+  readonly verify: () => Promise<void>
+}
+
+/** Removes what dead runs have left, and applies a step of `deploy` or `defrag`. Throws Failure. */
+export const applyStep = async (run: Run, step: StepToApply): Promise<void> => {
+  const { plan, stages, sitesBefore, verify, ...hosts } = step
+  const credentials = await credentialsFor(run, stages, hosts.untouched)
+  const context = { ...createApplyContext(run, plan, hosts), verify, credentials }
+  await removeAbandonedFiles(context)
+  await signAhead(run, stages, context)
+  await rateSandboxes(run, stages, { before: sitesBefore, after: hosts.sites }, () =>
+    carryOut(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
+  )
+}

@@ -1,0 +1,133 @@
+/** Plans the next step of a run, shows it, and checks it against what was approved. */
+import { randomBytes } from 'node:crypto'
+import type { Observed } from '../../cluster/observed.js'
+import type { Target } from '../../cluster/target.js'
+import { releaseWarning } from '../../inputs/etcd.js'
+import {
+  blockedFailure,
+  requireExpectedDigest,
+  describeStateBeforeStep,
+  unapprovedStepFailure,
+} from '../../plan/blocked.js'
+import { firstStep, planRun } from '../../plan/make-plan.js'
+import { type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/plan.js'
+import { recordFacts } from '../../plan/record.js'
+import { staleVersionAdvice } from '../../plan/release/upgrade.js'
+import { stagesBeforeReplan } from '../../plan/stage.js'
+import type { PlanFor } from '../../plan/step.js'
+import { compareWithShown } from '../../plan/steps/compare.js'
+import { planDigest, isApprovedBy } from '../../plan/steps/digest.js'
+import { withoutComparedPasswords } from '../../plan/users/plan-users.js'
+import { withHostNotices } from '../../plan/warnings/host-notices.js'
+import { withOrigins } from '../../plan/warnings/origins.js'
+import { planLines } from '../../report/lines.js'
+import { mergeSentences, stageLines } from '../../report/steps.js'
+import type { Run } from '../run.js'
+
+/** The step that is carried out next: the first one of `plan`. */
+export interface Decision {
+  readonly plan: ReadyPlan
+  readonly target: Target
+  /** The steps that were shown and come after this one. */
+  readonly remaining: readonly RunStep[]
+  /** The whole plan was printed, because it is the first one or differs from the one that was shown. */
+  readonly isPublished?: true
+}
+
+export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanFor =>
+  // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
+  planRun(inputs.desired, observed, { now: startedAt, newToken: randomBytes(16).toString('hex') })
+
+/**
+ * Plans the next step and prints it. Publishes the plan if it is the first, is blocked, or differs from what
+ * the previous step, `done`, showed. Throws Failure if blocked or beyond `expect-plan`. Cleanups need no
+ * approval.
+ */
+export const decideNextStep = (
+  run: Run,
+  observed: Observed,
+  done?: Decision,
+  planned = planFrom(run, observed),
+): Decision => {
+  const asked = run.inputs.desired
+  const { plan, target } = planned
+  if (plan.kind === 'blocked') {
+    publishPlan(run, observed, planned)
+    throw blockedFailure(plan, describeStateBeforeStep(done?.plan))
+  }
+  const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
+  const leftovers = stagesBeforeReplan(plan.stages)
+  if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
+    // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
+    for (const { title, reason } of stageLines(leftovers)) run.ci.info(`${title}: ${reason}`)
+    run.ci.info('the rest is planned after that')
+    return decision
+  }
+  if (done === undefined) {
+    const digest = publishPlan(run, observed, planned)
+    const isApproved = () =>
+      isApprovedBy(asked.expectPlan, plan, target, observed, asked) ||
+      isApprovedWithoutPasswords(run, observed)
+    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) requireExpectedDigest(digest, asked)
+    return { ...decision, isPublished: true }
+  }
+  const step = firstStep(plan, target)
+  const comparison = compareWithShown(step, done.remaining)
+  if (comparison.kind === 'as-shown') {
+    printNextStep(run, step)
+    return { ...decision, remaining: comparison.remaining }
+  }
+  if (done.plan.openEnd === undefined)
+    for (const difference of comparison.differences)
+      run.ci.info(`not in the plan that was shown: ${difference}`)
+  publishPlan(run, observed, planned)
+  if (asked.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, done.plan)
+  return { ...decision, isPublished: true }
+}
+
+/** Checks whether `expect-plan` names the plan made without `user-passwords`, which sets any password. */
+const isApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }: Run, observed: Observed): boolean => {
+  const blind = withoutComparedPasswords(observed)
+  if (blind === undefined) return false
+  const { plan, target } = planRun(desired, blind, { now: startedAt })
+  return plan.kind === 'ready' && isApprovedBy(desired.expectPlan, plan, target, blind, desired)
+}
+
+const printNextStep = ({ ci }: Run, step: RunStep): void => {
+  if (step.stages.length === 0) return ci.info(step.summary)
+  const summary = `continuing as planned: ${step.summary}`
+  for (const line of planLines({ ...step, kind: 'ready', summary })) ci.info(line)
+  for (const warning of mergeSentences(step.warnings ?? [])) ci.warning(warning)
+}
+
+/**
+ * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked.
+ * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
+ * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
+ */
+export const publishPlan = (
+  { ci, inputs, progress, startedAt }: Run,
+  observed: Observed,
+  planned: PlanFor,
+): string => {
+  const [{ target }, { desired: asked, origins }] = [planned, inputs]
+  const plan = withOrigins(withHostNotices(planned.plan, observed.hosts), { asked, observed, origins })
+  progress.plan = shownPlan(plan)
+  progress.recorded = recordFacts(asked, observed, startedAt)
+  for (const line of planned.logLines) ci.info(line)
+  const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
+  if (plan.kind === 'blocked' && origins?.['version'] && staleVersionAdvice(asked.release.version, running))
+    ci.info(`version comes from ${origins['version']}`)
+  const advice = asked.release.version === '' ? releaseWarning(target.release.version) : undefined
+  if (advice !== undefined) ci.warning(advice)
+  if (plan.kind === 'blocked') return ''
+  const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info
+  for (const line of planLines(plan).slice(asked.mode === 'plan' ? 1 : 0)) print(line)
+  // A deploy gives the warnings of a later step when it gets there.
+  const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
+  for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
+  const digest = planDigest(plan, target, { asked, hosts: observed.hosts })
+  progress.planDigest = digest
+  print(`plan digest: ${digest}`)
+  return digest
+}

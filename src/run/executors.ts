@@ -1,0 +1,10 @@
+/** Everything that lazy.ts loads together with the executors of stages. */
+export { backup, showBackupPlan } from './backup/backup.js'
+export { listSnapshotsAndOldData } from './backup/list.js'
+export { makeMaterials } from './context/materials.js'
+export { applyStep } from './deploy/apply-step.js'
+export { destroy } from './destroy.js'
+export { diagnose } from './health/diagnose.js'
+export { reboot, restart } from './restart.js'
+export { restoreKeys } from './restore/keys.js'
+export { restore } from './restore/restore.js'

@@ -1,0 +1,31 @@
+import { type FailureFacts, kindsOf, runOf } from '../../failure.js'
+import type { Site } from '../../host/site.js'
+import { observe } from '../../observe/observe.js'
+import { describeFinding, findingsAsProblems } from '../../plan/blocked.js'
+import { recoveryOptions } from '../../plan/recovery/lost-quorum.js'
+import { startedByDeploy } from '../../plan/recovery/stopped.js'
+import type { Run } from '../run.js'
+
+/** Observes the members' data, and returns the ways to regain the quorum as facts for a failure. */
+export const lostQuorumAdvice = async (
+  { inputs: { desired }, startedAt }: Run,
+  sites: readonly Site[],
+  { each = [], kinds = [] }: FailureFacts,
+): Promise<Partial<FailureFacts>> => {
+  const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
+  const observed = await observe({ ...desired, members }, sites)
+  const started = startedByDeploy(desired, observed, startedAt)
+  if (started.length > 0) {
+    return {
+      next: `operation deploy starts ${started.join(', ')} with the data that is there`,
+      nextRun: runOf('deploy'),
+    }
+  }
+  const options = recoveryOptions(desired, observed)
+  if (options.length === 0) return {}
+  return {
+    each: [...each, ...options.map(describeFinding)],
+    problems: findingsAsProblems(options),
+    kinds: [...kinds, ...kindsOf(options)],
+  }
+}
