@@ -57,6 +57,7 @@ const WRITES = [
   'revokeLeasesWithEtcdctl',
   'revokeOverConnection',
   'retireRemovedMember',
+  'sendPart',
   'settleMove',
   'shutDownMember',
   'stageNext',

@@ -6,6 +6,9 @@ import { openSshKey, parsed } from './keys.js'
 import { failureOf, open } from './open.js'
 import { startServer, type TestServer, type TestServerOptions } from './server.js'
 
+/** The sessions that are opened in advance. */
+const SPARES = 5
+
 let server: TestServer
 afterEach(() => server.close())
 
@@ -63,7 +66,7 @@ const logged = async (
   const server = await startServer(limits)
   const session = await open(server)
   cleanups.push(server.close, session.close)
-  await (limit > 2 ? spare(server, session, 4) : quiet(server))
+  await (limit > 2 ? spare(server, session, SPARES) : quiet(server))
   return { server, session, limits }
 }
 
@@ -77,9 +80,10 @@ const echo = (text: string, more: object = {}) => ({
 it('runs commands in sessions that were opened ahead', async () => {
   const { session, limits } = await logged(10)
   limits.maxSessions = 0
-  const results = await Promise.all(['1', '2', '3', '4'].map((text) => session.run(echo(text))))
-  expect(results.map(({ stdout }) => stdout)).toEqual(['1\n', '2\n', '3\n', '4\n'])
-  const failure = await failureOf(session.run(echo('5', { timeoutMs: 2000 })))
+  const texts = Array.from({ length: SPARES }, (_, index) => String(index))
+  const results = await Promise.all(texts.map((text) => session.run(echo(text))))
+  expect(results.map(({ stdout }) => stdout.trim())).toEqual(texts)
+  const failure = await failureOf(session.run(echo('one more', { timeoutMs: 2000 })))
   expect(failure.facts.why).toMatch(/^sshd kept refusing a new session/)
 })
 
@@ -90,7 +94,7 @@ it('sends a short input with its command, so that neither waits for the other si
   const session = await open({ ...server, port: proxy.port }, { hostKeyChecking: 'accept-new' })
   cleanups.push(server.close, proxy.close, session.close)
   for (const stdin of ['', 'short']) {
-    await spare(server, session, 4)
+    await spare(server, session, SPARES)
     const before = trips.count
     expect((await session.run(echo('"$(cat)"', { stdin }))).stdout).toBe(`${stdin}\n`)
     expect(trips.count - before).toBe(1)
@@ -100,10 +104,10 @@ it('sends a short input with its command, so that neither waits for the other si
 it('opens others in the place of those that it has used', async () => {
   const { server, session, limits } = await logged(10)
   await session.run(echo('1'))
-  await spare(server, session, 4)
+  await spare(server, session, SPARES)
   limits.maxSessions = 0
   expect((await session.run(echo('2'))).stdout).toBe('2\n')
-  expect(server.mostSessions()).toBe(5)
+  expect(server.mostSessions()).toBe(SPARES + 1)
 })
 
 it.each([1, 2])('says nothing where a server takes %i sessions, and stops asking for more', async (limit) => {
@@ -114,7 +118,7 @@ it.each([1, 2])('says nothing where a server takes %i sessions, and stops asking
     await roundTrip(session)
   }
   expect(server.mostSessions()).toBe(limit)
-  expect(server.refusedSessions()).toBeLessThan(5)
+  expect(server.refusedSessions()).toBeLessThanOrEqual(SPARES)
 })
 
 it('opens a session for a command whose spare one was closed as it lay idle', async () => {
