@@ -35,7 +35,8 @@ eval "$(systemctl show -p ControlGroup -p MainPID ssh.service)"
 for file in /sys/fs/cgroup/systemd$ControlGroup/cgroup.procs /sys/fs/cgroup/unified$ControlGroup/cgroup.procs /sys/fs/cgroup$ControlGroup/cgroup.procs; do
   [ -r "$file" ] || continue
   while read -r process; do
-    [ "$process" = "$MainPID" ] || kill -KILL "$process" 2>/dev/null
+    # A process of another PID namespace is listed as 0, and `kill 0` would end the process group of our caller.
+    [ "$process" = "$MainPID" ] || [ "$process" = 0 ] || kill -KILL "$process" 2>/dev/null
   done <"$file"
 done
 [ ! -r /run/lab/mounts ] || tac /run/lab/mounts | while read -r target; do umount -l "$target"; done
