@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { brokenInvariants, brokenSafety } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
-import { finding, findingsOf, reportOf } from '../support/findings.js'
+import { advisedInputs, finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { memberGateway } from '../support/member-gateway.js'
 import { failed } from '../support/refusal.js'
@@ -111,7 +111,7 @@ describe('databases with unused room', () => {
     )
     expect(refusal.outputs['changed']).toBe('false')
     expect(await sizes()).toEqual(before)
-    const recover = { 'recover-space': 'true' }
+    const recover = advisedInputs(refusal, 'database-full')
 
     // With a stopped member, defrag points to deploy, which starts it and then points back.
     const follower = HOSTS[(await cluster.leaderNow()) % HOSTS.length]!

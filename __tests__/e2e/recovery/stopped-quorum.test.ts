@@ -5,7 +5,7 @@ import { run } from '../../../lab/runner.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import type { FindingDocument } from '../../../src/report/json.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
-import { finding, findingsOf, reportOf } from '../support/findings.js'
+import { advisedInputs, finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { keysOn, loseDisks, putKeys, settledDown } from '../support/lost-disks.js'
 import { failed, tracesOf } from '../support/refusal.js'
@@ -48,6 +48,11 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
     expect(await refusal(cluster, OLD_ROWS, force)).toContainEqual(
       finding('force-not-needed', undefined, '2 of them'),
     )
+    const asked = { ...force, operation: 'plan' }
+    const advised = advisedInputs(await cluster.go(OLD_ROWS, asked), 'force-not-needed')
+    const plan = await cluster.go(OLD_ROWS, { ...asked, ...advised })
+    passed(plan)
+    expect(plan.log).toContain('start 3 stopped members')
   })
 
   test('is not given up either where the hosts of the others are left out', async () => {

@@ -18,6 +18,13 @@ export const partsOf = (result: RunResult): string =>
 export const findingsOf = (result: RunResult): readonly FindingDocument[] =>
   reportOf(result).plan?.findings ?? []
 
+/** Returns the inputs that a refusal of this kind advises. Fails if the run has no such advice. */
+export const advisedInputs = (result: RunResult, kind: string): Readonly<Record<string, string>> => {
+  const inputs = findingsOf(result).find((one) => one.kind === kind)?.advice?.set
+  expect(inputs, `the advice for ${kind} in:\n${result.log}`).toBeDefined()
+  return inputs!
+}
+
 /**
  * Matches an entry of `findingsOf` by its kind, its subject if that is given, and facts such as a path or
  * the name of an input, each of which must be in its problem or its remedy.

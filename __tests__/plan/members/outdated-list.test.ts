@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
-import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
+import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { raftMembersOf } from '../../../src/cluster/status/raft-members.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { expectWording, advice, finding } from '../findings.js'
@@ -23,6 +23,12 @@ const withOld = (world: Observed, ...old: readonly number[]): Observed => ({
 })
 const THREE = worldOf(rows, w.runningHost)
 const REPAIR_2 = ['snapshot: 1', 'take-out: 2', 'make-ready: 2, cleared', 'join: 2']
+
+it('defrag advises the deploy that repairs a member with an outdated list', () => {
+  const [refusal] = findingsOf(planOf(withOld(THREE, 2), { operation: 'defrag' }))
+  expect(refusal).toMatchObject({ kind: 'old-members', advice: { set: { operation: 'deploy' } } })
+  expect(toldBy(planOf(withOld(THREE, 2), { operation: 'deploy' }))).toEqual(expect.arrayContaining(REPAIR_2))
+})
 
 describe('a member that works with old members is replaced on its host, and nothing else is done', () => {
   it.each<[string, Observed, Partial<Desired>, string?]>([

@@ -4,6 +4,7 @@ import type { MemberListed } from '../../../src/cluster/status/answers.js'
 import { mostCompleteList } from '../../../src/cluster/status/raft-members.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
+import { membersIn } from '../../../src/plan/stage.js'
 import { waypointsTo } from '../../../src/plan/steps/waypoints.js'
 import { findingsOf, readyOf } from '../acts.js'
 import {
@@ -68,6 +69,10 @@ describe('members in the databases of 3.5, before the first restart on 3.6', () 
     expect(findings).toEqual([finding('member-rows-incomplete', two, '3.6.14')])
     expect(findings[0]?.next).toContain(OLD)
     await expectWording('upgrade-rows', findings)
+
+    const version = findings[0]?.advice?.set?.['version'] ?? ''
+    const advised = planOf(seen, { ...w.desired, release: { ...w.desired.release, version } })
+    expect(membersIn(readyOf(advised).stages, 'start', 'roll')).toContain(two)
   })
 })
 

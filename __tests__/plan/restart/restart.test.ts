@@ -5,6 +5,7 @@ import type { BootFacts, FleetingPath, TurnNote } from '../../../src/cluster/rol
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
+import { certifiedIn } from '../../../src/plan/stages/planners.js'
 import { planLines } from '../../../src/report/lines.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { type Change, changed, cluster, down, runs, service, statuses, unit } from '../change/worlds.js'
@@ -305,6 +306,12 @@ describe('refusals', () => {
   it.for(FAULTS)('%s', ([, change, boot, kind, only]) => {
     expect(findingsFor(ALWAYS, change, boot)).toEqual([finding(kind, two)])
     expect(findingsFor(RESTART, change, boot)).toEqual(only ? [] : [finding(kind, two)])
+  })
+
+  it('advises a deploy for an unusable certificate, which then renews it', () => {
+    const broken: Change = () => ({ handshake: { kind: 'broken' } })
+    expect(findingsFor(RESTART, broken)[0]?.advice?.set).toEqual({ operation: 'deploy' })
+    expect(certifiedIn(readyOf(planFor(w.desired, {}, changed({ 1: broken }))).stages)).toEqual([two])
   })
 
   it('words each fault', () =>
