@@ -1,22 +1,29 @@
 import { describe, expect, test } from 'vitest'
-import { type GivenPlaces, type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
-import type { Member } from '../../../src/cluster/member.js'
-import { judgeFlag } from '../../../src/etcd/flags/check-flag.js'
-import { withRenewedInPlace } from '../../../src/plan/adopted/certificates.js'
-import { isCutOff } from '../../../src/plan/checks/links.js'
-import { makePlan } from '../../../src/plan/make-plan.js'
-import { planSetup } from '../../../src/plan/members/adopted.js'
-import { networkFindings } from '../../../src/plan/members/networks.js'
-import { OWN_LAYOUT_FIRST, type Plan } from '../../../src/plan/plan.js'
-import { membersIn } from '../../../src/plan/stage.js'
-import { isAdopted } from '../../../src/plan/state/adopted.js'
-import { refusalOfTls } from '../../../src/plan/tls/steps.js'
-import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
-import { memberAt } from '../../pki/members.js'
-import { findingsOf, readyOf } from '../acts.js'
-import { remainsOf } from '../recovery/worlds.js'
-import * as w from '../world.js'
-import { afterRun, firstMemberHas, options, planOf, type Situation, situation } from './plain-world.js'
+import { type GivenPlaces, type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
+import type { Member } from '../../src/cluster/member.js'
+import { judgeFlag } from '../../src/etcd/flags/check-flag.js'
+import { withRenewedInPlace } from '../../src/plan/adopted/certificates.js'
+import { isCutOff } from '../../src/plan/checks/links.js'
+import { makePlan } from '../../src/plan/make-plan.js'
+import { planSetup } from '../../src/plan/members/adopted.js'
+import { networkFindings } from '../../src/plan/members/networks.js'
+import { OWN_LAYOUT_FIRST, type Plan } from '../../src/plan/plan.js'
+import { membersIn } from '../../src/plan/stage.js'
+import { isAdopted } from '../../src/plan/state/adopted.js'
+import { refusalOfTls } from '../../src/plan/tls/steps.js'
+import { fillUnsetInputs } from '../../src/plan/unset-inputs/kept-inputs.js'
+import { memberAt } from '../pki/members.js'
+import { findingsOf, readyOf } from '../plan/acts.js'
+import {
+  afterRun,
+  firstMemberHas,
+  options,
+  planOf,
+  type Situation,
+  situation,
+} from '../plan/adopted/plain-world.js'
+import { remainsOf } from '../plan/recovery/worlds.js'
+import * as w from '../plan/world.js'
 
 describe.each(['flags', 'config file'] as const)(
   '--client-cert-auth after tls: only with passwords and %s',

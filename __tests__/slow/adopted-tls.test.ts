@@ -1,14 +1,13 @@
 import { describe, expect, test } from 'vitest'
-import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
-import type { Observed } from '../../../src/cluster/observed.js'
-import { memberFlags } from '../../../src/etcd/flags/flags.js'
-import { makePlan } from '../../../src/plan/make-plan.js'
-import { planSetup } from '../../../src/plan/members/adopted.js'
-import { hostRole } from '../../../src/plan/members/who-joins-and-leaves.js'
-import { type Plan, stepsIn } from '../../../src/plan/plan.js'
-import { memberAt } from '../../pki/members.js'
-import { findingsOf, readyOf } from '../acts.js'
-import * as w from '../world.js'
+import { type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
+import type { Observed } from '../../src/cluster/observed.js'
+import { memberFlags } from '../../src/etcd/flags/flags.js'
+import { makePlan } from '../../src/plan/make-plan.js'
+import { planSetup } from '../../src/plan/members/adopted.js'
+import { hostRole } from '../../src/plan/members/who-joins-and-leaves.js'
+import { type Plan, stepsIn } from '../../src/plan/plan.js'
+import { memberAt } from '../pki/members.js'
+import { findingsOf, readyOf } from '../plan/acts.js'
 import {
   afterRun,
   afterStep,
@@ -18,7 +17,8 @@ import {
   planOf,
   type Situation,
   situation,
-} from './plain-world.js'
+} from '../plan/adopted/plain-world.js'
+import * as w from '../plan/world.js'
 
 const OURS = '/etc/etcd-deploy/etcd/tls'
 
