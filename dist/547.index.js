@@ -30,8 +30,10 @@ const remembered = (make) => {
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(71243);
+/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+/* harmony import */ var _git_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(71243);
+
 
 
 
@@ -65,11 +67,12 @@ const writeNewFiles = (files, changed) => {
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, '', { flag: 'wx', mode });
         created.push(path);
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, content, { flag: 'r+' });
+        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .g)(path);
     };
     const undo = (path, why, next, cause) => {
         for (const file of created)
             (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.rmSync)(file, { force: true });
-        return new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ what: `cannot write ${path}`, why, next, cause });
+        return new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: `cannot write ${path}`, why, next, cause });
     };
     for (const { path, text, isPrivate } of files) {
         try {
@@ -80,7 +83,7 @@ const writeNewFiles = (files, changed) => {
         }
         catch (cause) {
             const isInTheWay = isTaken(path) && !created.includes(path);
-            const why = isInTheWay ? 'it already exists, and init does not overwrite files' : (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(cause);
+            const why = isInTheWay ? 'it already exists, and init does not overwrite files' : (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause);
             const flags = isPrivate ? '--keys-dir' : '--cluster or --workflow';
             throw undo(path, why, `choose another path with ${flags}`, cause);
         }
@@ -89,14 +92,15 @@ const writeNewFiles = (files, changed) => {
         return;
     try {
         // It gets its new text in one step, and a symbolic link to it stays one.
-        const path = (0,_git_js__WEBPACK_IMPORTED_MODULE_3__/* .realPath */ .Ye)(changed.path);
+        const path = (0,_git_js__WEBPACK_IMPORTED_MODULE_4__/* .realPath */ .Ye)(changed.path);
         const draft = firstUnused(`${path}.new`);
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true });
         create(draft, Buffer.from(changed.text, changed.encoding), (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).mode : 0o666);
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.renameSync)(draft, path);
+        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncDirectory */ .z)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path));
     }
     catch (cause) {
-        throw undo(changed.path, (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(cause), 'choose another file with --config', cause);
+        throw undo(changed.path, (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause), 'choose another file with --config', cause);
     }
 };
 
@@ -116,13 +120,15 @@ const writeNewFiles = (files, changed) => {
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(76760);
 /* harmony import */ var node_path__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_path__WEBPACK_IMPORTED_MODULE_1__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39039);
-/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(73649);
+/* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(29788);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
+/* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
 /**
  * The notes in which `init` keeps the places of a cluster's keys, so that later commands on this machine need
  * no flag for them. A note has addresses and paths, and no secret.
  */
+
 
 
 
@@ -152,7 +158,7 @@ const NOTED_INPUTS = [
     'etcd-password',
 ];
 /** Returns the folder of the notes, which also has the folders of keys unless `--keys-dir` named others. */
-const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_3__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
+const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
 /**
  * Writes a note as `FIRST-ADDRESS.json`, with a number if that name is taken. Only warns if it cannot,
  * because workflows do not need it.
@@ -160,7 +166,7 @@ const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolv
 const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
     const notes = keyNotesFolder(env);
     let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
-    for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_4__/* .isTaken */ .Ck)(path); number++)
+    for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
         path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}-${number}.json`);
     const note = {
         hosts,
@@ -171,9 +177,10 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
     try {
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
+        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .g)(path);
     }
     catch (error) {
-        print(`Warning: later commands will not find the keys in ${folder} by themselves: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(error)}`);
+        print(`Warning: later commands will not find the keys in ${folder} by themselves: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(error)}`);
     }
 };
 
@@ -1888,4 +1895,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2e73b31f617cac7f8c650e0210eb8295b0e0cd50b6214eea0e68e82acb6dbf7a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd17410c45f17fc3dcbd09083ee1681dbf1bfefd113bb0f095ddb530d2fa6b8ab') throw new Error('etcd-deploy was updated during this run; run it again');

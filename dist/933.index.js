@@ -1066,4 +1066,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2e73b31f617cac7f8c650e0210eb8295b0e0cd50b6214eea0e68e82acb6dbf7a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd17410c45f17fc3dcbd09083ee1681dbf1bfefd113bb0f095ddb530d2fa6b8ab') throw new Error('etcd-deploy was updated during this run; run it again');

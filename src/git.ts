@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process'
 import { constants, existsSync, realpathSync } from 'node:fs'
 import { appendFile, readFile } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
+import { syncFile } from './durable.js'
 import { errorClause, Failure } from './failure.js'
 
 /** Resolves the symbolic links in an absolute path whose last parts may not exist yet. */
@@ -28,6 +29,8 @@ const addIgnoreRules = async (path: string, rules: readonly string[]): Promise<v
   if (missing.length === 0) return
   const added = `${text && '\n'}${[HEADING, ...missing].join('\n')}\n`
   await appendFile(path, added, { flag: O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW })
+  // The rules must not be lost in a power loss that the key survives.
+  syncFile(path)
 }
 
 /** Returns a file that is tracked although a rule ignores it. Empty if there is none, or git cannot run. */

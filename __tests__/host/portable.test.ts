@@ -32,14 +32,11 @@ const OPTIONS: Readonly<Record<string, string>> = {
   timeout: '-k',
 }
 
-/** The only use of `sync -f`, which falls back where there is no such option. */
-const GUARDED_SYNC = /if sync -f \/proc 2>\/dev\/null; then sync -f -- \S+; else sync; fi/g
-
 /** Returns the options, as "PROGRAM OPTION", that a script uses and `OPTIONS` does not have. */
 const unportable = (script: string): readonly string[] =>
   Object.entries(OPTIONS).flatMap(([program, allowed]) => {
     const calls = new RegExp(`(?<![\\w./$-])${program}((?: +-[^\\s;|)]+)+)`, 'g')
-    const text = script.replace(GUARDED_SYNC, '').replace(/(--[\w-]+=)\$\([^)]*\)/g, '$1')
+    const text = script.replace(/(--[\w-]+=)\$\([^)]*\)/g, '$1')
     return [...text.matchAll(calls)]
       .flatMap(([, words = '']) => words.split(' -- ')[0]!.match(/(?<= )-[\w-]+/g) ?? [])
       .filter((option) => option !== '--' && !allowed.split(' ').includes(option))
@@ -89,11 +86,6 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
       expect(result).toMatchObject({ code: 1, stdout: '', stderr: 'df does not tell the free space in /\n' })
     },
   )
-
-  it('an error of the disk is not taken for an old sync', async () => {
-    const result = await run('. lib/sync-disk.sh\nsync() { [ "${3-}" != /data ]; }\nsync_disk /data')
-    expect(result.code).toBe(1)
-  })
 
   it('the notice of etcd 3.4 on arm64 is not taken for its version', async () => {
     const notice = 'running etcd on unsupported architecture "arm64" since ETCD_UNSUPPORTED_ARCH is set'

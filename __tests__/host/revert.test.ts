@@ -35,6 +35,16 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     await expect(host.swap()).rejects.toThrow(/the rollback timer is not running/)
   })
 
+  test('is rolled back although a power loss has left its unit empty', async () => {
+    const before = host.world()
+    await host.change()
+    await host.swap()
+    writeFileSync(join(host.roots.unitDir, 'etcd-deploy-revert-etcd.service'), '')
+    expect(await host.revert()).toBe('reverted')
+    expect(host.world()).toEqual(before)
+    expect(host.leftovers()).toEqual([])
+  })
+
   test('leaves alone what it did not touch: a CA that is put there anew passes for one that no process has read', async () => {
     const before = host.world()
     // Inodes are used again, the time of a change is not.

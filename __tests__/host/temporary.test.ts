@@ -14,6 +14,7 @@ const TEMPORARY = [
   'var/.etcd-deploy-judge-etcd/etcd-key.pem',
   'var/.etcd-deploy-judge-renamed/etcd-key.pem',
   'var/state/renamed/next/etcd-key.pem',
+  'var/state/etcd/.done/etcd-key.pem',
   'opt/.etcd-deploy-scratch-2/etcd',
   'opt/bin/.etcd/.upload-7/archive',
   'pki/.etcd-key.pem.etcd-deploy-7',

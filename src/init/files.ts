@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname } from 'node:path'
+import { syncDirectory, syncFile } from '../durable.js'
 import { Failure, errorSentence } from '../failure.js'
 import { realPath } from '../git.js'
 
@@ -55,6 +56,7 @@ export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile):
     writeFileSync(path, '', { flag: 'wx', mode })
     created.push(path)
     writeFileSync(path, content, { flag: 'r+' })
+    syncFile(path)
   }
   const undo = (path: string, why: string, next: string, cause: unknown): Failure => {
     for (const file of created) rmSync(file, { force: true })
@@ -80,6 +82,7 @@ export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile):
     mkdirSync(dirname(path), { recursive: true })
     create(draft, Buffer.from(changed.text, changed.encoding), existsSync(path) ? statSync(path).mode : 0o666)
     renameSync(draft, path)
+    syncDirectory(dirname(path))
   } catch (cause) {
     throw undo(changed.path, errorSentence(cause), 'choose another file with --config', cause)
   }

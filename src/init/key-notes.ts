@@ -4,6 +4,7 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { syncFile } from '../durable.js'
 import { errorSentence } from '../failure.js'
 import { expandTilde } from '../inputs/tilde.js'
 import type { InputName } from '../inputs/table.js'
@@ -73,6 +74,7 @@ export const writeKeyNote = (
   try {
     mkdirSync(notes, { recursive: true, mode: 0o700 })
     writeFileSync(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 })
+    syncFile(path)
   } catch (error) {
     print(
       `Warning: later commands will not find the keys in ${folder} by themselves: ${errorSentence(error)}`,

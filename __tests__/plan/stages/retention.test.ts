@@ -87,6 +87,24 @@ describe('planRetention', () => {
       [1],
     ],
     ['one goes at most while a host cannot be read', backup, holding(days(1, 9), 2), [1]],
+    [
+      'one goes at most if a lost record may have had a larger number',
+      backup,
+      holding([...days(1, 3, given(2)), ...days(4, 4, { release: '' })]),
+      [1],
+    ],
+    [
+      'a lost record does not count once the number is given again',
+      backup,
+      holding([...days(1, 1, { release: '' }), ...days(2, 3, given(2, 2))]),
+      [1, 2],
+    ],
+    [
+      'snapshots from before all records are not lost ones',
+      backup,
+      holding(days(1, 6, { release: '' })),
+      [1, 2],
+    ],
     ['the one of a restore stays', backup, holding([...days(1, 1, { inUse: true }), ...days(2, 6)]), [2]],
     [
       'none goes while members differ',

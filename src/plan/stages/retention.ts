@@ -25,7 +25,7 @@ export interface Retention {
 /**
  * Returns the older snapshots on the host of `member` to delete after a new one and, if `snapshot-keep` is
  * not set, its earlier value to record again. Deletes none if the snapshots were not listed or members hold
- * different data, and at most one if `snapshot-keep` is not set and a host was not read.
+ * different data, and at most one if `snapshot-keep` is not set and a host or a record could not be read.
  */
 export const planRetention = (
   { operation, snapshot }: Pick<TargetState, 'operation' | 'snapshot'>,
@@ -54,12 +54,30 @@ export const planRetention = (
     .reverse()
   // While members differ, an older snapshot may be the only right one. A host that could not be read may
   // have recorded a larger number, so the number of snapshots is not lowered without it.
-  const isUnsure = snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts
+  const unrecorded = snapshot.isKeepOmitted ? lostRecord(own, keeps) : undefined
+  const isUnsure =
+    unrecorded !== undefined || (snapshot.isKeepOmitted && snapshots.hostsRead < snapshots.hosts)
+  const reason = unrecorded
+    ? `${rule.reason} (the record of ${unrecorded.name} is lost; if that run changed snapshot-keep, set it again)`
+    : rule.reason
   const doomed = cluster.divergence ? [] : isUnsure ? surplus.slice(0, 1) : surplus
   return {
-    ...(doomed.length > 0 && { deletes: doomed.map(({ path }) => ({ path, reason: rule.reason })) }),
+    ...(doomed.length > 0 && { deletes: doomed.map(({ path }) => ({ path, reason })) }),
     ...(keeps && { keeps }),
   }
+}
+
+/**
+ * Returns a snapshot whose record is missing or empty, and may have held a newer `snapshot-keep`. Earlier
+ * releases did not sync the record. Snapshots from before the first record never had one.
+ */
+const lostRecord = (
+  own: readonly StoredSnapshot[],
+  keeps: KeepGiven | undefined,
+): StoredSnapshot | undefined => {
+  const since = keeps?.time ?? own.findLast(({ release }) => release !== '')?.time
+  if (since === undefined) return undefined
+  return own.find(({ release, time }) => release === '' && Date.parse(time) > Date.parse(since))
 }
 
 const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepGiven | undefined =>

@@ -11,27 +11,34 @@ take_lock
 # shellcheck disable=SC2016 # the inner shell expands it
 { is_stopped && inside "$data" sh -c '[ ! -f "$0" ] || flock -w 5 3 3<"$0"' member/snap/db; } || exit 21
 # The rename comes first, so that half-deleted data is never taken for a member.
-for folder in ${log:+"$log"} "$data/member"; do
-  # shellcheck disable=SC2016 # the inner shell expands it
-  inside "${folder%/*}/" sh -ec '
-    [ ! -e "./$0" ] || { mv -T -- "./$0" "./$0.removed-$1-$2"; sync -- .; }
-    [ "$3" != delete ] || rm -rf --one-file-system -- "./$0.removed-$1"-*' "${folder##*/}" "$id" "$when" "$act"
-done
+retire() (
+  reach "${1%/*}/"
+  folder=$at/${1##*/}
+  [ ! -e "$folder" ] || durable_rename "$folder" "$folder.removed-$id-$when" || exit
+  [ "$act" != delete ] || durable_remove -r "$folder.removed-$id"-*
+)
+[ -z "$log" ] || retire "$log"
+retire "$data/member"
 # An unfinished restore has built these from a snapshot, and no client has written to them.
-inside "$data" rm -rf --one-file-system -- ./.etcd-deploy-restore
-[ -z "$log" ] || inside "${log%/*}/" rm -rf --one-file-system -- "./${log##*/}.etcd-deploy-restore"
+(reach "$data" && durable_remove -r "$at/.etcd-deploy-restore")
+[ -z "$log" ] || (reach "${log%/*}/" && durable_remove -r "$at/${log##*/}.etcd-deploy-restore")
 
-# The files are kept for somebody who wants to start the old data again.
+# The files are kept for somebody who wants to start the old data again. They are copied, because the state
+# folder may be on another disk.
 for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* ${whose:+"$units/$service.service"}; do
   case $file in */zz-etcd-deploy.*) ! keeps_drop_in || continue ;; esac
-  [ ! -f "$file" ] || mv -f -T -- "$file" "$notes/${file##*/}"
+  [ -f "$file" ] || continue
+  cp -a -T -- "$file" "$notes/.part"
+  durable_install "$notes/.part" "$notes/${file##*/}"
+  durable_remove "$file"
 done
-rm -f -- "$drops/etcd-deploy-restore.conf"
-for name in $state_files; do rm -rf --one-file-system -- "${state:?}/$name"; done
+durable_remove "$drops/etcd-deploy-restore.conf"
+set --
+for name in $state_files; do set -- "$@" "${state:?}/$name" "$state/$name.part"; done
+durable_remove -r "$@"
 systemctl daemon-reload
 # Without a unit nothing can start. Ours may have hidden that of a package.
-[ "$(property "$service" LoadState)" != not-found ] || rm -f -- "$fence"
-rmdir -- "$drops" 2>/dev/null || :
+[ "$(property "$service" LoadState)" != not-found ] || durable_remove "$fence"
+durable_rmdir "$drops"
 systemctl reset-failed -- "$service.service" 2>/dev/null || :
-sync -- "$units" "$state"
-rm -f -- "$notes/unfinished"
+durable_remove "$notes/unfinished"

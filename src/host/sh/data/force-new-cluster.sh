@@ -11,7 +11,7 @@ service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 offset=$8 record
 . lib/pin.sh
 . lib/as-user.sh
 . lib/dependents.sh
-. lib/sync-disk.sh
+. lib/durable.sh
 . lib/systemd-version.sh
 
 as_user "$user" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
@@ -25,8 +25,7 @@ exec 9>>"/run/etcd-deploy-force-$service.lock"
 flock -n 9 || { flock 9 && systemctl is-active --quiet -- "$service.service" && exit 0; }
 once=$folder/etcd-deploy-force.conf flag_file=/run/etcd-deploy-force-$service.env
 sweep() {
-  # shellcheck disable=SC2086 # word splitting is intended
-  [ -z "$newest" ] || $as mv -T -n -- "$newest.old" "$newest"
+  [ -z "$newest" ] || [ -e "$newest" ] || acting_as "$as" durable_rename "$newest.old" "$newest"
   rm -f -- "$flag_file"
   [ -e "$once" ] || return 0
   rm -f -- "$once"
@@ -45,9 +44,9 @@ copy() {
   approach "$1" || { [ $? -eq 29 ] || return 1; { [ -n "$inherited" ] && pin "$1/."; } || not_private; }
   cd -P "./$last" || return
   # shellcheck disable=SC2086 # word splitting is intended
-  $as cp -a -T --reflink=auto -- "./$2" "./$2.$tail.part" && sync_disk "./$2.$tail.part" &&
-    $as mv -T -n -- "./$2.$tail.part" "./$2.$tail" && [ ! -e "./$2.$tail.part" ] && sync -- . && echo "$1/$2.$tail" && return
-  $as rm -rf -- "./$2.$tail.part"
+  $as cp -a -T --reflink=auto -- "./$2" "./$2.$tail.part" && acting_as "$as" flush_data "./$2.$tail.part" &&
+    [ ! -e "./$2.$tail" ] && acting_as "$as" durable_rename "./$2.$tail.part" "./$2.$tail" && echo "$1/$2.$tail" && return
+  acting_as "$as" durable_remove -r "./$2.$tail.part"
   return 1
 }
 copy_all() { copy "$data" member && { [ -z "$wal" ] || copy "${wal%/*}" "${wal##*/}"; }; }
@@ -70,8 +69,7 @@ fi
 # or replays its whole log. The copy still has the snapshot.
 if [ "$members" = old ]; then
   for newest in "$data"/member/snap/*-*.snap; do :; done
-  # shellcheck disable=SC2086 # word splitting is intended
-  $as mv -T -n -- "$newest" "$newest.old" || stop 22
+  acting_as "$as" durable_rename "$newest" "$newest.old" || stop 22
 fi
 . lib/allow-start.sh
 allow_start "$service"
@@ -90,10 +88,9 @@ echo ETCD_FORCE_NEW_CLUSTER=true >"$flag_file" || stop 22
 start start || failed $?
 rm -f -- "$flag_file" "$once"
 rmdir -- "$folder" 2>/dev/null
-# shellcheck disable=SC2086 # word splitting is intended
-[ -z "$newest" ] || $as rm -f -- "$newest.old"
+[ -z "$newest" ] || acting_as "$as" durable_remove "$newest.old"
 newest=
-systemctl enable --quiet --no-reload -- "$service.service"
+durable_enable "$service" --no-reload
 [ -z "$members" ] || { systemctl daemon-reload; exit; }
 start restart || failed $?
 start_dependents "$service"

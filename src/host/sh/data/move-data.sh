@@ -28,7 +28,7 @@ all_writable() { while [ $# -ge 2 ]; do [ ! -e "$1" ] || [ -w "$1" ] || stop 22 
 all_writable "$@"
 # A stopped member may have been moved in part, by a version of the action that kept no record.
 [ "$(started "$service")" = 0 ] || all_free "$@"
-{ : >"$previous/swapped" && mv -T -- "$state/next/moves" "$previous/moves" && sync -- "$previous"/* "$previous"; } || exit 1
+{ : >"$previous/swapped" && flush_new "$previous/swapped" && durable_rename "$state/next/moves" "$previous/moves"; } || exit 1
 { note_dependents "$service" && stop_for_move; } || exit 1
 
 step=0
@@ -36,14 +36,14 @@ while [ $# -ge 2 ]; do
   step=$((step + 1))
   on_folder check "$1" "$2" || exit 22
   # Old data stays at these places, which the unit will no longer name (list-old-data.sh).
-  printf '%s\n' "$1" "$2" >>"$state/data-folders" || exit 1
-  { printf '%s\n' "$1" "$2" >"$previous/.move" && sync -- "$previous/.move" &&
-    mv -T -- "$previous/.move" "$previous/move-$step" && sync -- "$previous"; } || exit 1
+  { printf '%s\n' "$1" "$2" >>"$state/data-folders" && flush_new "$state/data-folders"; } || exit 1
+  printf '%s\n' "$1" "$2" | durable_write "$previous/move-$step" || exit 1
   on_folder there "$1" "$2" || exit 22
   shift 2
 done
 
-{ put_unit <"$state/next/unit" && : >"$previous/arrived" && systemctl enable --quiet --no-reload -- "$service.service"; } || exit 1
+{ put_unit <"$state/next/unit" && : >"$previous/arrived" && flush_new "$previous/arrived" &&
+  durable_enable "$service" --no-reload; } || exit 1
 systemctl reset-failed -- "$service.service" 2>/dev/null
 # The unit has Type=notify, so the start ends once the member has joined the cluster.
 timeout "$seconds" systemctl start -- "$service.service" 2>/dev/null

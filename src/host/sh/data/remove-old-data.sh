@@ -2,6 +2,7 @@
 # Exit codes: 21 a restore or a change is unfinished, 22 it is not a folder that was set aside.
 
 . lib/stored-file.sh
+. lib/durable.sh
 
 state=$1 old=$2 name=${2##*/}
 guard "$state"
@@ -9,4 +10,4 @@ guard "$state"
 case $name in *.removed-*-*T*Z | *.kept-*-*T*Z | *.moved-*T*Z) ;; *) exit 22 ;; esac
 [ -e "$old" ] || exit 0
 enter_plain "${old%/*}" && [ -d "./$name" ] && [ ! -L "./$name" ] && ! mountpoint -q -- "./$name" || exit 22
-rm -rf --one-file-system -- "./$name" || exit 23
+durable_remove -r "./$name" || exit 23

@@ -6,6 +6,7 @@
 set -e
 service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
 . lib/private-way.sh
+. lib/durable.sh
 . lib/pin.sh
 . lib/property.sh
 . lib/dependents.sh
@@ -15,7 +16,7 @@ case $(property "$service" LoadState) in
   *)
     # The host may get a new member.
     note_dependents "$service"
-    systemctl disable --quiet -- "$service.service"
+    durable_disable "$service"
     systemctl stop -- "$service.service"
     # A removed member exits at each start. With Restart=always its unit may have failed, which alerts people.
     systemctl reset-failed -- "$service.service" 2>/dev/null || : ;;
@@ -23,7 +24,7 @@ esac
 
 # A later member on this host must not be compared with this one.
 baseline=/var/lib/etcd-deploy/$service/health-before
-[ ! -e "$baseline" ] || { guard "${baseline%/*}" && rm -f -- "$baseline"; }
+[ ! -e "$baseline" ] || { guard "${baseline%/*}" && durable_remove "$baseline"; }
 
 # `aside DIRECTORY NAME` enters the directory and only renames NAME, because the service user could have made
 # that a link to anything.
@@ -35,9 +36,8 @@ aside() {
   { [ $found -eq 0 ] && [ -d "./$last" ]; } || return 0
   cd -P "./$last"
   [ -e "./$2" ] || return 0
-  mv -T -n -- "./$2" "./$2.$tail"
-  [ ! -e "./$2" ] || { echo "$1/$2.$tail already exists" >&2; exit 23; }
-  sync -- .
+  if [ -e "./$2.$tail" ] || [ -L "./$2.$tail" ]; then echo "$1/$2.$tail already exists" >&2; exit 23; fi
+  durable_rename "./$2" "./$2.$tail"
   echo "$1/$2.$tail"
 }
 aside "$data" member

@@ -2,5 +2,8 @@
 # 3.5.37, 3.6.18 and 3.7.5 etcd does not sync that, so a power failure could bring the old file back.
 # Argument: data-dir, as the host sees it.
 
+. lib/durable.sh
+
 # The dot makes sure that nothing but a folder is opened, whatever etcd's user has put there.
-exec sync -- "$1/member/snap/."
+[ -d "$1/member/snap" ] || { echo "$1/member/snap is not a directory" >&2; exit 1; }
+flush "$1/member/snap/."

@@ -14,7 +14,7 @@ case $2 in
     forget
     ;;
   undo)
-    (take_lock; ! unproven || touch -- "$note/undone") || exit
+    (take_lock; ! unproven || mark_undone) || exit
     tries=0
     while unproven && [ $tries -lt 75 ] && systemctl is-active --quiet -- "$unit.service"; do
       tries=$((tries + 1))

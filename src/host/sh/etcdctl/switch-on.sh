@@ -13,8 +13,8 @@ command -v systemd-run >/dev/null || stop 23 'systemd-run'
 take_lock
 undo() { forget; exit "$1"; }
 {
-  forget && mkdir -- "$note" && mkfifo -- "$note/pipe" && printf '%s' "$script" >"$note/timer" &&
-    printf '%s\n' "$cluster" >"$note/cluster" && sync -- "$note/cluster" "$note" "$state"
+  forget && durable_mkdir "$note" && mkfifo -- "$note/pipe" && printf '%s' "$script" >"$note/timer" &&
+    printf '%s\n' "$cluster" | durable_write "$note/cluster"
 } || undo 24
 start_timer() {
   systemd-run --quiet --unit="$unit" --property=SyslogIdentifier=etcd-deploy \

@@ -24,7 +24,7 @@ done
 switch_off() (
   take_lock
   unproven || exit 0
-  touch -- "$note/undone"
+  mark_undone
   listed=$(ask "$@" member list) || exit
   # A restore may have put another cluster in its place.
   case $listed in

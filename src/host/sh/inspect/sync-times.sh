@@ -6,6 +6,7 @@
 # exclude opening the file.
 
 . lib/private-way.sh
+. lib/durable.sh
 . lib/pin.sh
 . lib/as-user.sh
 
@@ -16,7 +17,7 @@ cd -P "./$last" || exit 28
 # file without a name. So elsewhere it keeps a fixed one, by which the next measurement removes it.
 file=./.etcd-deploy-sync
 case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname='rm' ;; *) unname=: ;; esac
-sweep() { rm -f -- "$file"; }
+sweep() { durable_remove "$file"; }
 trap 'sweep; exit 143' HUP INT TERM
 sweep
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended

@@ -4,6 +4,7 @@
 set -e
 service=$1 user=$2 key=$3
 . lib/private-way.sh
+. lib/durable.sh
 . lib/with-group.sh
 
 found=0
@@ -13,6 +14,7 @@ if [ $found -eq 0 ] && [ -f "./$last" ]; then
   # The owner comes first: etcd reads the key at each handshake, so far perhaps only as group or other.
   [ "$(stat -c '%U' -- "./$last")" = "$user" ] || chown -h -- "$(with_group "$user")" "./$last"
   [ "$(stat -c '%a' -- "./$last")" = 600 ] || chmod 0600 -- "./$last"
+  flush "./$last"
 fi
 systemctl daemon-reload
-systemctl is-enabled --quiet -- "$service.service" || systemctl enable --quiet -- "$service.service"
+systemctl is-enabled --quiet -- "$service.service" || durable_enable "$service"

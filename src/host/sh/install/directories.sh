@@ -8,11 +8,15 @@ set -e
 user=$1
 shift
 . lib/private-way.sh
+. lib/durable.sh
 . lib/as-user.sh
 . lib/with-group.sh
 
 stop() { [ "$1" -ne 29 ] || not_private; echo "cannot create $path: it, or one of its parents, is not a directory" >&2; exit "$1"; }
-say() { [ $made = yes ] || echo "$1"; }
+newline='
+' changed=''
+# Lists a change of the current directory, and notes it for the one sync at the end.
+say() { changed=$changed$newline$PWD/; [ $made = yes ] || echo "$1"; }
 reaches() { setpriv --reuid="$id" --regid="$group" --groups="$groups" test -x "$1" 2>/dev/null; }
 # A run may have ended before it gave the new directory its owner.
 is_half_made() { [ "$(stat -c '%u %a' -- "$path")" = '0 700' ] && [ -z "$(ls -A -- "$path")" ]; }
@@ -34,7 +38,8 @@ while [ $# -ge 4 ]; do
     inherited,29 | parent,29)
       if [ "$user" = root ]; then [ -d "$path" ] || stop 29; continue; fi
       # shellcheck disable=SC2086 # word splitting is intended
-      { as_user "$user" && $as mkdir -p -- "$path" && $as chmod -- "$mode" "$path"; } || stop 29
+      { as_user "$user" && acting_as "$as" durable_mkdir "$path" && $as chmod -- "$mode" "$path"; } || stop 29
+      acting_as "$as" flush "$path/" || stop 29
       continue ;;
     inherited,0 | parent,0) claim=own ;;
     *,0) ;;
@@ -44,7 +49,7 @@ while [ $# -ge 4 ]; do
     # It gets its mode in the same step, because a later run would leave a shared directory as it is.
     # shellcheck disable=SC2174 # -p is for bin-dir, which the upload of a release may make at the same moment
     ( umask 022; mkdir -p -m "$mode" -- "./$last" )
-    made=yes
+    made=yes changed=$changed$newline$PWD/$newline$PWD/$last/
     echo "made $path"
   fi
   # The script works inside the directory from here on, so renaming it cannot redirect the changes.
@@ -67,3 +72,5 @@ while [ $# -ge 4 ]; do
     exit 21
   fi
 done
+# shellcheck disable=SC2086 # one path a line
+( set -f; IFS=$newline; flush $changed )

@@ -3,9 +3,9 @@
 
 set -e
 . lib/private-way.sh
+. lib/durable.sh
 
 guard "${1%/*}/"
-rm -f -- "$1"
+durable_remove "$1"
 systemctl daemon-reload
-rm -f -- "$2"
-[ ! -d "${1%/*}" ] || sync -- "${1%/*}"
+durable_remove "$2"

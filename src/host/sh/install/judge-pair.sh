@@ -7,6 +7,7 @@
 scratch=$1 etcd=$2 etcdctl=$3 user=$4 known=$5
 shift 5
 . lib/private-way.sh
+. lib/durable.sh
 . lib/free-bytes.sh
 . lib/with-group.sh
 
@@ -15,7 +16,7 @@ scratch_etcd=
 sweep() {
   # The folder is removed last, because a running etcd would write into it.
   [ -z "$scratch_etcd" ] || { kill -s KILL -- "-$scratch_etcd" "$scratch_etcd" 2>/dev/null; wait "$scratch_etcd" 2>/dev/null; }
-  rm -rf -- "$scratch"
+  durable_remove -r "$scratch"
 }
 trap 'sweep; exit 143' HUP INT TERM
 trap '' PIPE

@@ -2,6 +2,8 @@
 
 set -e
 user=$1
+. lib/durable.sh
+
 ! id -u -- "$user" >/dev/null 2>&1 || exit 0
 shell=/usr/sbin/nologin
 [ -x "$shell" ] || shell=/sbin/nologin
@@ -19,4 +21,5 @@ else
   echo 'the host has neither useradd nor adduser' >&2
   exit 21
 fi
+flush /etc/passwd /etc/shadow /etc/group /etc/gshadow /etc
 echo made

@@ -4,6 +4,7 @@
 bin=$1 store=$2 states=$3
 shift 3
 . lib/private-way.sh
+. lib/durable.sh
 
 guard "$bin/$store" "$states"
 # An unconfirmed or staged change may need any of the releases.
@@ -20,6 +21,6 @@ for release in v*-*; do
   done
   case $running in *"$here/$release"/*) continue ;; esac
   # The manifest goes first, so that a half-deleted folder does not count as a release.
-  rm -f -- "$release/.manifest" && rm -rf -- "$release" && echo "$release"
+  durable_remove "$release/.manifest" && durable_remove -r "$release" && echo "$release"
 done
 exit 0

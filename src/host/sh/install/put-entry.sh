@@ -9,13 +9,16 @@
 set -e
 kind=$1 path=$2 mode=$3 owner=$4 group=$5 detail=$6
 . lib/private-way.sh
+. lib/durable.sh
+. lib/as-user.sh
 . lib/pin.sh
 
 must_pin() { pin "$1" || { [ $? -ne 29 ] || not_private; echo "${1%/*} is not a directory" >&2; exit 28; }; }
 hand_over() {
-  getent group "$group" >/dev/null || groupadd --system -- "$group"
+  getent group "$group" >/dev/null || { groupadd --system -- "$group"; flush /etc/group /etc/gshadow /etc; }
   chown -- "$owner:$group" "$1"
   chmod -- "$mode" "$1"
+  flush "$1"
 }
 must_pin "$path"
 if [ -e "./$last" ] || [ -L "./$last" ]; then
@@ -41,7 +44,9 @@ case $kind in
   *) mkdir -- "$temp" ;;
 esac
 hand_over "$temp"
-sync -- "$temp"
-[ ! -e "./$last" ] || [ -e "./$last.replaced" ] || mv -T -- "./$last" "./$last.replaced"
-mv -f -T -- "$temp" "./$last"
-sync -- .
+[ ! -e "./$last" ] || [ -e "./$last.replaced" ] || durable_rename "./$last" "./$last.replaced"
+durable_rename "$temp" "./$last"
+# If this directory is on another disk, mv has made a copy. Root must not open that, because it may be a link by now.
+if [ "$(stat -c %d -- "$safe")" != "$(stat -c %d .)" ] && as_user "$(stat -c %U .)" && [ -n "$as" ]; then
+  acting_as "$as" flush "./$last" 2>/dev/null || :
+fi

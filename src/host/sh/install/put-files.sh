@@ -4,7 +4,7 @@
 
 newline='
 '
-temps='' folders=''
+temps=''
 temp_of() { stem=${1%/*}/.${1##*/}.etcd-deploy- temp=$stem$$; }
 # shellcheck disable=SC2086 # one path a line
 sweep() { set -f; IFS=$newline; rm -f -- $temps; }
@@ -13,6 +13,7 @@ trap 'sweep; exit 143' HUP INT TERM
 trap '' PIPE
 stop() { echo "$2" >&2; sweep; exit "$1"; }
 . lib/private-way.sh
+. lib/durable.sh
 . lib/with-group.sh
 
 guard_all() { while [ $# -ge 4 ]; do guard "${1%/*}/"; shift 4; done; }
@@ -31,19 +32,17 @@ stage() {
   done
 }
 commit() {
-  while [ $# -ge 4 ]; do
+  left=$#
+  while [ "$left" -ge 4 ]; do
     temp_of "$1"
-    mv -f -T -- "$temp" "$1" || stop 25 "$1"
-    folders=$folders$newline${1%/*}/
-    shift 4
+    set -- "$@" "$temp" "$1" && shift 4 && left=$((left - 4))
   done
+  durable_rename "$@" || { sweep; exit 25; }
 }
 guard_all "$@"
 stage "$@"
 # shellcheck disable=SC2086 # one path a line
-( set -f; IFS=$newline; sync -- $temps ) || stop 23 'sync'
+( set -f; IFS=$newline; flush $temps ) || stop 23 'sync'
 # From here on an interruption must not leave one half of a pair behind.
 trap '' HUP INT TERM
 commit "$@"
-# shellcheck disable=SC2086 # one path a line
-( set -f; IFS=$newline; sync -- $folders )

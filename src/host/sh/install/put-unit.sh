@@ -3,6 +3,7 @@
 # Arguments: PATH SIZE. The text comes on stdin.
 
 . lib/private-way.sh
+. lib/durable.sh
 
 guard "${1%/*}/"
 failed=0
@@ -12,12 +13,13 @@ trap '' PIPE
 stop() { rm -f -- "$temp"; exit "$1"; }
 { rm -f -- "$temp" && head -c "$2" >"$temp"; } || stop 23
 [ "$(wc -c <"$temp")" -eq "$2" ] || stop 24
-{ chown -- root:root "$temp" && chmod -- 644 "$temp" && sync -- "$temp"; } || stop 23
+{ chown -- root:root "$temp" && chmod -- 644 "$temp" && flush "$temp"; } || stop 23
 trap '' HUP INT TERM
 if [ "$(sha256sum <"$temp")" = "$(sha256sum 2>/dev/null <"$1")" ]; then rm -f -- "$temp"
-else
-  mv -f -T -- "$temp" "$1" || stop 23
-  sync -- "${1%/*}" || failed=25
+elif ! durable_rename "$temp" "$1"; then
+  # If only the sync has failed, the unit is in place and still needs the reload.
+  [ ! -e "$temp" ] || stop 23
+  failed=25
 fi
 systemctl daemon-reload || { sleep 1; systemctl daemon-reload; } || exit 26
 exit "$failed"

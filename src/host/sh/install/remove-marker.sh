@@ -3,7 +3,7 @@
 set -e
 [ -e "$1" ] || exit 0
 . lib/private-way.sh
+. lib/durable.sh
 
 guard "${1%/*}"
-rm -f -- "$1"
-sync -- "${1%/*}"
+durable_remove "$1"

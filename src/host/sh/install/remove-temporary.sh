@@ -3,6 +3,7 @@
 
 state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5
 . lib/private-way.sh
+. lib/durable.sh
 . lib/temporary.sh
 
 remove() {
@@ -12,6 +13,6 @@ remove() {
   done
   # A plan holds no lock of a service, but that of its own folder.
   # shellcheck disable=SC2094 # it is opened only for its lock
-  ! enter "${1%/*}/" || { flock -n 9 && rm -rf -- "./${1##*/}"; } 9<"./${1##*/}"
+  ! enter "${1%/*}/" || { flock -n 9 && durable_remove -r "./${1##*/}"; } 9<"./${1##*/}"
 }
 each_temporary remove || :

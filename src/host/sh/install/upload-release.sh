@@ -4,6 +4,7 @@
 # folder to work in.
 
 . lib/private-way.sh
+. lib/durable.sh
 . lib/intact.sh
 . lib/sha256.sh
 . lib/unprivileged.sh
@@ -12,7 +13,7 @@
 store=$1 release=$2 digest=$3 size=$4 version=$5 hashing=$6 work=$7
 stop() { echo "$2" >&2; exit "$1"; }
 guard "$store" "$release"
-trap 'rm -rf -- "$work"' EXIT
+trap 'durable_remove -r "$work"' EXIT
 trap 'exit 143' HUP INT TERM
 # A message to a lost connection must not kill the cleanup.
 trap '' PIPE
@@ -24,13 +25,13 @@ record() {
     sum=-
     [ "$name,$hashing" != etcd,yes ] || sum=$(sha256 <"$1/$name") || return 1
     printf '%s %s %s %s\n' "$name" "${sum%% *}" "$version" "$(stat -c '%s %.9Z' -- "$1/$name")" || return 1
-  done >"$work/manifest" && sync -- "$work/manifest" "$1"/* && mv -f -T -- "$work/manifest" "$1/.manifest" && sync -- "$1"
+  done >"$work/manifest" && flush "$work/manifest" "$1"/* && durable_rename "$work/manifest" "$1/.manifest"
 }
 
 umask 022
 # A missing bin-dir is made as directories.sh would make it, which may run at the same moment.
 ( making=yes; approach "$store" ) || exit 23
-mkdir -p -- "$store" && rm -rf -- "$store"/.upload-* || exit 23
+durable_mkdir "$store" && durable_remove -r "$store"/.upload-* || exit 23
 mkdir -m 0700 -- "$work" && mkdir -- "$work/release" || exit 23
 
 # Prints the archive while it saves it. A failed write is reported on descriptor 3.
@@ -64,7 +65,7 @@ for name in etcd etcdctl etcdutl; do
     chown root:root -- "$work/new/$name" && chmod 0755 -- "$work/new/$name" || exit 23
 done
 # The files are synced in the background while etcd is tested.
-sync -- "$work/new"/* </dev/null >/dev/null 2>&1 &
+flush "$work/new"/* </dev/null >/dev/null 2>&1 &
 # Prints the architecture in an ELF header. For a foreign binary, the shell would only report a syntax error.
 machine() { od -An -tx1 -j18 -N2 "$1" 2>/dev/null | tr -d ' \n'; }
 # The binary is tested as the user nobody, because its digest may come from the same mirror as the archive.
@@ -84,12 +85,11 @@ printed=$(echo "$printed" | version_line)
 [ "${printed##* }" = "$version" ] || stop 26 "it prints '$printed', expected $version"
 record "$work/new" || exit 23
 if [ ! -e "$release" ]; then
-  mv -T -- "$work/new" "$release" || exit 23
+  durable_rename "$work/new" "$release" || exit 23
 elif ! intact "$release"; then
   # Links point into this folder, so its files are replaced one by one, and none is ever missing.
-  rm -f -- "$release/.manifest"
-  for file in "$work/new"/*; do mv -f -T -- "$file" "$release/${file##*/}" || exit 23; done
+  durable_remove "$release/.manifest"
+  for file in "$work/new"/*; do durable_rename "$file" "$release/${file##*/}" || exit 23; done
   record "$release" || exit 23
 fi
-sync -- "$release" "$store"
 exit 0

@@ -9,6 +9,7 @@
 state=$1 service=$2 operation=$3 note=$1/$3 unwanted=$1/$3-without
 shift 3
 . lib/private-way.sh
+. lib/durable.sh
 . lib/own-state.sh
 . lib/property.sh
 read -r boot_id </proc/sys/kernel/random/boot_id
@@ -72,6 +73,3 @@ state_of() {
   elif has ConditionResult=no && ! has ConditionTimestampMonotonic=0; then echo ended
   else echo inactive; fi
 }
-
-# Replaces the note with stdin, so that it outlasts a power failure.
-put_note() { cat >"$note.part" && sync -- "$note.part" && mv -f -T -- "$note.part" "$note" && sync -- "$state"; }

@@ -71,12 +71,11 @@ note_dependents() (
   find_note "$1"
   # The unit that start_dependents has left must not end the new note.
   [ ! -f "$_note" ] || systemctl stop -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
-  [ ! -e "$_note-started" ] || rm -f -- "$_note-started"
+  durable_remove "$_note-started"
   running=$(dependents "$1" 2>/dev/null)
   [ -n "$running" ] || exit 0
   own_state "${_note%/*}" || exit
-  { printf '%s\n' "$running"; noted_dependents "$1" | grep -v -x -F -e "$running" || :; } >"$_note.part" &&
-    sync -- "$_note.part" && mv -f -T -- "$_note.part" "$_note" && sync -- "${_note%/*}"
+  { printf '%s\n' "$running"; noted_dependents "$1" | grep -v -x -F -e "$running" || :; } | durable_write "$_note"
 )
 
 # Has systemd start one unit, without waiting.
@@ -106,5 +105,5 @@ start_dependents() {
 forget_dependents() {
   find_note "$1"
   [ ! -f "$_note" ] || systemctl stop -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
-  rm -f -- "$_note" "$_note-started"
+  durable_remove "$_note" "$_note-started"
 }

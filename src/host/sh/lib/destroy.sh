@@ -8,7 +8,7 @@ drops=$units/$service.service.d notes=$state/destroyed
 # While this drop-in exists, systemd refuses to start the service. lib/allow-start.sh removes it.
 fence=$drops/etcd-deploy-destroyed.conf
 # The action's notes about the cluster. Anything else in the state folder stays.
-state_files='authentication bootstrap dependents dependents-down dependents-started downgrade health-before health-before.part next previous .previous .done outcome .outcome reboot reboot-without renamed restart restore restore-log restore-port restored users'
+state_files='authentication bootstrap dependents dependents-down dependents-started downgrade health-before next previous .previous .done outcome .outcome reboot reboot-without renamed restart restore restore-log restore-port restored users'
 . lib/roll.sh
 . lib/as-user.sh
 
@@ -17,20 +17,28 @@ guard "$notes" "$drops"
 user=$(property "$service" User)
 [ "$(property "$service" LoadState)" != not-found ] || user=$(cat -- "$notes/user" 2>/dev/null) || :
 
-# `inside DIRECTORY COMMAND...` runs a command in a directory, if that exists. The service user runs it if
-# others than root control the path to the directory. Returns 29 if that user is root.
-inside() (
-  _found=0 _folder=$1
-  shift
-  approach "$_folder" || _found=$?
+# `reach DIRECTORY` prepares a subshell for work in a directory, and exits it if there is none. `$at` is then the
+# directory's path. If others than root control that path, the service user is the `$actor` of lib/durable.sh.
+# Exits with 29 if that user is root.
+reach() {
+  _found=0
+  approach "$1" || _found=$?
   if [ $_found -eq 29 ]; then
     { [ "$(id -u -- "${user:-root}")" != 0 ] && as_user "$user"; } || not_private
-    cd /
-    # shellcheck disable=SC2016,SC2086 # the inner shell expands it; word splitting is intended
-    exec $as sh -c '[ ! -d "$0" ] || { cd -- "$0" && exec "$@"; }' "$_folder" "$@" 8>&- 9>&-
+    cd / && actor=$as at=${1%/}
+    exec 8>&- 9>&-
+  else
+    { [ $_found -eq 0 ] && [ -d "./$last" ]; } || exit 0
+    cd -P "./$last" || exit
+    at=.
   fi
-  { [ $_found -eq 0 ] && [ -d "./$last" ]; } || exit 0
-  cd -P "./$last" && exec "$@"
+}
+# `inside DIRECTORY COMMAND...` runs a command in a directory, if that exists.
+inside() (
+  reach "$1"
+  shift
+  # shellcheck disable=SC2016,SC2086 # the inner shell expands it; word splitting is intended
+  exec $actor sh -c '[ ! -d "$0" ] || { cd -- "$0" && exec "$@"; }' "$at" "$@"
 )
 # Succeeds if the unit of another tool has a release or TLS from us. Its drop-in then stays for a restore: the
 # tool's own release may be too old for the data, and its own files would serve that data with plain HTTP.

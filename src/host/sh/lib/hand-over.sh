@@ -3,7 +3,6 @@
 # folder, data-dir, wal-dir and the key. The lines after them are the files that the new unit makes obsolete.
 
 . lib/as-user.sh
-. lib/sync-disk.sh
 . lib/with-group.sh
 
 read_hand_over() {
@@ -16,12 +15,15 @@ read_hand_over() {
 give_data() {
   for _folder in "$data" ${wal:+"$wal"}; do
     # shellcheck disable=SC2086 # word splitting is intended
-    if [ "$1" = "$2" ]; then as_user "$1" && $as chmod 0700 -- "$_folder"; continue; fi
-    approach "$_folder" && cd -P "./$last" && chmod 0700 . && chown -R -P -h --from="$1" -- "$(with_group "$2")" . && sync_disk . || return 1
+    if [ "$1" = "$2" ]; then as_user "$1" && $as chmod 0700 -- "$_folder" && acting_as "$as" flush "$_folder/"; continue; fi
+    approach "$_folder" && cd -P "./$last" && chmod 0700 . && chown -R -P -h --from="$1" -- "$(with_group "$2")" . || return 1
+    as_user "$2" && acting_as "$as" flush_data . || return 1
   done
 }
 # `keep_copy PATH` saves a file in `replaced/`, for people. That folder outlasts the change.
-keep_copy() { [ ! -f "$1" ] || { mkdir -p -- "$state/replaced" && cp -p -- "$1" "$state/replaced/"; }; }
+keep_copy() {
+  [ ! -f "$1" ] || { durable_mkdir "$state/replaced" && cp -p -- "$1" "$state/replaced/" && flush_new "$state/replaced/${1##*/}"; }
+}
 
 # Stops the member under its former unit, so that two processes never share the data, and installs the new one.
 # shellcheck disable=SC2154 # read_hand_over sets them
@@ -43,21 +45,21 @@ $_obsolete
 EOF
   beside "$_new"
   keep_copy "$_new" && cp -- "$state/next/new-unit" "$temp" && chmod 0644 -- "$temp" || return 1
-  mv -T -- "$state/next/hand-over" "$_saved/hand-over" && sync -- "$temp" "$_saved"/* "$_saved" || return 1
+  flush "$temp" "$_saved"/* "$_saved" && durable_rename "$state/next/hand-over" "$_saved/hand-over" || return 1
 
   systemctl stop -- "$old_service.service" && give_data "$old_user" "$new_user" || return 1
-  chown -h -- "$(with_group "$new_user")" "$key" && chmod 0600 -- "$key" || return 1
-  [ "$old_service" = "$new_service" ] || systemctl disable --quiet --no-reload -- "$old_service.service" || return 1
-  mv -f -T -- "$temp" "$_new" || return 1
-  printf '%s\n' "$_obsolete" | while IFS= read -r _path; do rm -f -- "$_path" || exit; done || return 1
+  chown -h -- "$(with_group "$new_user")" "$key" && chmod 0600 -- "$key" && flush "$key" || return 1
+  [ "$old_service" = "$new_service" ] || durable_disable "$old_service" --no-reload || return 1
+  durable_rename "$temp" "$_new" || return 1
+  printf '%s\n' "$_obsolete" | while IFS= read -r _path; do durable_remove "$_path" || exit; done || return 1
   # This reloads systemd too.
-  systemctl enable --quiet -- "$new_service.service" && sync_disk "$units"
+  durable_enable "$new_service"
 }
 
 # Stops the member and returns its data to the former user. The caller then puts the files back.
 hand_back() {
   read_hand_over <"$state/previous/hand-over" || return 1
   [ "$(property "$new_service" LoadState)" = not-found ] || systemctl stop -- "$new_service.service" || return 1
-  [ "$old_service" = "$new_service" ] || rm -f -- "$units/multi-user.target.wants/$new_service.service"
+  [ "$old_service" = "$new_service" ] || durable_remove "$units/multi-user.target.wants/$new_service.service"
   give_data "$new_user" "$old_user"
 }

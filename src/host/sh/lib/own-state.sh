@@ -1,11 +1,14 @@
 # `own_state FOLDER` creates a state folder that only root can read. It also closes an existing one and its
 # parent, which earlier versions left readable. Needs private-way.sh.
 
+# shellcheck source=/dev/null # most scripts have it already, and each copy slows ShellCheck down
+. lib/durable.sh
+
 own_state() {
   guard "$1"
   [ "$(stat --printf='%A ' -- "${1%/*}" "$1" 2>/dev/null)" != 'drwx------ drwx------ ' ] || return 0
-  ( umask 077; mkdir -p -- "$1" ) || return 1
+  ( umask 077; durable_mkdir "$1" ) || return 1
   for _folder in "${1%/*}" "$1"; do
-    [ "$(stat -c %a -- "$_folder")" = 700 ] || chmod 0700 -- "$_folder" || return 1
+    [ "$(stat -c %a -- "$_folder")" = 700 ] || { chmod 0700 -- "$_folder" && flush "$_folder"; } || return 1
   done
 }

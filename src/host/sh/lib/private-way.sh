@@ -7,7 +7,7 @@
 # tests do not always run as root.)
 #
 # `approach PATH` enters the parent of PATH, following links. `$last` is then its name there, which is not a
-# link, or `.`. With `making=yes`, missing folders are created.
+# link, or `.`. With `making=yes`, missing folders are created, which needs lib/durable.sh.
 # `enter PATH` enters PATH, which must be private too.
 # Both return 28 if a folder is missing, and 29 if the path is not private. `$exposed` is then the directory,
 # and `$openness` its mode and owner.
@@ -67,8 +67,7 @@ approach() {
       continue
     fi
     [ -n "$_rest" ] || return 0
-    # shellcheck disable=SC2174 # -p is for a folder that another script makes at the same moment
-    [ $making = no ] || [ -e "./$last" ] || ( umask 022; mkdir -p -m 0755 -- "./$last" ) || return 28
+    [ $making = no ] || [ -e "./$last" ] || ( umask 022; durable_mkdir "./$last" 0755 ) || return 28
     [ -d "./$last" ] && cd -P "./$last" || return 28
     private || return
   done

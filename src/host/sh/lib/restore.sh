@@ -10,6 +10,7 @@ new=$data/.etcd-deploy-restore new_log=${log:+$log.etcd-deploy-restore}
 fence=/etc/systemd/system/$service.service.d/etcd-deploy-restore.conf
 turn=/run/etcd-deploy/$service.restore
 . lib/private-way.sh
+. lib/durable.sh
 . lib/as-user.sh
 . lib/property.sh
 . lib/etcdctl-environment.sh
@@ -23,6 +24,8 @@ as=false
 ! id -u -- "$user" >/dev/null 2>&1 || as_user "$user" || stop 23 'the host has neither setpriv nor runuser'
 # shellcheck disable=SC2086 # word splitting is intended
 as_owner() { $with_environment $as "$@" 9>&-; }
+# Runs a function of lib/durable.sh as the service user.
+by_owner() { acting_as "$as" "$@" 9>&-; }
 # `trust PROGRAM` exits if root would run a program that another user can replace.
 trust() { [ "$user" != root ] || guard "$1"; }
 # Waits for a script that a dead run has left running. The lock's folder comes from lock.sh.
@@ -31,21 +34,17 @@ take_turn() { exec 9>>"$turn" && flock 9; }
 rename() {
   [ -e "$1" ] || return 0
   [ ! -e "$2" ] || stop 23 "$2 already exists"
-  as_owner mv -T -- "$1" "$2" && as_owner sync -- "${1%/*}/" "${2%/*}/"
+  by_owner durable_rename "$1" "$2"
 }
-# `write FILE TEXT` replaces a file of root durably.
-write() { printf '%s\n' "$2" >"$1.part" && sync -- "$1.part" && mv -f -T -- "$1.part" "$1" && sync -- "${1%/*}"; }
-discard_new() { [ ! -e "$new" ] && [ ! -e "$new_log" ] || as_owner rm -rf -- "$new" ${new_log:+"$new_log"}; }
+write() { printf '%s\n' "$2" | durable_write "$1"; }
+discard_new() { by_owner durable_remove -r "$new" ${new_log:+"$new_log"}; }
 is_committed() { grep -qs '"phase":"committed"' "$state/restore"; }
 must_not_be_committed() { ! is_committed || stop 23 'the restore is committed'; }
 has_unit() { [ "$(property "$service" LoadState)" != not-found ]; }
-remove_fence() {
-  rm -f -- "$fence" "$fence.part"
-  if rmdir -- "${fence%/*}" 2>/dev/null; then sync -- "${fence%/*/*}"; else sync -- "${fence%/*}" 2>/dev/null || :; fi
-}
+remove_fence() { durable_remove "$fence" "$fence.part" && durable_rmdir "${fence%/*}"; }
 start() {
   systemctl reset-failed -- "$service.service" 2>/dev/null || :
   systemctl start --no-block -- "$service.service"
   start_dependents "$service"
 }
-forget() { rm -f -- "$state/restore" "$state/restore-port" "$state/restore-log" && sync -- "$state"; }
+forget() { durable_remove "$state/restore" "$state/restore-port" "$state/restore-log"; }

@@ -4,6 +4,7 @@
 
 stop() { echo "$2" >&2; exit "$1"; }
 . lib/private-way.sh
+. lib/durable.sh
 . lib/own-state.sh
 
 # Locks the state folder until the script ends. Only root can open the lock file, so no other user can block
@@ -27,11 +28,13 @@ take_lock() {
   done
 }
 outcome() { head -n 1 -- "$state/outcome" 2>/dev/null || :; }
-set_outcome() { printf '%s\n' "$@" >"$state/.outcome" && mv -f -T -- "$state/.outcome" "$state/outcome"; }
+set_outcome() { printf '%s\n' "$@" | durable_write "$state/outcome"; }
+# Records the outcome and ends the change: a timer that fires after this finds nothing to revert.
+end_change() { set_outcome "$@" && durable_rename "$state/previous" "$state/.done"; }
 unconfirmed() { [ -d "$state/previous" ]; }
 # shellcheck disable=SC2034 # whoever calls it reads it
 beside() { temp=${1%/*}/.${1##*/}.etcd-deploy-roll; }
-point() { ln -s -f -T -- "$3" "$1/.link-$2" && mv -f -T -- "$1/.link-$2" "$1/$2"; }
+point() { ln -s -f -T -- "$3" "$1/.link-$2" && durable_rename "$1/.link-$2" "$1/$2"; }
 . lib/property.sh
 . lib/serving.sh
 # Sets $pid and $since to the PID and the monotonic start time of a service's main process, or to 0 if none
@@ -60,8 +63,8 @@ await_restart() {
 end_timer() {
   systemctl stop -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
   systemctl reset-failed -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
-  [ -e "$2/$1.service" ] || return 0
-  rm -f -- "$2/multi-user.target.wants/$1.service" "$2/$1.service"
+  [ -e "$2/$1.service" ] || { durable_remove "$2/multi-user.target.wants/$1.service" "$2/$1.service.part"; return 0; }
+  durable_remove "$2/multi-user.target.wants/$1.service" "$2/$1.service"
   [ "${3-}" = detached ] || { forget_unit "$1"; return; }
   (exec </dev/null >/dev/null 2>&1 8<&- 9>&-; forget_unit "$1") &
 }

@@ -5,13 +5,14 @@
 # `hold_scratch SECONDS` prints `ready`, and returns when stdin ends or is silent for that long.
 
 . lib/private-way.sh
+. lib/durable.sh
 
 scratch_group=
 close_scratch() {
   trap '' HUP INT TERM
   [ -z "$scratch_group" ] || { kill -s KILL -- "-$scratch_group" "$scratch_group"; wait "$scratch_group"; } 2>/dev/null
   # A dying process may create one more file.
-  cd / && { rm -rf -- "$scratch_folder" 2>/dev/null || { sleep 1 && rm -rf -- "$scratch_folder"; }; }
+  cd / && { durable_remove -r "$scratch_folder" 2>/dev/null || { sleep 1 && durable_remove -r "$scratch_folder"; }; }
 }
 open_scratch() {
   scratch_folder=$1
@@ -19,7 +20,7 @@ open_scratch() {
   for _old in "${1%-*}"-*; do
     [ -d "$_old" ] || continue
     # shellcheck disable=SC2094 # the folder is opened only for its lock
-    { flock -n 9 && rm -rf -- "$_old"; } 9<"$_old"
+    { flock -n 9 && durable_remove -r "$_old"; } 9<"$_old"
   done 2>/dev/null
   trap close_scratch EXIT
   trap 'exit 143' HUP INT TERM

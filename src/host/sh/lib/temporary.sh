@@ -9,6 +9,8 @@ each_temporary() {
     "$bin"/.etcd/.upload-* "$ca"/.*.etcd-deploy-[0-9]* ${snapshot:+"$snapshot"/.etcd-deploy-snapshot-*}
   # The staged files of an unconfirmed change belong to its revert.
   for _path in "${state%/*}"/*/next; do [ -d "${_path%/*}/previous" ] || set -- "$@" "$_path"; done
+  # Earlier releases did not sync the removal of the files from before a confirmed change, such as the old key.
+  set -- "$@" "${state%/*}"/*/.done
   # A release is tried in the nearest folder that exists.
   while case $_above in */*) ;; *) false ;; esac; do
     _above=${_above%/*}

@@ -16,7 +16,7 @@ workbench() {
   { [ -d "$_bench" ] || mkdir -m 0700 -- "$_bench"; } && cd -P -- "./$_bench" || return 1
   { [ "$(env pwd -P)" = "${_parent%/}/$_bench" ] && is_own_folder .; } || { echo "$_parent/$_bench is not private" >&2; return 1; }
 }
-clear_workbench() { workbench "$1" && rm -f -- old key crt && cd -P .. && rmdir -- "$_bench" && sync -- .; }
+clear_workbench() { workbench "$1" && rm -f -- old key crt && cd -P .. && durable_rmdir "$_bench"; }
 
 # `link_old PATH KIND` enters the workbench, where `old` is then the file. It must hold PEM of only that kind.
 link_old() {
@@ -46,26 +46,26 @@ in_each_pair() {
 save_file() { # PATH KIND
   _saved=$state/previous/$pair.$2
   [ -f "$_saved" ] ||
-    { link_old "$1" "$2" && cp -a -- old "$_saved.part" && sync -- "$_saved.part" && mv -T -- "$_saved.part" "$_saved"; }
+    { link_old "$1" "$2" && cp -a -- old "$_saved.part" && durable_install "$_saved.part" "$_saved"; }
 }
 save_pair() { save_file "$key" key && save_file "$crt" crt; }
 # Saves all pairs that are about to be replaced, and then lists them for the revert.
 save_pairs() {
   [ -f "$state/next/pairs" ] || return 0
   each_pair "$state/next/pairs" save_pair && cat -- "$state/next/pairs" >>"$state/previous/pairs" &&
-    sync -- "$state/previous/pairs"
+    flush_new "$state/previous/pairs"
 }
 
 # Puts a file on the workbench, with the attributes of the saved one.
 prepare_file() { # PATH KIND FOLDER
   workbench "$1" && rm -f -- "$2" && cp -a -- "$state/previous/$pair.$2" "$2" &&
     { [ "$3" = "$state/previous" ] || cat -- "$3/$pair.$2" >"$2"; } &&
-    sync -- "$2"
+    flush "$2"
 }
 # `put_pair FOLDER` installs a pair. etcd reads both files at each handshake, so the renames are adjacent.
 put_pair() {
   prepare_file "$key" key "$1" && exec 5<. || return 1
   _key_leaf=$leaf
   prepare_file "$crt" crt "$1" &&
-    mv -f -T -- /proc/self/fd/5/key "/proc/self/fd/5/../$_key_leaf" && mv -f -T -- crt "../$leaf"
+    durable_rename /proc/self/fd/5/key "/proc/self/fd/5/../$_key_leaf" crt "../$leaf"
 }

@@ -9,7 +9,8 @@ unproven() { [ -f "$note/cluster" ]; }
 # Runs etcdctl with `$password` as its stdin.
 # shellcheck disable=SC2086,SC2154 # word splitting is intended, and the script sets the password
 ask() { printf '%s\n' "$password" | $with_environment timeout -k 1 20 "$@"; }
-remove_note() { rm -rf -- "$note" && sync -- "$state"; }
+remove_note() { durable_remove -r "$note"; }
+mark_undone() { : >"$note/undone" && flush_new "$note/undone"; }
 # Removes the note and ends the timer. The lock must be held, so that the timer is not at work.
 forget() {
   remove_note || return

@@ -16,7 +16,8 @@ take_turn
 
 must_not_be_committed
 discard_new
-as_owner mkdir -p -- "$data" ${log:+"${log%/*}/"}
+by_owner durable_mkdir "$data"
+[ -z "$log" ] || by_owner durable_mkdir "${log%/*}/"
 # The service user cannot enter the snapshot's folder, so it gets the file as a descriptor.
 chmod 0644 -- "$snapshot"
 said=$(as_owner "$tool" snapshot restore /proc/self/fd/6 --data-dir="$new" ${log:+"--wal-dir=$new_log"} "$@" 6<"$snapshot" 2>&1) ||
@@ -26,4 +27,5 @@ as_owner touch -- "$new/$token"
 put ca.pem "$ca"
 put certificate.pem "$certificate"
 put key.pem "$key"
-as_owner sync -- "$new/member/snap/db" "$new/member/snap" "$new/member" "$new" "$data"
+for folder in "$new" ${new_log:+"$new_log"}; do by_owner flush_data "$folder"; done
+by_owner flush_names "$new" ${new_log:+"$new_log"}

@@ -9,8 +9,7 @@ take_turn
 own_state "$state"
 write "$state/restore" "$1"
 umask 022
-mkdir -p -- "${fence%/*}"
+durable_mkdir "${fence%/*}"
 write "$fence" "$(printf '%s\n' '# A restore by etcd-deploy is unfinished. Run it again, which removes this file.' '[Unit]' "AssertPathExists=!$fence")"
-sync -- "${fence%/*/*}"
 systemctl daemon-reload
 note_dependents "$service"

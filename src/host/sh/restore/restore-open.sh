@@ -11,22 +11,24 @@ take_turn
 [ -f "$state/restore" ] || exit 0
 loaded=$(systemctl show -p LoadState,NeedDaemonReload -- "$service.service" | sort | tr '\n' ' ')
 if [ "$2" = disable ]; then
-  ! has_unit || systemctl disable --quiet --no-reload -- "$service.service"
+  ! has_unit || durable_disable "$service" --no-reload
   forget_dependents "$service"
 else
   [ ! -e "$new/member" ] || [ -e "$new/$3" ] || exit 21
   # The closed start may have defragmented the database (see sync-database.sh).
-  [ ! -e "$new/member" ] || as_owner sync -- "$new/member/snap"
+  [ ! -e "$new/member" ] || by_owner flush "$new/member/snap"
   [ -z "$log" ] || rename "$new_log" "$log"
   rename "$new/member" "$data/member"
   { as_owner test -f "$data/member/snap/db" && as_owner test -d "${log:-$data/member/wal}"; } || exit 21
-  ! command -v restorecon >/dev/null || as_owner restorecon -R "$data/member" ${log:+"$log"} || :
+  if command -v restorecon >/dev/null; then
+    for folder in "$data/member" ${log:+"$log"}; do { as_owner restorecon -R "$folder" && by_owner flush_data "$folder"; } || :; done
+  fi
   allow_start "$service"
-  [ "$2" != enable ] || systemctl enable --quiet --no-reload -- "$service.service"
+  [ "$2" != enable ] || durable_enable "$service" --no-reload
 fi
 discard_new
 # These notes were about the old cluster.
-rm -f -- "$state/bootstrap" "$state/downgrade" "$state/health-before"
+durable_remove "$state/bootstrap" "$state/downgrade" "$state/health-before"
 remove_fence
 # The fence only asserts that its own file is missing. So unless the unit is new, the reload can wait.
 if [ "$2" != disable ] && [ "$loaded" = 'LoadState=loaded NeedDaemonReload=no ' ]; then

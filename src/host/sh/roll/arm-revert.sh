@@ -8,6 +8,7 @@
 state=$1 service=$2 revert=$3 seconds=$4 bin=$5 store=$6 units=$7 script=$8
 shift 8
 . lib/roll.sh
+. lib/keep-binary.sh
 
 command -v systemd-run >/dev/null || stop 23 'systemd-run'
 take_lock
@@ -18,19 +19,18 @@ guard_files() { while [ $# -ge 2 ]; do guard "${2%/*}/"; shift 2; done; }
 guard_files "$@"
 made=no
 undo() {
-  [ $made = no ] || { end_timer "$revert" "$units"; rm -rf -- "$state/previous"; }
-  rm -rf -- "$state/.previous"
+  [ $made = no ] || { end_timer "$revert" "$units"; durable_remove -r "$state/previous"; }
+  durable_remove -r "$state/.previous"
   exit "$1"
 }
 
 # Saves the links, the files and the revert script, and renames the finished copy to `previous/`.
 keep() {
-  rm -rf -- "$state/.previous" "$state/.done" && rm -f -- "$state/outcome" && mkdir -m 0700 -- "$copy" || return 1
+  durable_remove -r "$state/.previous" "$state/.done" "$state/outcome" && mkdir -m 0700 -- "$copy" || return 1
   for tool in etcd etcdctl etcdutl; do
     if [ -L "$bin/$tool" ]; then readlink -- "$bin/$tool" >"$copy/link-$tool" || return 1
     elif [ -f "$bin/$tool" ]; then
-      ( umask 022; mkdir -p -- "$bin/$store/replaced" ) && ln -f -T -- "$bin/$tool" "$bin/$store/replaced/$tool" &&
-        echo "$store/replaced/$tool" >"$copy/link-$tool" || return 1
+      keep_binary "$bin/$tool" "$bin/$store" && echo "$store/replaced/$tool" >"$copy/link-$tool" || return 1
     fi
   done
   while [ $# -ge 2 ]; do
@@ -39,7 +39,7 @@ keep() {
     shift 2
   done
   printf '%s' "$script" >"$copy/revert" && printf '%s\n' "$service" "$bin" "$units" "$since" >"$copy/places" || return 1
-  sync -- "$copy"/* "$copy" && mv -T -- "$copy" "$state/previous" && made=yes && sync -- "$state"
+  flush "$copy"/* "$copy" && made=yes && durable_rename "$copy" "$state/previous"
 }
 # Succeeds if systemd has certainly read the files of a service as they are now. It only compares times of
 # modification, so it would miss a file that was moved or copied in with an older one.
@@ -58,7 +58,7 @@ is_loaded() (
 copy=$state/.previous
 if unconfirmed; then
   [ "$(outcome)" != reverting ] || stop 21 ''
-  rm -f -- "$state/outcome"
+  durable_remove "$state/outcome"
 fi
 end_timer "$revert" "$units"
 
@@ -75,7 +75,7 @@ again="systemd-run --quiet --unit=$revert-again --property=SyslogIdentifier=etcd
 again="$again /bin/sh -c \"while [ -e $state/previous/revert ]; do sleep 5; /bin/sh $state/previous/revert; done\""
 # The unit also runs at boot. A reboot drops the timer, and would leave the change unconfirmed for good.
 umask 022
-cat >"$units/$revert.service" <<UNIT || undo 24
+durable_write "$units/$revert.service" <<UNIT || undo 24
 [Unit]
 Description=Take the unconfirmed change of $service by etcd-deploy back
 ConditionPathExists=$state/previous/revert
@@ -86,11 +86,8 @@ Type=oneshot
 SyslogIdentifier=etcd-deploy
 ExecStart=/bin/sh -c 'for try in 1 2 3 4 5; do /bin/sh $state/previous/revert && exit 0; sleep 3; done; $again; exit 1'
 UNIT
-{
-  mkdir -p -- "$units/multi-user.target.wants" &&
-    ln -s -f -T -- "$units/$revert.service" "$units/multi-user.target.wants/$revert.service" &&
-    sync -- "$units/$revert.service" "$units" "$units/multi-user.target.wants"
-} || undo 24
+link=$units/multi-user.target.wants/$revert.service
+{ durable_mkdir "${link%/*}" && ln -s -f -T -- "$units/$revert.service" "$link" && flush_names "$link"; } || undo 24
 start_timer() { systemd-run --quiet --on-active="$seconds" --timer-property=AccuracySec=100ms --unit="$revert"; }
 # systemd finds a new unit by the time of its folder, which a file system with coarse times may not change.
 start_timer 2>/dev/null || {

@@ -9,4 +9,4 @@ own_state "$state" || exit 33
 ! unconfirmed || exit 0
 take_lock
 ! unconfirmed || exit 0
-rm -rf -- "$state/next" || exit 23
+durable_remove -r "$state/next" || exit 23

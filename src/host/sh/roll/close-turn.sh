@@ -21,4 +21,4 @@ is_over=yes
     case $now in active | ended) ;; *) is_over=no ;; esac
   done
 } <"$note"
-[ $is_over = no ] || echo "$before" | put_note || exit 23
+[ $is_over = no ] || echo "$before" | durable_write "$note" || exit 23

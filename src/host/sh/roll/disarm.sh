@@ -11,11 +11,10 @@ state=$1 revert=$2 units=$3 line=$4
 take_lock
 if unconfirmed; then
   [ "$(outcome)" != reverting ] || exit 21
-  # The rename confirms the change: a timer that fires after it finds nothing to revert.
-  set_outcome confirmed && mv -T -- "$state/previous" "$state/.done" && sync -- "$state" || exit 23
+  end_change confirmed || exit 23
   # A failure of the journal does not undo the confirmation.
   [ -z "$line" ] || journal "$line" || :
   start_dependents "${state##*/}"
 fi
 outcome
-[ "$(outcome)" != confirmed ] || { end_timer "$revert" "$units" detached; rm -rf -- "$state/.done" "$state/next" "$state/renamed"; }
+[ "$(outcome)" != confirmed ] || { end_timer "$revert" "$units" detached; durable_remove -r "$state/.done" "$state/next" "$state/renamed"; }

@@ -2,4 +2,4 @@
 
 . lib/boot.sh
 guard "$state"
-rm -f -- "$note" "$note.part" "$unwanted"
+durable_remove "$note" "$note.part" "$unwanted"

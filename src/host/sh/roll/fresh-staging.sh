@@ -4,5 +4,5 @@ state=$1
 . lib/roll.sh
 
 take_lock
-unconfirmed || rm -f -- "$state/outcome"
-rm -rf -- "$state/next" && mkdir -m 0700 -- "$state/next" || exit 23
+unconfirmed || durable_remove "$state/outcome"
+durable_remove -r "$state/next" && durable_mkdir "$state/next" 0700 || exit 23

@@ -5,6 +5,6 @@
 own_state "$state" || exit 23
 # The plan has judged the files on the disk, and systemd would start the unit as it read it last.
 [ "$(property "$service" NeedDaemonReload)" != yes ] || systemctl daemon-reload || exit 26
-rm -f -- "$unwanted" || exit 23
-{ mark; echo open; [ "$operation" != reboot ] || running_services; } | put_note || exit 23
+durable_remove "$unwanted" || exit 23
+{ mark; echo open; [ "$operation" != reboot ] || running_services; } | durable_write "$note" || exit 23
 echo "$boot_id"

@@ -9,7 +9,8 @@ guard "$state" "$units"
 # A move of data holds the lock for as long as its copy takes, and may end well.
 { [ ! -f "$state/next/moves" ] && [ ! -f "$state/previous/moves" ]; } || flock "${state%/*}/.${state##*/}.lock" true
 if unconfirmed; then
-  if [ -f "$units/$revert.service" ]; then systemctl start -- "$revert.service" 2>/dev/null
+  # A power loss may have left the unit of an earlier release empty, which systemd treats as masked.
+  if [ -s "$units/$revert.service" ]; then systemctl start -- "$revert.service" 2>/dev/null
   else sh "$state/previous/revert" >/dev/null
   fi
   ! unconfirmed || { journalctl --no-pager --quiet --output=cat --lines=5 --unit="$revert.service" >&2; exit 21; }

@@ -30,34 +30,32 @@ identity() { sha256sum <"$1" && stat -c '%a %u %g' -- "$1"; }
 same() { [ -f "$1" ] && [ -f "$2" ] && [ "$(identity "$1")" = "$(identity "$2")" ]; }
 put_back() {
   # This frees space in case the disk is full.
-  rm -rf -- "$state/next"
+  durable_remove -r "$state/next"
   note_dependents "$service" || :
   [ ! -f "$previous/hand-over" ] || (hand_back) || stop 1 'cannot give the data back to its former user'
   move_back || stop 1 'cannot move the data back'
   while IFS=$tab read -r name path; do
     beside "$path"
-    rm -f -- "$temp"
+    durable_remove "$temp"
     ! same "$previous/$name" "$path" || continue
-    [ ! -f "$previous/$name" ] || { cp -p -- "$previous/$name" "$temp" && sync -- "$temp"; } || stop 1 "cannot write $temp"
+    [ ! -f "$previous/$name" ] || { cp -p -- "$previous/$name" "$temp" && flush "$temp"; } || stop 1 "cannot write $temp"
   done <"$previous/files"
   for tool in etcd etcdctl etcdutl; do
     if [ -f "$previous/link-$tool" ]; then
       point "$bin" "$tool" "$(cat -- "$previous/link-$tool")" || stop 1 "cannot put $bin/$tool back"
     elif [ -L "$bin/$tool" ]; then
-      rm -f -- "$bin/$tool"
+      durable_remove "$bin/$tool"
     fi
   done
   while IFS=$tab read -r name path; do
     beside "$path"
     ! same "$previous/$name" "$path" || continue
-    if [ -f "$previous/$name" ]; then mv -f -T -- "$temp" "$path"; else rm -f -- "$path"; fi || stop 1 "cannot put $path back"
-    sync -- "${path%/*}"
+    if [ -f "$previous/$name" ]; then durable_rename "$temp" "$path"; else durable_remove "$path"; fi || stop 1 "cannot put $path back"
   done <"$previous/files"
   each_pair "$previous/pairs" put_pair "$previous" || stop 1 'cannot put the key and certificate back'
-  sync -- "$bin"
   systemctl daemon-reload
   service=$(serving "$service" "$state")
-  [ "$service" = "$changed" ] || systemctl enable --quiet -- "$service.service" || stop 1 "cannot enable $service"
+  [ "$service" = "$changed" ] || durable_enable "$service" || stop 1 "cannot enable $service"
   said="the change of $service was not confirmed: what was here before is back"
   # A process from before the change never saw the new files.
   [ "$running" = 0 ] || [ "$(started "$service")" != "$running" ] || return 0
@@ -73,13 +71,12 @@ else
   set_outcome reverting || stop 1 "cannot write in $state"
   [ ! -e "$previous/swapped" ] || put_back
 fi
-{ set_outcome $result "$seen" && mv -T -- "$previous" "$state/.done"; } || stop 1 "cannot write in $state"
-sync -- "$state"
-rm -rf -- "$state/.done" "$state/next"
+end_change $result "$seen" || stop 1 "cannot write in $state"
+durable_remove -r "$state/.done" "$state/next"
 start_dependents "$service"
 echo "$said"
 name=etcd-deploy-revert-$changed
 systemctl stop -- "$name.timer" 2>/dev/null
-rm -f -- "$units/multi-user.target.wants/$name.service" "$units/$name.service"
+durable_remove "$units/multi-user.target.wants/$name.service" "$units/$name.service"
 systemctl daemon-reload
 exit 0

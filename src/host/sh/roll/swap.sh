@@ -20,43 +20,40 @@ unconfirmed && [ "$(outcome)" != reverting ] && systemctl is-active --quiet -- "
 [ -d "$next" ] || exit 22
 
 stage() {
-  while [ $# -ge 4 ]; do
+  left=$#
+  while [ "$left" -ge 4 ]; do
     if [ -f "$next/$1" ]; then
       beside "$2"
       [ ! -d "$2" ] || { echo "$2 is a directory" >&2; return 1; }
       owner=$(with_group "$4")
-      rm -f -- "$temp" && cp -- "$next/$1" "$temp" && chown -- "$owner" "$temp" && chmod -- "$3" "$temp" && sync -- "$temp" ||
-        return 1
+      rm -f -- "$temp" && cp -- "$next/$1" "$temp" && chown -- "$owner" "$temp" && chmod -- "$3" "$temp" || return 1
+      set -- "$@" "$temp"
     fi
-    shift 4
+    shift 4 && left=$((left - 4))
   done
+  flush "$@"
 }
 commit() {
-  while [ $# -ge 4 ]; do
+  left=$#
+  while [ "$left" -ge 4 ]; do
     beside "$2"
-    [ ! -f "$next/$1" ] || mv -f -T -- "$temp" "$2" || return 1
-    shift 4
+    [ ! -f "$next/$1" ] || set -- "$@" "$temp" "$2"
+    shift 4 && left=$((left - 4))
   done
+  durable_rename "$@"
 }
-settle() {
-  while [ $# -ge 4 ]; do
-    beside "$2"
-    rm -f -- "$temp"
-    sync -- "${2%/*}"
-    shift 4
-  done
-}
+unstage() { while [ $# -ge 4 ]; do beside "$2" && durable_remove "$temp"; shift 4; done; }
 
 if [ -f "$next/release" ]; then
   release=$(cat -- "$next/release")
   intact "$bin/$store/$release" || stop 23 "$bin/$store/$release"
 fi
-{ stage "$@" && save_pairs && : >"$state/previous/swapped" && sync -- "$state/previous/swapped" "$state/previous"; } || { settle "$@"; exit 24; }
+{ stage "$@" && save_pairs && : >"$state/previous/swapped" && flush_new "$state/previous/swapped"; } || { unstage "$@"; exit 24; }
 if [ -f "$next/release" ]; then
   ( set -e; switch_to "$bin" "$store" "$release" ) >/dev/null
   case $? in 0) ;; 22) exit 25 ;; *) exit 24 ;; esac
 fi
 commit "$@" && each_pair "$next/pairs" put_pair "$next" || exit 24
-settle "$@"
+unstage "$@"
 # Only a new unit needs a reload: arm-revert.sh has just done one.
 [ ! -f "$next/unit" ] || systemctl daemon-reload || exit 26

@@ -5,4 +5,4 @@ state=$1
 . lib/dependents.sh
 
 guard "$state"
-forget_dependents "$2" && rm -f -- "$_note-down"
+forget_dependents "$2" && durable_remove "$_note-down"

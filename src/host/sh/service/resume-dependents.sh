@@ -40,6 +40,6 @@ for unit; do
     case ${now#*=} in active | reloading) ;; *) printf '%s %s\n' "$unit" "${now#*=}" ;; esac
   )
 done
-if [ -z "$down" ]; then rm -f -- "$_note-down"
-else printf '%s\n' "$down" >"$_note-down.part" && mv -f -T -- "$_note-down.part" "$_note-down"; fi
+if [ -z "$down" ]; then durable_remove "$_note-down"
+else printf '%s\n' "$down" | durable_write "$_note-down"; fi
 forget_dependents "$service"

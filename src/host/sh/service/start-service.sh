@@ -8,7 +8,7 @@ set -e
 . lib/allow-start.sh
 
 allow_start "$1"
-systemctl enable --quiet --no-reload -- "$1.service"
+durable_enable "$1" --no-reload
 case $(systemctl show -p LoadState,NeedDaemonReload -- "$1.service") in
   *LoadState=loaded*NeedDaemonReload=no* | *NeedDaemonReload=no*LoadState=loaded*) ;;
   *) systemctl daemon-reload ;;

@@ -9,7 +9,7 @@ state=
 
 allow_start "$1"
 # A failure to enable the service must not keep it stopped. The next observation reports it.
-[ -n "${2-}" ] || systemctl enable --quiet --no-reload -- "$1.service" 2>/dev/null
+[ -n "${2-}" ] || durable_enable "$1" --no-reload 2>/dev/null
 [ "$(property "$1" NeedDaemonReload)" != yes ] || systemctl daemon-reload
 seen=$(property "$1" ExecMainStartTimestampMonotonic)
 # systemd does not start a service that failed too often until its counter is reset.

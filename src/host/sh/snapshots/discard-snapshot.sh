@@ -1,6 +1,7 @@
 # Deletes an unfinished snapshot. Argument: the folder that prepare-snapshot.sh created.
 
 . lib/private-way.sh
+. lib/durable.sh
 
 guard "${1%/*}"
-case $1 in */.etcd-deploy-snapshot-*) rm -rf -- "$1" ;; *) exit 23 ;; esac
+case $1 in */.etcd-deploy-snapshot-*) durable_remove -r "$1" ;; *) exit 23 ;; esac

@@ -3,25 +3,26 @@
 # beside it, then the names to delete. The record is hidden, so that people's scripts see only snapshots.
 
 . lib/private-way.sh
+. lib/durable.sh
 
 dir=$1 folder=$2 names=$3 record=$4
 shift 4
 guard "$dir"
 for name in $names; do [ -e "$dir/$name" ] || break; done
 [ ! -e "$dir/$name" ] || { echo "$dir/$name already exists" >&2; exit 23; }
-chown root:root -- "$folder/snapshot.db" && chmod 0600 -- "$folder/snapshot.db" && sync -- "$folder/snapshot.db" || exit 23
-(umask 077 && printf '%s\n' "$record" >"$folder/info") && mv -T -- "$folder/info" "$dir/.$name.info" || exit 23
-mv -T -- "$folder/snapshot.db" "$dir/$name" && sync -- "$dir" || exit 23
-rm -rf -- "$folder"
+chown root:root -- "$folder/snapshot.db" && chmod 0600 -- "$folder/snapshot.db" || exit 23
+printf '%s\n' "$record" >"$folder/info" || exit 23
+durable_install "$folder/info" "$dir/.$name.info" "$folder/snapshot.db" "$dir/$name" || exit 23
+durable_remove -r "$folder"
 printf '%s\n' "$name"
 # A snapshot that an unfinished restore uses always stays.
 in_use=$(cat -- "$dir/.in-use" 2>/dev/null)
 for old; do
   case $old in "$name" | "$in_use") continue ;; esac
-  [ -f "$dir/$old" ] && [ ! -L "$dir/$old" ] && rm -f -- "$dir/$old" && echo "$dir/$old"
+  [ -f "$dir/$old" ] && [ ! -L "$dir/$old" ] && durable_remove "$dir/$old" && echo "$dir/$old"
 done
 for info in "$dir"/.etcd-*-rev*.db.info; do
   old=${info##*/.}
-  [ -e "$dir/${old%.info}" ] || rm -f -- "$info"
+  [ -e "$dir/${old%.info}" ] || durable_remove "$info"
 done
 exit 0

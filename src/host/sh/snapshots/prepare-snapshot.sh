@@ -2,16 +2,15 @@
 # Arguments: directory, bytes needed.
 
 . lib/private-way.sh
+. lib/durable.sh
 . lib/unmounted.sh
 . lib/free-bytes.sh
 
 dir=$1 need=$2
 must_be_mounted "$dir"
 guard "$dir"
-if [ ! -d "$dir" ]; then
-  ( umask 022; mkdir -p -- "${dir%/*}/" ) && mkdir -m 0700 -- "$dir" || exit 23
-fi
-rm -rf -- "$dir"/.etcd-deploy-snapshot-*
+( umask 022; durable_mkdir "$dir" 0700 ) || exit 23
+durable_remove -r "$dir"/.etcd-deploy-snapshot-*
 free=$(free_bytes "$dir") || exit 23
 if [ "$free" -lt "$need" ]; then echo "$free" >&2; exit 21; fi
 folder=$dir/.etcd-deploy-snapshot-$$

@@ -2,7 +2,8 @@
 # Arguments: the directory, and the snapshot's name. An empty name removes the record.
 
 . lib/private-way.sh
+. lib/durable.sh
 
 record=$1/.in-use
 guard "$1"
-if [ -z "$2" ]; then rm -f -- "$record"; else printf '%s\n' "$2" >"$record" && sync -- "$record"; fi
+if [ -z "$2" ]; then durable_remove "$record"; else printf '%s\n' "$2" | durable_write "$record"; fi

@@ -3,6 +3,7 @@
 # Arguments: path, size, SHA-256, and the file on this host to copy. Without that file, stdin is read.
 
 . lib/stored-file.sh
+. lib/durable.sh
 . lib/sha256.sh
 . lib/free-bytes.sh
 
@@ -11,7 +12,7 @@ guard "${path%/*}"
 has_digest() { found=$(sha256 <"$1") && [ "${found%% *}" = "$sum" ]; }
 if [ -f "$path" ] && [ ! -L "$path" ] && has_digest "$path"; then exit 0; fi
 [ -z "$from" ] || open_stored "$from"
-rm -f -- "$path".part-* || exit 23
+durable_remove "$path".part-* || exit 23
 free=$(free_bytes "${path%/*}") || exit 23
 if [ "$free" -lt "$size" ]; then echo "$free" >&2; exit 21; fi
 part=$path.part-$$
@@ -20,4 +21,4 @@ trap 'exit 23' HUP INT TERM PIPE
 umask 077
 cat -- "$stored" >"$part" || exit 23
 has_digest "$part" || exit 22
-mv -T -- "$part" "$path" || exit 23
+durable_install "$part" "$path" || exit 23
