@@ -103,7 +103,7 @@ const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result
   const checkout = action ?? execFileSync('git', commit, { encoding: 'utf8' }).trim()
   const product = without ? `${checkout} without ${without}` : checkout
   const ground: Ground = {
-    lab: await labUp(process.env['CAMPAIGN_LAB'] ?? 'campaign', HOSTS.length),
+    lab: await labUp(process.env['CAMPAIGN_LAB'] ?? 'campaign', HOSTS.length, [], 'power'),
     options: {
       // An older bundle does not advise `allow-downtime` as data.
       env: { RUNNER_TOOL_CACHE: join(CACHE, 'releases'), ...(action && { 'INPUT_ALLOW-DOWNTIME': 'true' }) },

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Fate, openGates } from '../lab/gate.js'
 import { cancel, type RunResult, type StartedRun } from '../lab/runner.js'
 import type { Cluster } from './cluster.js'
-import { fillDisks, freeDisks, powerOn } from './hosts.js'
+import { powerOn } from './hosts.js'
 import { type Job, runJob, startJob, WITHOUT_PLAN } from './jobs.js'
 import type { Random } from './random.js'
 import { HOSTS } from './wanted.js'
@@ -65,8 +65,8 @@ export const FAULTS = {
   'all-off': powerLoss(() => HOSTS),
   'disk-full': {
     hitsMembers: true,
-    strike: async ({ cluster, victim }) => void (await fillDisks(cluster.lab, victim)),
-    mend: ({ cluster, victim }) => freeDisks(cluster.lab, victim),
+    strike: async ({ cluster, victim }) => void (await cluster.lab.command('fill', String(victim), 'on')),
+    mend: ({ cluster, victim }) => cluster.lab.command('fill', String(victim), 'off'),
   },
 } as const satisfies Readonly<Record<string, Fault>>
 
@@ -128,6 +128,8 @@ export const disturbJob = async (
       ? turn === wantedTurn && random.share(command) < chanceOf(command)
       : named === `${command} #${turn}`
   const gates = await openGates(cluster.lab, hosts)
+  // A power loss must not undo what the campaign itself has done on the hosts.
+  await cluster.lab.command('flush', 'all')
   const run = await startJob(cluster, job, name === 'killed' ? { post: false } : {})
   const turns = new Map<string, number>()
   let point: string | undefined

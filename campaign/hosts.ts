@@ -21,18 +21,6 @@ export const reinstall = async (lab: Lab, hosts: readonly number[]): Promise<voi
   await lab.command('boot', ...numbers)
 }
 
-/** Leaves no free space on the disks of a host. The size cannot be set below what is in use by then. */
-export const fillDisks = (lab: Lab, host: number): Promise<unknown> =>
-  lab.on(
-    host,
-    `for disk in ${DISKS.join(' ')}; do for try in 1 2 3 4 5; do
-  mount -o remount,size=$(($(df -k --output=used $disk | tail -1) + 4))k $disk && break
-done; done`,
-  )
-
-export const freeDisks = (lab: Lab, host: number): Promise<unknown> =>
-  lab.on(host, DISKS.map((disk) => `mount -o remount,size=${DISK_SIZE} ${disk}`).join(' && '))
-
 /** Switches hosts on, and waits for their SSH servers. The end of a boot would wait for etcd's quorum. */
 export const powerOn = async (lab: Lab, hosts: readonly number[]): Promise<void> => {
   await lab.command('on', ...hosts.map(String))

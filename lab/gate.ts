@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { createServer, type Server, type Socket } from 'node:net'
 import { join } from 'node:path'
@@ -28,7 +29,10 @@ export const openGates = async (lab: Lab, hosts: readonly number[]): Promise<Gat
   let decideFate: (asking: Asking) => Fate | Promise<Fate> = () => 'run'
   let told: (asking: Asking, bytes: number) => void = () => {}
   const serve = async (host: number): Promise<Server> => {
-    const path = join(lab.dir, 'hosts', String(host), 'root/var/lib/lab-gate')
+    const directory = join(lab.dir, 'hosts', String(host))
+    // On a host of the kind `power`, /var/lib/lab-gate is a link into this directory.
+    const shared = join(directory, 'shared')
+    const path = existsSync(shared) ? join(shared, 'gate') : join(directory, 'root/var/lib/lab-gate')
     await rm(path, { force: true })
     await lab.command('gate', String(host))
     const server = createServer((socket) => {

@@ -32,7 +32,7 @@ describe('the shards', () => {
     ],
     [
       ['src/host/sh/restore/restore-stop.sh', 'src/host/sh.json'],
-      ['data', 'slow'],
+      ['data', 'power', 'slow'],
     ],
     [['src/apply/stages/save-snapshots.ts'], ['data', 'slow', 'upgrade']],
     [

@@ -65,17 +65,23 @@ fault_tmpfs() {
   on "$1" sh -ec 'mkdir -p "$1" /run/lab; mount -t tmpfs -o "size=$2,mode=755" lab "$1"; echo "$1" >>/run/lab/mounts' - "$2" "$3"
 }
 
-# The machine holds this mount, and the host gets it at each boot.
-fault_disk() {
+disk_require() {
   [[ $# -eq 3 && $2 == /* ]] || die "usage: lab/lab disk HOST PATH SIZE"
   require_host "$1"
   ! host_runs "$1" || die "host $1 of lab '$LAB' is running; switch it off with: lab/lab --lab $LAB kill $1"
+}
+
+# The machine holds this mount, and the host gets it at each boot.
+fault_disk() {
+  disk_require "$@"
   local path
   path=$(host_dir "$1")/root$2
   mkdir -p "$path" && mount -t tmpfs -o "size=$3,mode=755" lab-disk "$path"
   # As on machines with systemd. The host then sees that this mount comes from outside, and outlasts its boot.
   mount --make-shared "$path"
 }
+
+fault_fill() { needs_power_kind fill; }
 
 fault_readonly() {
   [ $# -eq 2 ] || die "usage: lab/lab readonly HOST PATH"

@@ -2,13 +2,24 @@
 
 host_name() { echo "$LAB-$1"; }
 
+host_overlay() {
+  local dir
+  dir=$(host_dir "$1")
+  mkdir -p "$dir/root"
+  mount -t overlay "edl$INDEX-$1" -o "lowerdir=$(<"$LAB_DIR/base"),upperdir=$dir/upper,workdir=$dir/work" "$dir/root"
+}
+
+host_mount() {
+  mkdir -p "$(host_dir "$1")"/{upper,work}
+  host_overlay "$1"
+}
+
 # Makes an empty disk with the host's identity on it.
 host_disk() {
   local dir root other
   dir=$(host_dir "$1")
   root=$dir/root
-  mkdir -p "$root" "$dir/upper" "$dir/work"
-  mount -t overlay "edl$INDEX-$1" -o "lowerdir=$(<"$LAB_DIR/base"),upperdir=$dir/upper,workdir=$dir/work" "$root"
+  host_mount "$1"
   host_name "$1" >"$root/etc/hostname"
   # An own machine id that survives wipe keeps journals apart and recognisable.
   printf 'edl %s %s' "$LAB" "$1" | md5sum | cut -c1-32 >"$root/etc/machine-id"

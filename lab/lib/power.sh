@@ -15,6 +15,12 @@ power_off_wait() {
   cgroup_remove "host-$1"
 }
 
+# The usual hosts keep all their writes. ../kinds/power.sh replaces these functions.
+needs_power_kind() { die "'$1' needs a lab of the kind power"; }
+power_save() { needs_power_kind save; }
+power_load() { needs_power_kind load; }
+power_flush() { :; }
+
 power_boot() {
   if host_runs "$1"; then
     say "host $1 is running"
@@ -71,13 +77,18 @@ power_first_boot() {
 
 # each_host COMMAND HOST...|all: all at once, fails if one fails.
 each_host() {
-  local verb=$1 number jobs=() failed=0 kept=()
+  local verb=$1 number jobs=() failed=0 more=()
   shift
   lab_require
   case $verb${1:-} in
     reset--keep | reset--spare)
-      kept=("$1" "${2:?$1 needs a folder}")
+      more=("$1" "${2:?$1 needs a folder}")
       shift 2
+      ;;
+    save* | load*)
+      [[ ${1:-} =~ ^[a-z][a-z0-9-]*$ ]] || die "usage: lab/lab $verb NAME HOST..."
+      more=("$1")
+      shift
       ;;
   esac
   [ $# -gt 0 ] || die "usage: lab/lab $verb HOST..."
@@ -87,8 +98,8 @@ each_host() {
   for number in "$@"; do
     case $verb in
       cut | mend) "network_$verb" "$number" & ;;
-      reset) reset_host "$number" "${kept[@]}" & ;;
-      *) "power_$verb" "$number" & ;;
+      reset) reset_host "$number" "${more[@]}" & ;;
+      *) "power_$verb" "$number" "${more[@]}" & ;;
     esac
     jobs+=($!)
   done

@@ -13,6 +13,7 @@ export const SHARDS = [
   'kinds',
   'lab',
   'members',
+  'power',
   'recovery',
   'roll',
   'slow',
@@ -51,8 +52,10 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   ],
   [/^src\/(fleet\/|terminal\/|.*clusters-file)|^(\.github\/workflows|docs\/examples)\/fleet\.yml/, ['fleet']],
   [/^src\/runner\//, ['access']],
+  [/^src\/host\/sh\/(data|etcdctl|install|restore|roll|service|snapshots)\//, ['power']],
 
   [/^lab\/(kinds\/|lib\/virtual)/, ['kinds']],
+  [/^lab\/kinds\/power/, ['power']],
   [/^(lab|script)\/demo/, ['lab']],
   [/^__tests__\/e2e\/smoke\/(own-cluster|runs|story)\.ts/, ['hosts', 'kinds']],
 
