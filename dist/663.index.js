@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd17410c45f17fc3dcbd09083ee1681dbf1bfefd113bb0f095ddb530d2fa6b8ab') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '278e31add35f45079a3bffc437f8a1b3c6fd68542f8f57cfad0284ae60666208') throw new Error('etcd-deploy was updated during this run; run it again');

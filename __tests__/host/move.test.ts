@@ -1,3 +1,4 @@
+import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { SHELLS } from './local-session.js'
@@ -23,6 +24,18 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a move of data under $na
       'disk/wal/0.wal': 'first start',
     })
     expect(host.leftovers()).toEqual([])
+  })
+
+  it('to a bind mount of the same disk is a verified copy, because it cannot be a rename', async (context) => {
+    const target = host.path('new')
+    context.skip(spawnSync('mount', ['--bind', target, target]).status !== 0, 'this machine allows no mounts')
+    try {
+      const originals = await host.move('new/member/wal', ['old/member', 'new/member'])
+      expect(await host.settle()).toBe(true)
+      expect(originals).toEqual([host.path(`old/member.${MOVED}`)])
+    } finally {
+      execFileSync('umount', ['--lazy', target])
+    }
   })
 
   it('is undone without a trace if etcd has not touched the copy', async () => {

@@ -37,7 +37,7 @@ on_folder() (
   esac
 )
 
-# The next four functions are the parts of on_folder. They exit its subshell if they fail.
+# The next five functions are the parts of on_folder. They exit its subshell if they fail.
 sums_of() {
   # shellcheck disable=SC2016,SC2086 # the inner shell expands it; word splitting is intended
   $actor sh -c 'cd -- "$1" && for each in * */*; do [ ! -f "$each" ] || { echo "$each" && $0 <"$each"; }; done' "$hasher" "$1"
@@ -52,9 +52,11 @@ finish_copy() {
   for original in "$1".moved-*; do :; done
   [ -e "$1" ] || [ -e "$2" ] || [ ! -e "$original" ] || [ ! -e "$2.moving" ] || rename_folder "$2.moving" "$2"
 }
+# mv would copy between two mounts of one disk, without a sync. Only the mount's ID reveals a bind mount.
+mount_with() { stat -L -c %d -- "$1/" && grep -s '^mnt_id:' /proc/self/fdinfo/0 <"$1/"; }
 move_folder() {
   [ -e "$1" ] || return 0
-  if [ "$(stat -L -c %d -- "$1")" = "$(stat -L -c %d -- "${2%/*}/")" ]; then rename_folder "$1" "$2"; return; fi
+  if [ "$(mount_with "$1")" = "$(mount_with "${2%/*}")" ]; then rename_folder "$1" "$2"; return; fi
   durable_remove -r "$2.moving" || exit 1
   # shellcheck disable=SC2086 # word splitting is intended
   $actor cp -a -- "$1" "$2.moving" || { durable_remove -r "$2.moving"; exit 1; }
