@@ -51,8 +51,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
     const asked = { ...force, operation: 'plan' }
     const advised = advisedInputs(await cluster.go(OLD_ROWS, asked), 'force-not-needed')
     const plan = await cluster.go(OLD_ROWS, { ...asked, ...advised })
-    passed(plan)
-    expect(plan.log).toContain('start 3 stopped members')
+    expect([plan.exitCode, plan.log]).toEqual([0, expect.stringContaining('start 3 stopped members')])
   })
 
   test('is not given up either where the hosts of the others are left out', async () => {
