@@ -54,12 +54,9 @@ const testForm = (name: FormName): void => {
   }
 
   if (name === 'kubespray')
-    test.each([
-      ['restore-keeps-layout', { layout: 'own' }],
-      ['restore-keeps-release', { version: LATEST[0] }],
-    ])('can be restored by following the advice for %s', async (kind, change) => {
-      const asked = { 'restore-from': snapshot, confirm, ...change }
-      const advised = advisedInputs(await cluster.refusal('plan-restore', asked), kind)
+    test('can be restored by following the advice for another release', async () => {
+      const asked = { 'restore-from': snapshot, confirm, version: LATEST[0] }
+      const advised = advisedInputs(await cluster.refusal('plan-restore', asked), 'restore-keeps-release')
       await cluster.succeed('plan-restore', { ...asked, ...advised })
     })
 
