@@ -39,7 +39,8 @@ disk_make() {
   case $(file_system_of "$1") in
     ext4) mkfs.ext4 -q -m 0 -E lazy_itable_init=0,lazy_journal_init=0 "$image" ;;
     xfs) mkfs.xfs -q "$image" ;;
-    btrfs) mkfs.btrfs -q -m single "$image" ;;
+    # With separate block groups, a disk that was full once would have no room for metadata.
+    btrfs) mkfs.btrfs -q --mixed "$image" ;;
   esac >/dev/null
   disk_mount "$1" "$2"
 }
