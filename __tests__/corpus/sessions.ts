@@ -31,10 +31,12 @@ export const recordedSessions = (
     return {
       member,
       target: `root@${host}:22`,
-      // The script is not part of the request, so that a recording survives changes that keep its output.
+      // No script is part of the request, so that a recording survives changes that keep its output.
       run: async (command) =>
         withCurrentClock(
-          await reply([command.label, command.args, command.stdin], (session) => session.run(command)),
+          await reply([command.label, command.args?.map(withoutScript), command.stdin], (session) =>
+            session.run(command),
+          ),
         ),
       hold: async (command) => {
         const [, port, greeting = ''] = command.args ?? []
@@ -61,6 +63,9 @@ export const recordedSessions = (
   }
   return { sessionTo, missing }
 }
+
+/** Some commands get another script as an argument. All scripts begin with lib/head.sh. */
+const withoutScript = (argument: string): string => (argument.startsWith('set -u\n') ? 'SCRIPT' : argument)
 
 /** Without this, the age of the recording would count as clock skew. */
 const withCurrentClock = (result: CommandResult): CommandResult => ({
