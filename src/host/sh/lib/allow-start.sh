@@ -1,6 +1,5 @@
 # `allow_start SERVICE` removes the drop-in with which `destroy` keeps a service from starting, if it has one.
 
-# shellcheck source=/dev/null # most scripts have it already, and each copy slows ShellCheck down
 . lib/durable.sh
 allow_start() {
   _drops=/etc/systemd/system/$1.service.d

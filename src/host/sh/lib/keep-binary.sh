@@ -1,7 +1,6 @@
 # `keep_binary FILE STORE` saves a binary that this action did not install as STORE/replaced/NAME, before a link
 # takes its place.
 
-# shellcheck source=/dev/null # most scripts have it already, and each copy slows ShellCheck down
 . lib/durable.sh
 
 keep_binary() {

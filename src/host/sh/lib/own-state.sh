@@ -1,7 +1,6 @@
 # `own_state FOLDER` creates a state folder that only root can read. It also closes an existing one and its
 # parent, which earlier versions left readable. Needs private-way.sh.
 
-# shellcheck source=/dev/null # most scripts have it already, and each copy slows ShellCheck down
 . lib/durable.sh
 
 own_state() {
