@@ -67,7 +67,7 @@ const writeNewFiles = (files, changed) => {
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, '', { flag: 'wx', mode });
         created.push(path);
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, content, { flag: 'r+' });
-        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .g)(path);
+        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncContent */ .D6)(path);
     };
     const undo = (path, why, next, cause) => {
         for (const file of created)
@@ -88,6 +88,12 @@ const writeNewFiles = (files, changed) => {
             throw undo(path, why, `choose another path with ${flags}`, cause);
         }
     }
+    try {
+        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncDirectories */ .X1)(...created.map((path) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path)));
+    }
+    catch (cause) {
+        throw undo(created.join(', '), (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause), 'check the disk, and run init again', cause);
+    }
     if (changed === undefined)
         return;
     try {
@@ -97,7 +103,7 @@ const writeNewFiles = (files, changed) => {
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true });
         create(draft, Buffer.from(changed.text, changed.encoding), (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).mode : 0o666);
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.renameSync)(draft, path);
-        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncDirectory */ .z)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path));
+        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncDirectories */ .X1)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path));
     }
     catch (cause) {
         throw undo(changed.path, (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause), 'choose another file with --config', cause);
@@ -177,7 +183,7 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
     try {
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
-        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .g)(path);
+        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .gD)(path);
     }
     catch (error) {
         print(`Warning: later commands will not find the keys in ${folder} by themselves: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(error)}`);
@@ -1895,4 +1901,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '278e31add35f45079a3bffc437f8a1b3c6fd68542f8f57cfad0284ae60666208') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '99733787e8f6e6e3b14f6554a2b55d935cac66e47013908accaf80ea6e337f59') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1066,4 +1066,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '278e31add35f45079a3bffc437f8a1b3c6fd68542f8f57cfad0284ae60666208') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '99733787e8f6e6e3b14f6554a2b55d935cac66e47013908accaf80ea6e337f59') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -13,23 +13,28 @@ const syncPath = (path: string, flags: string): void => {
   }
 }
 
+const withParents = (path: string): readonly string[] =>
+  path === dirname(path) ? [path] : [path, ...withParents(dirname(path))]
+
 /**
- * Syncs a directory on the runner, so that its new and renamed files keep their names after a power loss.
- * Its parents are synced too, because they may be just as new.
+ * Syncs directories on the runner, so that their new and renamed files keep their names after a power loss.
+ * Their parents are synced too, because they may be just as new.
  */
-export const syncDirectory = (directory: string): void => {
-  for (let path = resolve(directory); ; path = dirname(path)) {
+export const syncDirectories = (...directories: readonly string[]): void => {
+  for (const path of new Set(directories.flatMap((directory) => withParents(resolve(directory))))) {
     try {
       syncPath(path, 'r')
     } catch (error) {
       if (!UNSUPPORTED.has((error as NodeJS.ErrnoException).code ?? '')) throw error
     }
-    if (path === dirname(path)) return
   }
 }
 
+/** Syncs the content, but not the name, of a file that was just written on the runner. */
+export const syncContent = (path: string): void => syncPath(path, 'r+')
+
 /** Syncs the content and the name of a file that was just written on the runner. */
 export const syncFile = (path: string): void => {
-  syncPath(path, 'r+')
-  syncDirectory(dirname(path))
+  syncContent(path)
+  syncDirectories(dirname(path))
 }

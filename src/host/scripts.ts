@@ -7,11 +7,12 @@ const parts: Readonly<Record<string, ShellFile>> = stored.parts
 
 /**
  * The scripts of sh/, by file name. sh.json has each included file only once, because every run loads it, so
- * a script is assembled when it is read.
+ * a script is assembled when it is first read.
  */
 export const sh = {} as Readonly<Record<ScriptName, string>>
 
 for (const [name, script] of Object.entries<ShellFile>(stored.scripts)) {
-  const get = (): string => assembleScript(script, (path) => parts[path]!)
+  let text: string | undefined
+  const get = (): string => (text ??= assembleScript(script, (path) => parts[path]!))
   Object.defineProperty(sh, name, { enumerable: true, get })
 }

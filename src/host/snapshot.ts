@@ -7,7 +7,7 @@ import type { ReadableStream } from 'node:stream/web'
 import { candidateSnapshotNames, SNAPSHOT_PATTERNS, type StoredSnapshot } from '../cluster/data/snapshots.js'
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes } from '../cluster/sizes.js'
-import { syncDirectory } from '../durable.js'
+import { syncDirectories } from '../durable.js'
 import { errorClause, Failure, RETRY, retryAfter } from '../failure.js'
 import { ignoreInGit } from '../git.js'
 import type { HostSession } from '../ssh/port.js'
@@ -199,7 +199,7 @@ export const storeOnRunner = async (
     const found = hash.digest('hex')
     if (found !== sha256) throw new Error(`SHA-256 of what arrived is ${found}, expected ${sha256}`)
     await rename(partial, path)
-    syncDirectory(dirname(path))
+    syncDirectories(dirname(path))
     return path
   } catch (error) {
     content.destroy()

@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname } from 'node:path'
-import { syncDirectory, syncFile } from '../durable.js'
+import { syncContent, syncDirectories } from '../durable.js'
 import { Failure, errorSentence } from '../failure.js'
 import { realPath } from '../git.js'
 
@@ -56,7 +56,7 @@ export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile):
     writeFileSync(path, '', { flag: 'wx', mode })
     created.push(path)
     writeFileSync(path, content, { flag: 'r+' })
-    syncFile(path)
+    syncContent(path)
   }
   const undo = (path: string, why: string, next: string, cause: unknown): Failure => {
     for (const file of created) rmSync(file, { force: true })
@@ -74,6 +74,11 @@ export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile):
       throw undo(path, why, `choose another path with ${flags}`, cause)
     }
   }
+  try {
+    syncDirectories(...created.map((path) => dirname(path)))
+  } catch (cause) {
+    throw undo(created.join(', '), errorSentence(cause), 'check the disk, and run init again', cause)
+  }
   if (changed === undefined) return
   try {
     // It gets its new text in one step, and a symbolic link to it stays one.
@@ -82,7 +87,7 @@ export const writeNewFiles = (files: readonly NewFile[], changed?: ChangedFile):
     mkdirSync(dirname(path), { recursive: true })
     create(draft, Buffer.from(changed.text, changed.encoding), existsSync(path) ? statSync(path).mode : 0o666)
     renameSync(draft, path)
-    syncDirectory(dirname(path))
+    syncDirectories(dirname(path))
   } catch (cause) {
     throw undo(changed.path, errorSentence(cause), 'choose another file with --config', cause)
   }

@@ -3,7 +3,7 @@ import { constants } from 'node:fs'
 import { type FileHandle, lstat, mkdir, open, rename, rm, unlink } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { ReadableStream } from 'node:stream/web'
-import { syncDirectory } from '../durable.js'
+import { syncDirectories } from '../durable.js'
 import { errorClause, Failure } from '../failure.js'
 import { ignoreInGit } from '../git.js'
 
@@ -40,7 +40,7 @@ export const writePrivately = async (
     }
     // A rename replaces an existing file or link, and does not follow the link.
     for (const [from, to] of placed) await rename(from, to)
-    syncDirectory(folder)
+    syncDirectories(folder)
   } catch (cause) {
     for (const path of made) await rm(path, { force: true }).catch(() => undefined)
     throw new Failure({

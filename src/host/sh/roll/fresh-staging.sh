@@ -4,5 +4,6 @@ state=$1
 . lib/roll.sh
 
 take_lock
-unconfirmed || durable_remove "$state/outcome"
-durable_remove -r "$state/next" && durable_mkdir "$state/next" 0700 || exit 23
+set -- "$state/next"
+unconfirmed || set -- "$state/outcome" "$@"
+durable_remove -r "$@" && durable_mkdir "$state/next" 0700 || exit 23
