@@ -4,7 +4,7 @@ import { mkdtemp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createSecureContext, type SecureContext } from 'node:tls'
 import { promisify } from 'node:util'
-import type { Lab } from '../lab/lab.js'
+import { type Lab, mirrorDigests } from '../lab/lab.js'
 import { labAuthority, type Pair } from '../lab/layouts/authority.js'
 import type { StartOptions } from '../lab/runner.js'
 import { type Clients, startClients } from './clients.js'
@@ -143,13 +143,10 @@ export class Cluster {
     // A host may connect to the others from each of its addresses.
     const sources = [...this.names.keys()].flatMap((host) => this.addressesOf(host))
     const sans = [inputs['certificate-sans'] ?? 'none', ...sources].filter((name) => name !== 'none')
-    const digests = Object.entries(this.lab.mirror.archives).map(
-      ([release, { sha256 }]) => `${release} ${sha256}`,
-    )
     return {
       ...(await this.lab.inputs(HOSTS, '')),
       hosts: lines.join('\n'),
-      'archive-sha256': digests.join('\n'),
+      'archive-sha256': mirrorDigests(this.lab),
       ...inputs,
       ...(sources.length > 0 && { 'certificate-sans': sans.join() }),
     }

@@ -91,6 +91,12 @@ export const labUp = async (
   }
 }
 
+/** Returns a value for `archive-sha256` that covers every release of the lab's mirror. */
+export const mirrorDigests = ({ mirror }: LabFacts): string =>
+  Object.entries(mirror.archives)
+    .map(([version, { sha256 }]) => `${version} ${sha256}`)
+    .join('\n')
+
 /** Returns why hosts cannot boot on this machine, or undefined if they can. May ask for the sudo password. */
 export const whyNoHosts = (): string | undefined => {
   if (process.platform !== 'linux') return 'it does not run Linux'

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import type { Lab } from '../../../lab/lab.js'
+import { type Lab, mirrorDigests } from '../../../lab/lab.js'
 import { quote } from '../../../lab/layouts/form.js'
 import type { FormName } from '../../../lab/layouts/lay-out.js'
 import { run, type RunResult } from '../../../lab/runner.js'
@@ -225,8 +225,7 @@ describe('passwords in a cluster of this action, where the certificates of the m
   })
 
   test('it goes to etcd 3.6, and replaces a member there', { tags: ['long'] }, async () => {
-    const digests = Object.entries(lab.mirror.archives).map(([version, { sha256 }]) => `${version} ${sha256}`)
-    const newer = { version: LATEST[1], 'archive-sha256': digests.join('\n') }
+    const newer = { version: LATEST[1], 'archive-sha256': mirrorDigests(lab) }
     const app = await clientOf('app')
     await app.underWrites(() => runTo(0, newer))
     await lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')

@@ -1,5 +1,6 @@
 /** @module-tag long */
 import { describe, expect, test } from 'vitest'
+import { mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { newestIn, VERSION } from '../support/lab.js'
@@ -18,10 +19,7 @@ let members: readonly number[]
 
 const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
 const go = async (inputs: Texts): Promise<RunResult> => {
-  const digests = Object.entries(cluster.lab.mirror.archives).map(
-    ([release, { sha256 }]) => `${release} ${sha256}`,
-  )
-  const always = { hosts: members.map(addressOf).join('\n'), 'archive-sha256': digests.join('\n') }
+  const always = { hosts: members.map(addressOf).join('\n'), 'archive-sha256': mirrorDigests(cluster.lab) }
   const result = await cluster.go('', { ...always, ...inputs })
   expect(result.exitCode, shownLog(result)).toBe(0)
   return result

@@ -3,7 +3,7 @@ import { mkdtemp, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
-import { fetchBinaries, type Lab } from '../../../lab/lab.js'
+import { fetchBinaries, type Lab, mirrorDigests } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { succeeded, type Texts } from '../smoke/runs.js'
 import { VERSION } from '../support/lab.js'
@@ -24,11 +24,10 @@ export const powerCluster = async (lab: Lab, hosts: readonly number[], given: Te
   await writeFile(key, client['client-key']!)
   const program = join(fetchBinaries(VERSION), 'etcdctl')
   const address = (host: number): string => lab.hosts[host - 1]!.address
-  const digests = Object.entries(lab.mirror.archives).map(([version, { sha256 }]) => `${version} ${sha256}`)
   let members = hosts
   let inputs: Texts = {
     ...(await lab.inputs(hosts, '3.5.16')),
-    'archive-sha256': digests.join('\n'),
+    'archive-sha256': mirrorDigests(lab),
     'certificate-key': 'ecdsa-p256',
     'allow-downtime': 'true',
     soak: '0s',

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { connect } from 'node:http2'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect } from 'vitest'
-import type { Lab } from '../../../lab/lab.js'
+import { type Lab, mirrorDigests } from '../../../lab/lab.js'
 import {
   FORM_NAMES,
   type FormName,
@@ -58,10 +58,9 @@ export const adopt = async (
   const login = Object.entries(await lab.inputs(hosts, VERSION)).filter(
     ([input]) => !/^(version|operation|archive-|ca-|certificate-)/.test(input),
   )
-  const digests = Object.entries(lab.mirror.archives).map(([version, { sha256 }]) => `${version} ${sha256}`)
   const inputs = {
     ...Object.fromEntries(login),
-    'archive-sha256': digests.join('\n'),
+    'archive-sha256': mirrorDigests(lab),
     ...(cluster.form.advertisesNames && { hosts: hostLines(lab, name, hosts) }),
     ...(cluster.form.tls === undefined && { 'ca-cert': cluster.ca.certificate, 'ca-key': cluster.ca.key }),
     soak: '0s',

@@ -1,5 +1,6 @@
 /** Support for tests of `restore`. */
 import { expect } from 'vitest'
+import { mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from './cluster-at-work.js'
 import { VERSION } from './lab.js'
@@ -24,10 +25,9 @@ export const restorable = async (version = VERSION, always: Texts = {}) => {
   const address = (host: number): string => lab.hosts[host - 1]!.address
   await putKeys(cluster, 'kept/', 20)
   const kept = await readBack(address(1), client, 'kept/')
-  const digests = Object.entries(lab.mirror.archives).map(([release, { sha256 }]) => `${release} ${sha256}`)
   const state = { id: '', snapshot: '' }
   const succeed = async (inputs: Texts): Promise<RunResult> => {
-    const result = await cluster.go('', { 'archive-sha256': digests.join('\n'), ...inputs })
+    const result = await cluster.go('', { 'archive-sha256': mirrorDigests(lab), ...inputs })
     passed(result)
     state.id = result.outputs['cluster-id'] || state.id
     return result

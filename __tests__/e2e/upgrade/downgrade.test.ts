@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { basename, dirname } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
+import { mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { adopt, underWrites } from '../support/adopted.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
@@ -80,11 +81,7 @@ const killAt = async (command: string): Promise<void> => {
   expect(result.signal, shownLog(result)).toBe('SIGKILL')
 }
 
-const DIGESTS = {
-  'archive-sha256': Object.entries(lab.mirror.archives)
-    .map(([version, { sha256 }]) => `${version} ${sha256}`)
-    .join('\n'),
-}
+const DIGESTS = { 'archive-sha256': mirrorDigests(lab) }
 
 describe.skipIf(missing.length > 0)('three members with authentication', () => {
   /** 3.5 has other names for the last two. With the first two, a member that lags soon needs a snapshot. */

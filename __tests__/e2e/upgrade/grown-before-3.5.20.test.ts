@@ -2,6 +2,7 @@ import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterEach, beforeAll, describe, expect, test } from 'vitest'
+import { mirrorDigests } from '../../../lab/lab.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
@@ -32,12 +33,8 @@ const complete = ({ hosts, addresses, name }: AtWork): readonly string[] => {
 describe('a cluster that was grown on an old 3.5', () => {
   let cluster: AtWork
   let missing: readonly string[]
-  const archives = (): string =>
-    Object.entries(cluster.lab.mirror.archives)
-      .map(([version, { sha256 }]) => `${version} ${sha256}`)
-      .join('\n')
   const go = (version: string, more: Readonly<Record<string, string>> = {}) =>
-    cluster.go(version, { 'archive-sha256': archives(), ...more })
+    cluster.go(version, { 'archive-sha256': mirrorDigests(cluster.lab), ...more })
 
   const grow = async (): Promise<void> => {
     cluster = await clusterAtWork(3, OLD, {}, 1)

@@ -1,6 +1,7 @@
 /** @module-tag long */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { type Asking, type Fate, type Gates, openGates } from '../../../lab/gate.js'
+import { mirrorDigests } from '../../../lab/lab.js'
 import { start, type StartedRun } from '../../../lab/runner.js'
 import { brokenSafety } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
@@ -65,9 +66,7 @@ const isAt = async ({ command, members }: CommandAt, { name }: Asking, run: Star
 
 test(`two minors in one approved run that is killed ${MOMENTS.length} times: the next one goes on, and no write fails`, async (context) => {
   if (missingIn(cluster.lab, [BETWEEN, ASKED]).length > 0) return context.skip()
-  const digests = Object.entries(cluster.lab.mirror.archives)
-    .map(([version, { sha256 }]) => `${version} ${sha256}`)
-    .join('\n')
+  const digests = mirrorDigests(cluster.lab)
   const inputs = (more = {}) => cluster.inputs(ASKED, { 'archive-sha256': digests, ...more })
 
   /** Runs until that moment and kills the runner there; seconds that it had. */

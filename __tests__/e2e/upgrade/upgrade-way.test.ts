@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { mirrorDigests } from '../../../lab/lab.js'
 import { start } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { finding, findingsOf, reportOf } from '../support/findings.js'
@@ -14,10 +15,7 @@ let cluster: AtWork
 let missing: readonly string[]
 
 /** Of all releases that the lab's mirror has, as it packs them itself. */
-const digests = (): string =>
-  Object.entries(cluster.lab.mirror.archives)
-    .map(([version, { sha256 }]) => `${version} ${sha256}`)
-    .join('\n')
+const digests = (): string => mirrorDigests(cluster.lab)
 const inputs = (version: string, more: Readonly<Record<string, string>> = {}) =>
   cluster.inputs(version, { 'archive-sha256': digests(), ...more })
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { mirrorDigests } from '../../../lab/lab.js'
 import { type RunResult, start } from '../../../lab/runner.js'
 import type { PlanDocument } from '../../../src/report/json.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
@@ -24,9 +25,7 @@ const wishes = (directory: string, more: Inputs = {}): Inputs => ({
   'data-dir': directory,
   'move-data': 'true',
   'allow-downtime': 'true',
-  'archive-sha256': Object.entries(cluster.lab.mirror.archives)
-    .map(([version, { sha256 }]) => `${version} ${sha256}`)
-    .join('\n'),
+  'archive-sha256': mirrorDigests(cluster.lab),
   ...more,
 })
 
