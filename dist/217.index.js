@@ -41123,4 +41123,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '99733787e8f6e6e3b14f6554a2b55d935cac66e47013908accaf80ea6e337f59') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '61c1cc90cc2bc84943010130bc82b1c0b555cb320e8e46f168e3eedcc88705cb') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { shellScript } from '../../script/generators/shell-json.js'
-import { localSession, SHELLS } from './local-session.js'
+import { localSession, SHELLS, SYNC } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
 describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
@@ -16,7 +16,7 @@ describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
       const fault = name === 'sync' ? `[ ! -e '${root}/broken' ] || exit 1` : ''
       const print = `call=${name}; for word; do case $word in -*) ;; *) call="$call $word" ;; esac; done; echo "$call"`
       const text = `#!/bin/sh\n${print}\n${fault}\nPATH=\${PATH#*:} exec ${name} "$@"\n`
-      writeFileSync(`${root}/bin/${name}`, text, { mode: 0o755 })
+      writeFileSync(`${root}/bin/${name === 'sync' ? SYNC : name}`, text, { mode: 0o755 })
     }
   })
   afterEach(() => rmSync(root, { recursive: true }))
@@ -52,6 +52,12 @@ describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
     expect((await run('echo new | durable_write a/one')).code).toBe(1)
     expect(readdirSync(`${root}/a`)).toEqual(['one', 'two'])
     expect(readFileSync(`${root}/a/one`, 'utf8')).toBe('a/one')
+  })
+
+  it('prefers the GNU sync that Ubuntu has beside that of uutils', async () => {
+    writeFileSync(`${root}/bin/gnusync`, '#!/bin/sh\necho gnusync "$@"\n', { mode: 0o755 })
+    const { stdout } = await run('flush a/one && flush_data "./b c"')
+    expect(stdout).toBe('gnusync -- a/one\ngnusync -- ./b c/\n')
   })
 
   it('a dangling link is removed, and a directory only with -r', async () => {

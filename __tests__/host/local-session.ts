@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { existsSync } from 'node:fs'
 import { connect } from 'node:net'
 import { Duplex } from 'node:stream'
 import type { ClientChannel } from 'ssh2'
@@ -17,6 +18,9 @@ export const SHELLS: readonly { readonly name: string; readonly argv: readonly s
   { name: 'dash', argv: ['dash'] },
   { name: 'bash --posix', argv: ['bash', '--posix'] },
 ].filter(({ argv: [shell] }) => shell === (process.env['ONLY_SHELL'] ?? shell))
+
+/** The program that lib/durable.sh syncs with on this machine. */
+export const SYNC = existsSync('/usr/bin/gnusync') ? 'gnusync' : 'sync'
 
 /** A command that runs here: its pipes, and a signal for all of its processes. */
 export interface LocalCommand extends Pick<ChildProcess, 'stdin' | 'stdout' | 'stderr'> {

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, 
 import { join } from 'node:path'
 import type { FolderMove } from '../../src/cluster/places.js'
 import { moveData, settleMove } from '../../src/host/move.js'
-import { localSession } from './local-session.js'
+import { localSession, SYNC } from './local-session.js'
 import { oneMember, put } from './one-member.js'
 import { siteOf } from './site.js'
 
@@ -40,7 +40,7 @@ export const movingMember = (shell: readonly string[]) => {
     '[ ! -f "$at/power" ] || { read -r n <"$at/power"; echo $((n - 1)) >"$at/power"; [ "$n" -gt 0 ] || { : >"$at/off"; exit 1; }; }'
   front('mv', countDown)
   // Nothing that is written here has to last.
-  front('sync', `${countDown}\nexit 0`)
+  front(SYNC, `${countDown}\nexit 0`)
   for (const name of ['cp', 'rm']) front(name, '')
   front(
     'systemctl',

@@ -7,6 +7,8 @@ KIND_UNIFIED=yes
 
 kind_disk() {
   local program
+  # Ubuntu keeps GNU's programs with this prefix. The action uses only this one.
+  cp "$1/usr/bin/sync" "$1/usr/bin/gnusync"
   for program in "$1"/usr/lib/cargo/bin/coreutils/*; do
     program=/usr/bin/${program##*/}
     [ ! -e "$1$program" ] || ln -sf coreutils "$1$program"

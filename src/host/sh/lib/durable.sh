@@ -11,6 +11,10 @@
 
 actor=
 
+# The sync of uutils ignores its paths and syncs every file system. Ubuntu also has GNU's, under another name.
+sync_program=sync
+! command -v gnusync >/dev/null || sync_program=gnusync
+
 # `acting_as PREFIX FUNCTION ARGUMENT...` runs the function's commands with a prefix from lib/as-user.sh. Use it
 # in directories that the service user controls.
 acting_as() (actor=$1 && shift && "$@")
@@ -19,7 +23,7 @@ acting_as() (actor=$1 && shift && "$@")
 flush() (
   for _path; do shift; [ ! -e "$_path" ] || set -- "$@" "$_path"; done
   # shellcheck disable=SC2086 # word splitting is intended
-  [ $# -eq 0 ] || exec $actor sync -- "$@"
+  [ $# -eq 0 ] || exec $actor "$sync_program" -- "$@"
 )
 
 # `flush_names PATH...` syncs the directory of each path. The slash ensures that only a directory is opened.
@@ -39,9 +43,9 @@ flush_new() { flush "$1" "${1%/*}/"; }
 # `flush_data DIRECTORY` syncs a directory with etcd's files, which are at most three levels below a data-dir.
 flush_data() {
   # shellcheck disable=SC2016,SC2086 # the inner shell expands it; word splitting is intended
-  $actor sh -c 'for path in "$0"/* "$0"/*/* "$0"/*/*/*; do
+  $actor sh -c 'program=$1; shift; for path in "$0"/* "$0"/*/* "$0"/*/*/*; do
     if [ ! -L "$path" ] && [ -r "$path" ] && { [ -f "$path" ] || [ -d "$path" ]; }; then set -- "$@" "$path"; fi
-  done; exec sync -- "$@" "$0/"' "$1"
+  done; exec "$program" -- "$@" "$0/"' "$1" "$sync_program"
 }
 
 # `durable_rename FROM TO [FROM TO]...` renames what is already on disk, within its file system. No sync comes
