@@ -40,10 +40,15 @@ export const powerCluster = async (lab: Lab, hosts: readonly number[], given: Te
     const login = [`--cert=${certificate}`, `--key=${key}`, '--command-timeout=30s']
     return (await promisify(execFile)(program, [...flags, ...login, ...args])).stdout.trim()
   }
-  const go = async (operation: string, more: Texts = {}): Promise<RunResult> => {
-    const all = { ...inputs, hosts: members.map(address).join('\n'), operation, ...more }
-    return succeeded(await run(all, { env: { RUNNER_TOOL_CACHE: join(lab.dir, 'tool-cache') } }))
-  }
+  const options = { env: { RUNNER_TOOL_CACHE: join(lab.dir, 'tool-cache') } }
+  const inputsFor = (operation: string, more: Texts = {}): Texts => ({
+    ...inputs,
+    hosts: members.map(address).join('\n'),
+    operation,
+    ...more,
+  })
+  const go = async (operation: string, more?: Texts): Promise<RunResult> =>
+    succeeded(await run(inputsFor(operation, more), options))
   /** Checks that each member serves, and has the last write or the given one. */
   const expectServing = async (value = String(writes)): Promise<void> => {
     for (const host of members)
@@ -55,6 +60,8 @@ export const powerCluster = async (lab: Lab, hosts: readonly number[], given: Te
   }
 
   return {
+    options,
+    inputsFor,
     go,
     write,
     expectServing,

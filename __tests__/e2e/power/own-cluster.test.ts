@@ -1,8 +1,13 @@
 /** Three members, on ext4, XFS and btrfs, lose power after each operation that changes their hosts. */
 import { basename } from 'node:path'
 import { expect } from 'vitest'
+import { openGates } from '../../../lab/gate.js'
+import { run } from '../../../lab/runner.js'
+import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { HOSTS, onAll, type Texts, thrice } from '../smoke/runs.js'
 import { story } from '../smoke/story.js'
+import { reportOf } from '../support/findings.js'
+import { disturbed, killing } from '../support/kill-at.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { AUTHENTICATION, type PowerCluster, powerCluster } from './cluster.js'
 import { addDisks, expectDurable, usePowerLab } from './disks.js'
@@ -11,6 +16,7 @@ const lab = usePowerLab()
 const step = story()
 let cluster: PowerCluster
 let confirm: string
+let snapshot: string
 
 const change = async (more: Texts): Promise<void> => {
   cluster.edit(more)
@@ -34,16 +40,55 @@ step('an upgrade', () => change({ version: VERSION }))
 step('a certificate renewal', () => change({ 'certificate-sans': 'etcd.example.com' }))
 step('a changed flag', () => change({ 'etcd-args': '--snapshot-count=20000' }))
 step('a restart', async () => void (await cluster.survive('restart')))
+
+step('a reboot', async () => {
+  expect((await cluster.survive('reboot', { 'reboot-when': 'always' })).outputs['changed']).toBe('true')
+})
+
+step('a defragmentation', async () => {
+  expect((await cluster.survive('defrag', { 'defrag-threshold': '0% 0MiB' })).outputs['changed']).toBe('true')
+})
+
+step('a rollback', async () => {
+  const result = await run(cluster.inputsFor('deploy', FAILS_AT_START), cluster.options)
+  expect(reportOf(result).roll?.reverted).toBeDefined()
+  await cluster.write()
+  await expectDurable(lab(), HOSTS)
+  await cluster.expectServing()
+})
+
 step('a move to another disk', () => change({ 'data-dir': '/srv/etcd', 'move-data': 'true' }))
 step('a new service name and user', () => change({ 'service-name': 'store', 'service-user': 'store' }))
 
 step('a backup, and its restore', async () => {
   const saved = await cluster.write()
-  const { outputs } = await cluster.survive('backup')
-  const restored = await cluster.go('restore', { 'restore-from': basename(outputs['snapshot']!), confirm })
+  snapshot = basename((await cluster.survive('backup')).outputs['snapshot']!)
+  const restored = await cluster.go('restore', { 'restore-from': snapshot, confirm })
   confirm = restored.outputs['cluster-id']!
   await expectDurable(lab(), HOSTS)
   await cluster.expectServing(saved)
+})
+
+step('a cancelled restore', async () => {
+  const later = await cluster.write()
+  const gates = await openGates(lab(), HOSTS)
+  const point = { command: 'start the new member without clients', turn: 1, act: killing({ fate: 'drop' }) }
+  const inputs = cluster.inputsFor('restore', { 'restore-from': snapshot, confirm })
+  const options = { ...cluster.options, post: false }
+  const killed = await disturbed(gates, inputs, point, options).finally(() => gates.close())
+  expect(killed.signal).toBe('SIGKILL')
+  // The gates' own files are not synced.
+  await lab().command('flush', 'all')
+  await cluster.go('deploy', { 'cancel-restore': 'true' })
+  await expectDurable(lab(), HOSTS)
+  await cluster.expectServing(later)
+})
+
+step('a backup that deletes old data', async () => {
+  const oldData = () => onAll(lab(), 'ls /srv/etcd | grep -c "^member\\." || :')
+  expect(await oldData()).toEqual(thrice('1'))
+  await cluster.survive('backup', { 'remove-old-data': '1s' })
+  expect(await oldData()).toEqual(thrice('0'))
 })
 
 step('enabling authentication', () => change(AUTHENTICATION))
@@ -51,7 +96,7 @@ step('enabling authentication', () => change(AUTHENTICATION))
 step('a destroy that keeps the data', async () => {
   await cluster.go('destroy', { confirm })
   await expectDurable(lab(), HOSTS)
-  expect(await onAll(lab(), 'pgrep -x etcd; ls -d /srv/etcd/member.removed-* | wc -l')).toEqual(thrice('2'))
+  expect(await onAll(lab(), 'pgrep -x etcd; ls -d /srv/etcd/member.removed-* | wc -l')).toEqual(thrice('1'))
 })
 
 step('a deploy of etcd 3.6 after that', async (context) => {
