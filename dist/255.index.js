@@ -14304,4 +14304,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '61c1cc90cc2bc84943010130bc82b1c0b555cb320e8e46f168e3eedcc88705cb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '13d52203795820b5a67003496cc65aa7378556370f4d5f5296cf1d1feff30b7b') throw new Error('etcd-deploy was updated during this run; run it again');

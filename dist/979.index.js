@@ -1823,6 +1823,7 @@ const overrideChanges = ({ member, adopted }, dropIn, config) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   T: function() { return /* binding */ isClosedToPeers; },
 /* harmony export */   _: function() { return /* binding */ flagsForPeers; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
@@ -1830,6 +1831,8 @@ const overrideChanges = ({ member, adopted }, dropIn, config) => {
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
 /* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75480);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7234);
+
 
 
 
@@ -1854,6 +1857,8 @@ const flagsForPeers = ({ peerUrl, address }, host) => {
         ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: own }),
     ];
 };
+/** Checks whether `members` is a single member that other hosts can reach only after a restart. */
+const isClosedToPeers = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w)(observed, member)));
 
 
 /***/ }),
@@ -6030,6 +6035,7 @@ var who_joins_and_leaves = __webpack_require__(93752);
 
 
 
+
 /**
  * Returns the members whose data or WAL must move to the requested directories; none without `move-data`. If
  * there are any, it adds members that an interrupted run has moved and left stopped, which must serve before
@@ -6119,7 +6125,7 @@ const planDataMoves = (desired, observed, relocated) => {
             ? []
             : (0,release_and_token/* unknownFlagFindings */.z$)(desired, runs, 'move the data first, and set it in a run after that')),
         ...relocated.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w)(observed, member)))),
-        ...(0,plan_members/* memberChangeFindings */.dg)(desired, observed, {
+        ...(0,plan_members/* memberChangeFindings */.d)(desired, observed, {
             staying,
             joining: [],
             leaving: [],
@@ -6127,7 +6133,7 @@ const planDataMoves = (desired, observed, relocated) => {
             asked: '',
         }),
         ...notInHostsDuringMoveFindings(desired, observed, observed.cluster),
-        ...(0,plan_members/* downtimeFindings */.Cj)(desired, observed, names),
+        ...downtimeFindings(desired, observed, names),
     ];
     if (findings.length > 0)
         return (0,blocked/* blocked */.Z5)('the data of members cannot be moved now', { findings });
@@ -6254,6 +6260,15 @@ const planAddressCorrection = (desired, observed, moved) => {
         notes: ['no member is restarted for that'],
     };
 };
+const downtimeFindings = ({ roll }, { cluster }, names) => {
+    const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0;
+    return (0,plan_findings/* when */.z)(voters <= 2 && !roll.allowDowntime, {
+        kind: 'downtime-not-allowed',
+        about: (0,plan_plan/* aboutMembers */.zp)(...names),
+        problem: `must be stopped, and with ${(0,src_text/* count */.U9)(voters, 'voter')} that stops writes`,
+        ...plan_plan/* ALLOW_DOWNTIME */.Or,
+    });
+};
 
 // EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
@@ -6316,7 +6331,7 @@ const planLearnersAndLostMembers = (asked, seen, now) => {
         leaving: first.flatMap(({ member, reached }) => (reached ? [member] : [])),
     };
     const step = { ...change, staying: [...change.staying, ...waiting], leaving: first };
-    const planned = (0,plan_members/* planMembers */.vl)(target, observed, step, now);
+    const planned = (0,plan_members/* planMembers */.v)(target, observed, step, now);
     return ((learner && distrustsCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) || planned);
 };
 /** etcd has one learner at a time. */
@@ -6331,7 +6346,7 @@ const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
     if (caPem === undefined)
         return undefined;
     const certificates = { ...desired.certificates, caPem, issuerPem: caPem };
-    const planned = (0,plan_members/* planMembers */.vl)({ ...desired, certificates }, observed, change, now);
+    const planned = (0,plan_members/* planMembers */.v)({ ...desired, certificates }, observed, change, now);
     return planned.plan.kind === 'ready' && (0,planners/* certifiedIn */.p8)(planned.plan.stages).length === 0 ? planned : undefined;
 };
 /** An observation sets `hasMemberData` only for the directories of the inputs. */
@@ -6814,7 +6829,7 @@ const changeMembers = (input) => {
     const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence });
     if (refusal)
         return finalStep(refusal, target);
-    const planned = (0,plan_members/* planMembers */.vl)(target, observed, change, now);
+    const planned = (0,plan_members/* planMembers */.v)(target, observed, change, now);
     // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
     const learnerFirst = distrustsCa(planned) && learnerOf(target, observed) && planLearnersAndLostMembers(target, observed, now);
     return stepWithOwnTarget(learnerFirst || planned);
@@ -7916,6 +7931,8 @@ const renewCertificatesBeforeJoins = ({ applicable, isReadOnly, observed, now })
 const replaceMemberWithStaleRaft = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepWithOwnTarget((0,outdated_list/* planOutdatedListRepair */.T)(applicable, observed, now));
 const correctMemberList = ({ applicable, observed, addressChanges }) => stepFor(planAddressCorrection(applicable, observed, addressChanges), applicable);
 
+// EXTERNAL MODULE: ./src/plan/adopted/lone-member.ts
+var lone_member = __webpack_require__(99422);
 // EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
 // EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts + 1 modules
@@ -8245,7 +8262,11 @@ var change_change = __webpack_require__(2646);
 
 
 
-/** If this restart is refused, the membership change goes first, because it may remove the obstacle. */
+
+/**
+ * If this restart is refused, the membership change goes first, because it may remove the obstacle. The
+ * exception is a restart without which no new member could connect.
+ */
 const restartBeforeMembersChange = (input) => {
     const { applicable, target, observed, addressChanges, moving } = input;
     const change = (0,who_joins_and_leaves/* membershipChange */.pA)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges));
@@ -8255,7 +8276,9 @@ const restartBeforeMembersChange = (input) => {
     if ((0,members_networks/* networkFindings */.n)(target, observed).length > 0)
         return undefined;
     const step = planCluster(input);
-    return hasWork(step) ? asInterim(step) : undefined;
+    if (hasWork(step))
+        return asInterim(step);
+    return !isIdle(step) && (0,lone_member/* isClosedToPeers */.T)(change.staying, observed) ? step : undefined;
 };
 /** Members connect from their new addresses as soon as the first has moved. */
 const certifyNewAddresses = (input) => {
@@ -10164,7 +10187,7 @@ const planOutdatedListRepair = (asked, observed, now) => {
         .sort((one, other) => Number(correct.includes(other)) - Number(correct.includes(one)));
     const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name);
     const change = { staying, joining: [joining], leaving: [], findings: unknown };
-    const planned = (0,_plan_members_js__WEBPACK_IMPORTED_MODULE_5__/* .planMembers */ .vl)({ ...desired, members }, observed, change, now);
+    const planned = (0,_plan_members_js__WEBPACK_IMPORTED_MODULE_5__/* .planMembers */ .v)({ ...desired, members }, observed, change, now);
     if (planned.plan.kind === 'blocked') {
         const findings = [...(planned.plan.findings ?? []), ...old.map(waitingFinding)];
         return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: asked };
@@ -10228,18 +10251,16 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Cj: function() { return /* binding */ downtimeFindings; },
-/* harmony export */   dg: function() { return /* binding */ memberChangeFindings; },
-/* harmony export */   vl: function() { return /* binding */ planMembers; }
+/* harmony export */   d: function() { return /* binding */ memberChangeFindings; },
+/* harmony export */   v: function() { return /* binding */ planMembers; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25427);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(48992);
 /* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99422);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(84688);
@@ -10258,14 +10279,13 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(32459);
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(31317);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(80572);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(80572);
 /* harmony import */ var _steps_waypoints_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(19691);
 /* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(18860);
 /* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(49689);
 /* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(47712);
 /* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(91455);
 /* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(93752);
-
 
 
 
@@ -10314,7 +10334,7 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
         ...joining.flatMap(({ member, replaces, added }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), observed, member, {
             expectsFiles: (replaces ?? added) !== undefined,
         })),
-        ...staying.flatMap((member) => localPeerFindings(desired, observed, member, coming)),
+        ...staying.flatMap((member) => localPeerFindings(observed, member, coming)),
         ...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__/* .reachabilityFindings */ .ei)([...old, ...coming], observed),
         ...(0,_networks_js__WEBPACK_IMPORTED_MODULE_22__/* .joinSourceFindings */ .k8)(desired, observed, old, coming),
         ...takenNameFindings(coming, leaving),
@@ -10337,30 +10357,15 @@ const quorumFindings = ({ cluster }, change) => {
  * Adding a member on another host would leave it unable to start if this member accepts peers only on
  * loopback.
  */
-const localPeerFindings = (desired, observed, member, coming) => {
-    if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(peerUrl)))
-        return [];
+const localPeerFindings = (observed, member, coming) => {
     // The restart that opens it comes first, unless something forbids that.
-    const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsForPeers */ ._)(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member));
-    const downtime = awaitsRestart ? downtimeFindings(desired, observed, [member.name]) : [];
-    if (downtime.length > 0 || !(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(member.peerUrl)))
-        return downtime;
-    return [
-        {
-            kind: 'peer-url-is-local',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
-            problem: 'accepts peers only on loopback, where new members cannot reach it',
-            next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
-        },
-    ];
-};
-const downtimeFindings = ({ roll }, { cluster }, names) => {
-    const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0;
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(voters <= 2 && !roll.allowDowntime, {
-        kind: 'downtime-not-allowed',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...names),
-        problem: `must be stopped, and with ${(0,_text_js__WEBPACK_IMPORTED_MODULE_28__/* .count */ .U9)(voters, 'voter')} that stops writes`,
-        ..._plan_js__WEBPACK_IMPORTED_MODULE_13__/* .ALLOW_DOWNTIME */ .Or,
+    const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__/* .isClosedToPeers */ .T)([member], observed);
+    const isRemote = ({ peerUrl }) => !(0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(peerUrl);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(coming.some(isRemote) && (awaitsRestart || !isRemote(member)), {
+        kind: 'peer-url-is-local',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
+        problem: 'accepts peers only on loopback, where new members cannot reach it',
+        next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
     });
 };
 /** etcd itself adds no member while one is down. */
@@ -10476,7 +10481,7 @@ const planMembers = (asked, observed, change, now) => {
         ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .membershipWarnings */ .iG)(observed, change),
         ...staying
             .map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member))
-            .flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_29__/* .keepsOtherLayout */ .H)(desired, host))),
+            .flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_28__/* .keepsOtherLayout */ .H)(desired, host))),
     ];
     const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
         member: name,
@@ -10541,8 +10546,8 @@ const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags 
  */
 const runningRelease = (asked, observed) => {
     const { release } = asked;
-    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_30__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_31__/* .servedVersion */ .a)(host, observed.cluster)));
-    return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_32__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
+    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_29__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_30__/* .servedVersion */ .a)(host, observed.cluster)));
+    return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_31__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
         ? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__/* .resolveRelease */ .CM)({ ...asked, release: { ...release, version: '' } }, observed, 'existing')
         : { ok: true, release: { ...release, version }, logLine: '' };
 };
@@ -10840,7 +10845,7 @@ const mustRestartFirst = (current, observed, change, moving) => {
     const staying = among(change.staying);
     const waits = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
         (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
-        (staying.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__/* .flagsForPeers */ ._)(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member)) !== undefined) ||
+        (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__/* .isClosedToPeers */ .T)(staying, observed) ||
         moving.some((entry) => entry.member.name === member.name);
     return among(change.joining.map(({ member }) => member)).length === 0 && staying.some(waits);
 };
@@ -15772,4 +15777,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '61c1cc90cc2bc84943010130bc82b1c0b555cb320e8e46f168e3eedcc88705cb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '13d52203795820b5a67003496cc65aa7378556370f4d5f5296cf1d1feff30b7b') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2,10 +2,12 @@
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { isIpAddress, type Member, originOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { when } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import { isAdopted } from '../state/adopted.js'
+import { hostOf } from '../state/hosts.js'
 
 /**
  * Returns the flags that open a cluster's only member to peers; undefined unless it is another tool's, and
@@ -28,3 +30,7 @@ export const flagsForPeers = (
     ...when(!isOpen, { name: 'listen-peer-urls', value: own }),
   ]
 }
+
+/** Checks whether `members` is a single member that other hosts can reach only after a restart. */
+export const isClosedToPeers = (members: readonly Member[], observed: Observed): boolean =>
+  members.length === 1 && members.every((member) => flagsForPeers(member, hostOf(observed, member)))

@@ -7,6 +7,7 @@ import { lowestVersion } from '../../cluster/version.js'
 import { listensAt, runningSettings, serviceSettings } from '../../etcd/settings/settings.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
 import type { AdvisedRun } from '../../failure.js'
+import { count } from '../../text.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { reworkFindings } from '../checks/checks.js'
 import { flagValueFindings } from '../checks/environment.js'
@@ -16,7 +17,7 @@ import { remedyWithoutData } from '../checks/surplus-members.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { when, withSubject } from '../findings.js'
-import { summaryOf, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
+import { summaryOf, ALLOW_DOWNTIME, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
 import { NO_WORK, type Relocated } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
@@ -24,7 +25,7 @@ import { listedAt, remedyAtOldPort, seemsMeantBy } from '../state/member-list.js
 import { changesOnlyScheme, type Moved } from '../state/moved-members.js'
 import { servedVersion } from '../state/versions.js'
 import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
-import { downtimeFindings, memberChangeFindings } from './plan-members.js'
+import { memberChangeFindings } from './plan-members.js'
 import { membershipChange } from './who-joins-and-leaves.js'
 
 /** A member's `--data-dir` and `--wal-dir`. */
@@ -311,4 +312,18 @@ export const planAddressCorrection = (
     ),
     notes: ['no member is restarted for that'],
   }
+}
+
+const downtimeFindings = (
+  { roll }: Desired,
+  { cluster }: Observed,
+  names: readonly string[],
+): readonly Finding[] => {
+  const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
+  return when(voters <= 2 && !roll.allowDowntime, {
+    kind: 'downtime-not-allowed',
+    about: aboutMembers(...names),
+    problem: `must be stopped, and with ${count(voters, 'voter')} that stops writes`,
+    ...ALLOW_DOWNTIME,
+  })
 }

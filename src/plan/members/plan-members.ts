@@ -6,8 +6,7 @@ import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { renderUnit } from '../../etcd/unit/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
-import { count } from '../../text.js'
-import { flagsForPeers } from '../adopted/lone-member.js'
+import { isClosedToPeers } from '../adopted/lone-member.js'
 import { blocked } from '../blocked.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { differentCaCause } from '../change/quorum.js'
@@ -22,7 +21,6 @@ import { when, withSubject } from '../findings.js'
 import { isLocalUrl } from '../locate/places.js'
 import {
   summaryOf,
-  ALLOW_DOWNTIME,
   aboutInput,
   aboutMembers,
   type Finding,
@@ -84,7 +82,7 @@ export const memberChangeFindings = (
         expectsFiles: (replaces ?? added) !== undefined,
       }),
     ),
-    ...staying.flatMap((member) => localPeerFindings(desired, observed, member, coming)),
+    ...staying.flatMap((member) => localPeerFindings(observed, member, coming)),
     ...reachabilityFindings([...old, ...coming], observed),
     ...joinSourceFindings(desired, observed, old, coming),
     ...takenNameFindings(coming, leaving),
@@ -115,38 +113,18 @@ const quorumFindings = (
  * loopback.
  */
 const localPeerFindings = (
-  desired: Desired,
   observed: Observed,
   member: Member,
   coming: readonly Member[],
 ): readonly Finding[] => {
-  if (coming.every(({ peerUrl }) => isLocalUrl(peerUrl))) return []
   // The restart that opens it comes first, unless something forbids that.
-  const awaitsRestart =
-    observed.cluster?.members.length === 1 && flagsForPeers(member, hostOf(observed, member))
-  const downtime = awaitsRestart ? downtimeFindings(desired, observed, [member.name]) : []
-  if (downtime.length > 0 || !(awaitsRestart || isLocalUrl(member.peerUrl))) return downtime
-  return [
-    {
-      kind: 'peer-url-is-local',
-      about: aboutMembers(member.name),
-      problem: 'accepts peers only on loopback, where new members cannot reach it',
-      next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
-    },
-  ]
-}
-
-export const downtimeFindings = (
-  { roll }: Desired,
-  { cluster }: Observed,
-  names: readonly string[],
-): readonly Finding[] => {
-  const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
-  return when(voters <= 2 && !roll.allowDowntime, {
-    kind: 'downtime-not-allowed',
-    about: aboutMembers(...names),
-    problem: `must be stopped, and with ${count(voters, 'voter')} that stops writes`,
-    ...ALLOW_DOWNTIME,
+  const awaitsRestart = observed.cluster?.members.length === 1 && isClosedToPeers([member], observed)
+  const isRemote = ({ peerUrl }: Member): boolean => !isLocalUrl(peerUrl)
+  return when(coming.some(isRemote) && (awaitsRestart || !isRemote(member)), {
+    kind: 'peer-url-is-local',
+    about: aboutMembers(member.name),
+    problem: 'accepts peers only on loopback, where new members cannot reach it',
+    next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
   })
 }
 

@@ -11,7 +11,7 @@ import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { count } from '../../text.js'
-import { flagsForPeers } from '../adopted/lone-member.js'
+import { isClosedToPeers } from '../adopted/lone-member.js'
 import { blockedIfAny } from '../blocked.js'
 import { dormantEvidence, evidenceOf } from '../bootstrap/evidence.js'
 import {
@@ -335,7 +335,7 @@ export const mustRestartFirst = (
   const waits = (member: Member): boolean =>
     hostOf(observed, member).service.activeState !== 'active' ||
     linksMendedBy(current, observed, member) !== undefined ||
-    (staying.length === 1 && flagsForPeers(member, hostOf(observed, member)) !== undefined) ||
+    isClosedToPeers(staying, observed) ||
     moving.some((entry) => entry.member.name === member.name)
   return among(change.joining.map(({ member }) => member)).length === 0 && staying.some(waits)
 }

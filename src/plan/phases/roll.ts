@@ -1,6 +1,7 @@
 /** The phases that bootstrap a cluster, or restart members with another release, CA, address or flags. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
+import { isClosedToPeers } from '../adopted/lone-member.js'
 import { blocked } from '../blocked.js'
 import { planBootstrap } from '../bootstrap/bootstrap.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
@@ -28,7 +29,10 @@ import {
 } from '../unset-inputs/release-and-token.js'
 import { type ChangeInput, type Change, withFlagsKept } from './phase.js'
 
-/** If this restart is refused, the membership change goes first, because it may remove the obstacle. */
+/**
+ * If this restart is refused, the membership change goes first, because it may remove the obstacle. The
+ * exception is a restart without which no new member could connect.
+ */
 export const restartBeforeMembersChange: Change = (input) => {
   const { applicable, target, observed, addressChanges, moving } = input
   const change = membershipChange(applicable, withNewAddresses(observed, addressChanges))
@@ -36,7 +40,8 @@ export const restartBeforeMembersChange: Change = (input) => {
   // Members that leave afterwards must reach the restarted ones too.
   if (networkFindings(target, observed).length > 0) return undefined
   const step = planCluster(input)
-  return hasWork(step) ? asInterim(step) : undefined
+  if (hasWork(step)) return asInterim(step)
+  return !isIdle(step) && isClosedToPeers(change.staying, observed) ? step : undefined
 }
 
 /** Members connect from their new addresses as soon as the first has moved. */
