@@ -40742,6 +40742,14 @@ const watchClient = (client, sock) => {
 /** A dead peer is noticed after 20 s. */
 const KEEPALIVE = { keepaliveInterval: 5000, keepaliveCountMax: 3 };
 /**
+ * Counts all data from the host as a sign of life. ssh2 counts only the answers to its pings, and on a slow link
+ * those wait for longer than that behind an upload. This uses a private field, like session-channel.ts.
+ */
+const stayAliveOnData = (client, sock) => {
+    const { _resetKA: resetKeepalive } = client;
+    sock.on('data', resetKeepalive);
+};
+/**
  * Connects to a host, verifies its host key, and logs in. Rejects with TroubleError. A private key without a
  * certificate is first sent with its signature straight away, which saves two round trips. If that login
  * fails, a second connection logs in step by step to learn why. If the host wants an encrypted key of the
@@ -40824,6 +40832,7 @@ const handshake = async (request, sock, readyTimeout, { onlyKey, hasChaCha }) =>
     const connection = client ? watchClient(client, sock) : undefined;
     const greeting = (0,connect_failure/* recordGreeting */.lH)(sock);
     client?.on('banner', login.recordBanner);
+    client?.once('ready', () => stayAliveOnData(client, sock));
     client?.once('handshake', () => {
         stage = 'login';
         greeting.stop();
@@ -43082,4 +43091,4 @@ const unbreakableUnits = (text) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '13d52203795820b5a67003496cc65aa7378556370f4d5f5296cf1d1feff30b7b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '34a1dc93be8eec735561c4b6af34dc4c8591e4e5ad0f4263a95701fa73b2cf93') throw new Error('etcd-deploy was updated during this run; run it again');

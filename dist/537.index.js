@@ -701,4 +701,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '13d52203795820b5a67003496cc65aa7378556370f4d5f5296cf1d1feff30b7b') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '34a1dc93be8eec735561c4b6af34dc4c8591e4e5ad0f4263a95701fa73b2cf93') throw new Error('etcd-deploy was updated during this run; run it again');

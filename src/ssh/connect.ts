@@ -87,6 +87,15 @@ export interface ConnectRequest {
 const KEEPALIVE = { keepaliveInterval: 5000, keepaliveCountMax: 3 }
 
 /**
+ * Counts all data from the host as a sign of life. ssh2 counts only the answers to its pings, and on a slow link
+ * those wait for longer than that behind an upload. This uses a private field, like session-channel.ts.
+ */
+const stayAliveOnData = (client: Client, sock: Duplex): void => {
+  const { _resetKA: resetKeepalive } = client as unknown as { readonly _resetKA: () => void }
+  sock.on('data', resetKeepalive)
+}
+
+/**
  * Connects to a host, verifies its host key, and logs in. Rejects with TroubleError. A private key without a
  * certificate is first sent with its signature straight away, which saves two round trips. If that login
  * fails, a second connection logs in step by step to learn why. If the host wants an encrypted key of the
@@ -176,6 +185,7 @@ const handshake = async (
   const connection = client ? watchClient(client, sock) : undefined
   const greeting = recordGreeting(sock)
   client?.on('banner', login.recordBanner)
+  client?.once('ready', () => stayAliveOnData(client, sock))
   client?.once('handshake', () => {
     stage = 'login'
     greeting.stop()

@@ -11,6 +11,7 @@ import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { type Mirror, serveArchive } from './mirror.js'
 import { failed, refused, tracesOf } from '../support/refusal.js'
+import { passed } from '../support/shape.js'
 
 /** Nobody has pinned it. */
 const NO_RELEASE = '3.5.99'
@@ -75,6 +76,15 @@ describe('releases that cannot be had or are not what they should be', () => {
     expect(flaky.outputs['healthy']).toBe('true')
     expect(stalled.log()).toMatch(/no data for 20000 ms.*next try/)
   })
+
+  test(
+    'a link that needs more than 20 s for the data in flight is not taken for a lost one',
+    { tags: ['long'] },
+    async () => {
+      await lab.command('slow', '1', '2mbit')
+      passed(await run(await alone(1, {}), fresh))
+    },
+  )
 
   test('an archive with another digest than asked for, pinned or listed is not used', async () => {
     const archive = lab.mirror.archives[VERSION]?.file ?? ''
