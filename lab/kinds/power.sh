@@ -9,7 +9,7 @@ POOL=$LAB_DIR/disk-pool
 
 file_system_of() { echo "${FILE_SYSTEMS[$1 % 3]}"; }
 
-kind_build() {
+kind_tools() {
   local type
   packages_need mkfs.ext4 e2fsprogs
   packages_need mkfs.xfs xfsprogs

@@ -64,7 +64,7 @@ describe_archives() {
   local version
   for version in $(release_list); do
     printf '      "%s": { "file": "%s", "sha256": "%s", "source": "%s" },\n' "$version" "$(release_archive "$version")" \
-      "$(release_digest "$version")" "$(<"$STATE/releases/$version.source")"
+      "$(release_digest "$version")" "$(<"$RELEASES_DIR/$version.source")"
   done | sed '$ s/,$//'
 }
 

@@ -7,25 +7,29 @@ on() {
   host_enter "$@"
 }
 
-# All containers share the kernel's clock, so only what `date` says can be moved.
 fault_clock() {
   local sign number unit seconds
   [[ ${2:-} =~ ^([+-]?)([0-9]+)([smhd]?)$ ]] || die "usage: lab/lab clock HOST +1h|-90s|0"
   sign=${BASH_REMATCH[1]} number=${BASH_REMATCH[2]} unit=${BASH_REMATCH[3]}
   case $unit in m) seconds=$((number * 60)) ;; h) seconds=$((number * 3600)) ;; d) seconds=$((number * 86400)) ;; *) seconds=$number ;; esac
-  if [ "$seconds" -eq 0 ]; then
+  clock_shift "$1" "${sign:-+}$seconds"
+}
+
+# clock_shift HOST +SECONDS|-SECONDS. A container shares the machine's clock, so only its `date` can differ.
+clock_shift() {
+  if [ "$2" -eq 0 ]; then
     on "$1" rm -f /usr/local/bin/date
     return
   fi
   on "$1" sh -c 'cat >/usr/local/bin/date && chmod 755 /usr/local/bin/date' <<TEXT
 #!/bin/sh
-# Put here by the lab: a clock that is ${sign:-+}$seconds seconds off.
+# Put here by the lab: a clock that is $2 seconds off.
 for word in "\$@"; do
   case \$word in
     -d* | --date* | -r* | --reference* | -s* | --set* | -f* | --file*) exec /usr/bin/date "\$@" ;;
   esac
 done
-exec /usr/bin/date -d '${sign:-+}$seconds seconds' "\$@"
+exec /usr/bin/date -d '$2 seconds' "\$@"
 TEXT
 }
 

@@ -4,16 +4,24 @@
 # The Debian release, and packages beyond those of the usual base.
 KIND_SUITE=""
 KIND_PACKAGES=""
+# The hosts' architecture, as Debian and etcd name it. Only a virtual machine can have another one than the machine.
+KIND_ARCH=""
 # Who logs in. Any other than root has sudo without a password.
 KIND_LOGIN=root
 # Whether the host has cgroup v2 also on a machine with the hybrid hierarchy.
 KIND_UNIFIED=""
+# kind_tools: installs what the machine needs for this kind.
+kind_tools() { :; }
 # kind_disk ROOT: changes the file system of a new host.
 kind_disk() { :; }
 # kind_network NUMBER: changes the network of a new or a reset host.
 kind_network() { :; }
 
 USUAL_KIND=debian-12
+
+machine_arch() { uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/'; }
+kind_arch() { echo "${KIND_ARCH:-$(machine_arch)}"; }
+kind_is_foreign() { [ "$(kind_arch)" != "$(machine_arch)" ]; }
 
 kind_names() {
   local file
@@ -33,6 +41,8 @@ kind_load() {
   [[ $KIND =~ ^[a-z0-9-]+$ && -f $LAB_HOME/kinds/$KIND.sh ]] || die "there is no kind '$KIND'; there are: $(kind_names | paste -sd' ')"
   # shellcheck source=/dev/null
   . "$LAB_HOME/kinds/$KIND.sh"
+  # The release directories depend on the architecture.
+  lab_paths
 }
 
 # The read-only root file system of this kind. Those of other releases are not below base/, where only one recipe lasts.
@@ -46,13 +56,14 @@ kind_base() {
 # Has a lock of its own, so that labs of the usual kind never wait for it.
 kind_build() {
   local base old work=$STATE/kinds/$KIND.work
+  kind_tools
   [ -n "$KIND_SUITE" ] || return 0
   base=$(kind_base)
   mkdir -p "$STATE/kinds"
   exec 9>"$STATE/kinds/$KIND.lock"
   flock 9
   if [ ! -e "$base" ]; then
-    say "building the system of $KIND in $base (about a minute, once)"
+    say "building the system of $KIND in $base (a few minutes, once)"
     # A release leaves the mirrors for the archive when its support ends.
     if ! kind_bootstrap "$work" "$(debian_mirror)" && ! kind_bootstrap "$work" http://archive.debian.org/debian; then
       tail -n 15 "$STATE/kinds/$KIND.log" >&2
@@ -70,8 +81,8 @@ kind_build() {
 # kind_bootstrap FOLDER MIRROR. The script of sid serves every release, also one that this debootstrap does not know yet.
 kind_bootstrap() {
   rm -rf --one-file-system "$1"
-  debootstrap --variant=minbase --include="$BASE_PACKAGES${KIND_PACKAGES:+,$KIND_PACKAGES}" --keyring="$(debian_keyring)" \
-    "$KIND_SUITE" "$1" "$2" sid >>"$STATE/kinds/$KIND.log" 2>&1
+  debootstrap --variant=minbase --arch="$(kind_arch)" --keyring="$(debian_keyring)" \
+    --include="$BASE_PACKAGES${KIND_PACKAGES:+,$KIND_PACKAGES}" "$KIND_SUITE" "$1" "$2" sid >>"$STATE/kinds/$KIND.log" 2>&1
 }
 
 # kind_login ROOT: makes the user who logs in, on a disk that has root's keys.

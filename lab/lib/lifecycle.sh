@@ -1,7 +1,7 @@
 # A whole lab: up, down, what there is.
 
 setup() {
-  mkdir -p "$STATE/base" "$STATE/mirror" "$STATE/releases" "$STATE/labs" "$STATE/locks"
+  mkdir -p "$STATE/base" "$MIRROR_DIR" "$RELEASES_DIR" "$STATE/labs" "$STATE/locks"
   # A machine that has all of it must not wait for another lab's setup, which may be compiling.
   ! setup_is_done || return 0
   exec 9>"$STATE/setup.lock"

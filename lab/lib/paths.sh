@@ -3,7 +3,8 @@
 lab_paths() {
   [[ $LAB =~ ^[a-z][a-z0-9-]{0,23}$ ]] || die "lab name '$LAB': use a-z, 0-9 and '-', at most 24 characters, first a letter"
   LAB_DIR=$STATE/labs/$LAB
-  MIRROR_DIR=$STATE/mirror
+  MIRROR_DIR=$STATE/mirror${KIND_ARCH:+-$KIND_ARCH}
+  RELEASES_DIR=$STATE/releases${KIND_ARCH:+-$KIND_ARCH}
   INDEX=""
   [ ! -f "$LAB_DIR/index" ] || INDEX=$(<"$LAB_DIR/index")
 }

@@ -3,7 +3,7 @@
 
 UPSTREAM=https://github.com/etcd-io/etcd/releases/download
 
-release_name() { echo "etcd-v$1-linux-$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')"; }
+release_name() { echo "etcd-v$1-linux-$(kind_arch)"; }
 release_archive() { echo "$MIRROR_DIR/v$1/$(release_name "$1").tar.gz"; }
 release_digest() { awk -v file="$(release_name "$1").tar.gz" '$2 == file { print $1 }' "$MIRROR_DIR/v$1/SHA256SUMS"; }
 
@@ -24,7 +24,7 @@ release_want() {
   case $1 in
     *\?) release_fetch "${1%?}" || {
       [ -n "$NO_COMPILE" ] || touch "$(release_mark "$1")"
-      say "etcd ${1%?} is not available, continuing without it; see $STATE/releases/${1%?}.log"
+      say "etcd ${1%?} is not available, continuing without it; see $RELEASES_DIR/${1%?}.log"
     } ;;
     *) release_ensure "$1" ;;
   esac
@@ -40,12 +40,12 @@ release_is_settled() {
 }
 
 RELEASE_MISSING_MINUTES=720
-release_mark() { echo "$STATE/releases/${1%\?}.missing"; }
+release_mark() { echo "$RELEASES_DIR/${1%\?}.missing"; }
 
 release_ensure() {
   ! release_fetch "$1" || return 0
-  tail -n 5 "$STATE/releases/$1.log" >&2
-  die "cannot download etcd $1 from GitHub or Debian, or build it with Go; see $STATE/releases/$1.log"
+  tail -n 5 "$RELEASES_DIR/$1.log" >&2
+  die "cannot download etcd $1 from GitHub or Debian, or build it with Go; see $RELEASES_DIR/$1.log"
 }
 
 # Fails if no source has the release.
@@ -54,13 +54,13 @@ release_fetch() {
   [ -n "$NO_COMPILE" ] || sources+=(go)
   [[ $version =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]] || die "'$version' is no etcd version; write it like 3.5.16"
   ! release_is_there "$version" || return 0
-  work=$STATE/releases/work
+  work=$RELEASES_DIR/work
   for source in "${sources[@]}"; do
     rm -rf "$work"
     mkdir -p "$work/out"
     say "fetching etcd $version (source: $source)"
-    if "release_from_$source" "$version" "$work" >"$STATE/releases/$version.log" 2>&1; then
-      echo "$source" >"$STATE/releases/$version.source"
+    if "release_from_$source" "$version" "$work" >"$RELEASES_DIR/$version.log" 2>&1; then
+      echo "$source" >"$RELEASES_DIR/$version.source"
       chmod -R a+rX "$work/out"
       mv "$work/out" "$MIRROR_DIR/v$version" || die "etcd $version cannot be put into $MIRROR_DIR"
       rm -rf "$work" "$(release_mark "$version")"
@@ -92,7 +92,8 @@ release_download_debs() {
   mkdir -p "$work/lists" "$work/debs"
   echo "deb [signed-by=$(debian_keyring)] $(debian_mirror) $suite main" >"$work/sources.list"
   local apt=(-q -o Dir::Etc::sourcelist="$work/sources.list" -o Dir::Etc::sourceparts=- -o Dir::State::lists="$work/lists"
-    -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= -o APT::Sandbox::User=root -o Acquire::Languages=none)
+    -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= -o APT::Sandbox::User=root -o Acquire::Languages=none
+    -o APT::Architecture="$(kind_arch)" -o APT::Architectures="$(kind_arch)")
   apt-get "${apt[@]}" update &&
     (cd "$work/debs" && apt-get "${apt[@]}" download etcd-server etcd-client) || return 1
   local deb
@@ -121,7 +122,7 @@ release_from_go() {
     printf 'module lab\n\ngo 1.24\n' >go.mod
     nice go get "go.etcd.io/etcd/server/v3@v$version" "go.etcd.io/etcd/etcdctl/v3@v$version" "go.etcd.io/etcd/etcdutl/v3@v$version" || exit 1
     # All at once, as they share most of their packages.
-    CGO_ENABLED=0 nice go build -trimpath -ldflags '-s -w' -o "$work/bin/" go.etcd.io/etcd/{server,etcdctl,etcdutl}/v3 &&
+    CGO_ENABLED=0 GOARCH=$(kind_arch) nice go build -trimpath -ldflags '-s -w' -o "$work/bin/" go.etcd.io/etcd/{server,etcdctl,etcdutl}/v3 &&
       mv "$work/bin/server" "$work/bin/etcd" || exit 1
   ) && release_pack "$version" "$work" "$work/bin"
 }
@@ -137,7 +138,8 @@ release_pack() {
   done
   echo "etcd $version, repacked for tests in the layout of the upstream release" >"$work/$name/README.md"
   chmod 644 "$work/$name/README.md"
-  [ "$("$work/$name/etcd" --version | awk 'NR == 1 { print $3 }')" = "$version" ] || { echo "the binary is not $version"; return 1; }
+  kind_is_foreign || [ "$("$work/$name/etcd" --version | awk 'NR == 1 { print $3 }')" = "$version" ] ||
+    { echo "the binary is not $version"; return 1; }
   tar -C "$work" --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner -cf - "$name" | gzip -n >"$work/out/$name.tar.gz" &&
     (cd "$work/out" && sha256sum "$name.tar.gz" >SHA256SUMS)
 }

@@ -21,7 +21,7 @@ stock() {
 stock_binaries() {
   { mkdir -p "$STATE" 2>/dev/null && [ -w "$STATE" ]; } || STATE=${XDG_CACHE_HOME:-$HOME/.cache}/etcd-deploy/lab
   lab_paths
-  mkdir -p "$MIRROR_DIR" "$STATE/releases"
+  mkdir -p "$MIRROR_DIR" "$RELEASES_DIR"
   if ! release_is_there "$1"; then
     (flock 9; release_ensure "$1") 9>"$STATE/setup.lock"
   fi
