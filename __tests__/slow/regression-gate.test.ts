@@ -3,11 +3,11 @@ import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
 import { rollEngine } from '../../src/engine/roll.js'
 import { POLICY, setUp } from '../engine/rolling.fixture.js'
-import { portReading, simulatedHealthHosts } from './health-hosts.js'
-import { play, SEED } from './play.js'
-import { type Fault, QUIET, type Scenario, scenarios } from './scenario.js'
-import { simulate } from './simulate.js'
-import { startRun } from './world.js'
+import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
+import { play, SEED } from '../simulation/play.js'
+import { type Fault, QUIET, type Scenario, scenarios } from '../simulation/scenario.js'
+import { simulate } from '../simulation/simulate.js'
+import { startRun } from '../simulation/world.js'
 
 it('rolls that compare health keep the invariants in 100 random scenarios', () => {
   const simulateWithGate = (scenario: Scenario) => {

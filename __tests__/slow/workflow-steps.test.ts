@@ -7,8 +7,8 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
-import { approvalOf, gitIn, recordingGitHub } from './recording-github.js'
-import { type Context, evaluate, example, expand, type Step } from './workflow.js'
+import { approvalOf, gitIn, recordingGitHub } from '../workflows/recording-github.js'
+import { type Context, evaluate, example, expand, type Step } from '../workflows/workflow.js'
 
 const HEAD = 'c'.repeat(40)
 const DIGEST = 'd'.repeat(64)
