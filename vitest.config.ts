@@ -69,7 +69,7 @@ export default defineConfig({
         include: ['__tests__/e2e/*/*.test.ts'],
         exclude: ['__tests__/e2e/{smoke,kill-points}/**'],
       }),
-      // They need KVM and download cloud images.
+      // They emulate whole machines, which needs an idle core.
       ...(process.env['E2E_VIRTUAL'] === undefined
         ? []
         : [onHosts({ name: 'virtual', include: ['__tests__/e2e/kinds/virtual/*.test.ts'] })]),
