@@ -58,7 +58,6 @@ step('a rollback', async () => {
 })
 
 step('a move to another disk', () => change({ 'data-dir': '/srv/etcd', 'move-data': 'true' }))
-step('a new service name and user', () => change({ 'service-name': 'store', 'service-user': 'store' }))
 
 step('a backup, and its restore', async () => {
   const saved = await cluster.write()
@@ -91,6 +90,7 @@ step('a backup that deletes old data', async () => {
   expect(await oldData()).toEqual(thrice('0'))
 })
 
+step('a new service name and user', () => change({ 'service-name': 'store', 'service-user': 'store' }))
 step('enabling authentication', () => change(AUTHENTICATION))
 
 step('a destroy that keeps the data', async () => {
