@@ -81,7 +81,7 @@ describe('releases that cannot be had or are not what they should be', () => {
     'a link that needs more than 20 s for the data in flight is not taken for a lost one',
     { tags: ['long'] },
     async () => {
-      await lab.command('slow', '1', '2mbit')
+      await lab.command('slow', '1', '3mbit')
       passed(await run(await alone(1, {}), fresh))
     },
   )
