@@ -37441,8 +37441,8 @@ var lock = __webpack_require__(62703);
 var shell = __webpack_require__(40924);
 // EXTERNAL MODULE: ./src/ssh/connect-failure.ts
 var connect_failure = __webpack_require__(52335);
-// EXTERNAL MODULE: ./src/ssh/session.ts + 5 modules
-var session = __webpack_require__(21733);
+// EXTERNAL MODULE: ./src/ssh/session.ts + 6 modules
+var session = __webpack_require__(2673);
 // EXTERNAL MODULE: ./src/ssh/sudo-log.ts
 var sudo_log = __webpack_require__(91698);
 // EXTERNAL MODULE: ./src/ssh/sudo-password.ts
@@ -40472,7 +40472,7 @@ const describeDamage = (text) => {
 
 /***/ }),
 
-/***/ 21733:
+/***/ 2673:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -40718,6 +40718,7 @@ const watchClient = (client, sock) => {
     client.once('close', end);
     return {
         client,
+        socket: sock,
         lost: () => endReason,
         onLost: (listener) => {
             if (endReason !== undefined)
@@ -41017,7 +41018,7 @@ const createConnectionPool = (first, connectAgain) => {
         try {
             const started = await (0,abort/* rejectIfLate */.fF)(opening, timeoutMs);
             started.channel.once('close', () => (chosen.commands -= 1));
-            return { ...started, onLost: chosen.connection.onLost };
+            return { ...started, socket: chosen.connection.socket, onLost: chosen.connection.onLost };
         }
         catch (error) {
             chosen.commands -= 1;
@@ -41061,11 +41062,30 @@ const isRefusedSession = (error) => typeof error.reason === 'number';
 
 // EXTERNAL MODULE: ./src/ssh/shell.ts
 var shell = __webpack_require__(49000);
+;// CONCATENATED MODULE: ./src/ssh/stream-input.ts
+/** The most that one stream queues ahead of other messages on its connection. */
+const PIECE_BYTES = 128 * 1024;
+const drained = (socket) => socket.writableNeedDrain ? new Promise((resolve) => socket.once('drain', resolve)) : Promise.resolve();
+/**
+ * Writes `input` to a session's `channel`. ssh2 would queue a whole SSH window for each session in `socket`,
+ * and on a slow link the other commands would time out behind that. Never settles if the channel closes.
+ */
+const streamInput = async (input, channel, socket) => {
+    for await (const chunk of input) {
+        const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk;
+        for (let start = 0; start < bytes.length; start += PIECE_BYTES) {
+            await drained(socket);
+            await new Promise((resolve) => channel.write(bytes.subarray(start, start + PIECE_BYTES), resolve));
+        }
+    }
+};
+
 // EXTERNAL MODULE: ./src/ssh/sudo-failure.ts
 var sudo_failure = __webpack_require__(52354);
 // EXTERNAL MODULE: ./src/ssh/sudo-password.ts
 var sudo_password = __webpack_require__(96451);
 ;// CONCATENATED MODULE: ./src/ssh/exec.ts
+
 
 
 
@@ -41151,7 +41171,7 @@ const sendCommandLine = async (context, command, kind, sudo) => {
 /** Checks whether the server opened a session but refused to run a command in it. */
 const isRefusedCommand = (error) => error instanceof Error && error.message === REFUSED_COMMAND;
 /** Tracks a started command, and releases its slot when it ends or the connection is lost. */
-const trackExecution = (context, { label, stdin }, mark, { channel, ending, onLost, hasInput = false }, releaseSlot) => {
+const trackExecution = (context, { label, stdin }, mark, { channel, socket, ending, onLost, hasInput = false }, releaseSlot) => {
     const abandon = () => {
         // A channel is closed only once all of it has been read.
         channel.removeAllListeners('data').resume();
@@ -41176,7 +41196,6 @@ const trackExecution = (context, { label, stdin }, mark, { channel, ending, onLo
                 abandon();
                 reject(unknownOutcomeFailure(context, label, `reading its input failed (${error.message})`, error));
             });
-            channel.once('close', () => stdin.unpipe(channel));
         }
     });
     // A rejection before the caller awaits this promise must not end the process.
@@ -41185,20 +41204,22 @@ const trackExecution = (context, { label, stdin }, mark, { channel, ending, onLo
         channel.on('data', onStdout);
         channel.stderr.on('data', onStderr);
     };
-    return { channel, mark, hasInput, ended, read, abandon };
+    return { channel, socket, mark, hasInput, ended, read, abandon };
 };
 /** Sends a command its input if it lacks that, and closes stdin unless `keepOpen` is set. */
-const sendInput = ({ channel, hasInput }, stdin, keepOpen) => {
+const sendInput = ({ channel, socket, hasInput }, stdin, keepOpen) => {
     if (hasInput)
         return;
-    if (stdin instanceof external_node_stream_.Readable)
-        stdin.pipe(channel, { end: !keepOpen });
-    else {
-        if (stdin !== undefined)
-            channel.write(typeof stdin === 'string' ? Buffer.from(stdin) : Buffer.from(stdin));
+    const end = () => {
         if (!keepOpen)
             channel.end();
-    }
+    };
+    // trackExecution reports an error of the stream.
+    if (stdin instanceof external_node_stream_.Readable)
+        return void streamInput(stdin, channel, socket).then(end, () => { });
+    if (stdin !== undefined)
+        channel.write(Buffer.from(stdin));
+    end();
 };
 /** The limit for a command's stderr, and the default limit for its stdout. */
 const MAX_BYTES = 1024 * 1024;
@@ -43091,4 +43112,4 @@ const unbreakableUnits = (text) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '34a1dc93be8eec735561c4b6af34dc4c8591e4e5ad0f4263a95701fa73b2cf93') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8be7d5c027e1f74203a7117bcfd24859d696625a58b612128ad652ec8dc0ae0f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1978,7 +1978,7 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 /* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40924);
 /* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52335);
 /* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(21733);
+/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2673);
 /* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52354);
 /* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(96451);
 /* harmony import */ var _ssh_trouble_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14537);
@@ -2147,4 +2147,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '34a1dc93be8eec735561c4b6af34dc4c8591e4e5ad0f4263a95701fa73b2cf93') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8be7d5c027e1f74203a7117bcfd24859d696625a58b612128ad652ec8dc0ae0f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -701,4 +701,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '34a1dc93be8eec735561c4b6af34dc4c8591e4e5ad0f4263a95701fa73b2cf93') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '8be7d5c027e1f74203a7117bcfd24859d696625a58b612128ad652ec8dc0ae0f') throw new Error('etcd-deploy was updated during this run; run it again');

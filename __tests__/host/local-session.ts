@@ -108,7 +108,7 @@ export const localSession = (
     pool: {
       sessions: { take: () => Promise.resolve(() => {}) },
       lost: () => undefined,
-      exec: async (line) => ({ ...(await exec(line)), onLost: () => () => {} }),
+      exec: async (line) => ({ ...(await exec(line)), socket: new Duplex(), onLost: () => () => {} }),
       close: () => Promise.resolve(),
     },
     where: 'etcd-local (root@localhost:22)',

@@ -21,6 +21,8 @@ const DISCONNECT_MS = 2000
 /** A logged-in SSH connection that notifies its users when it is lost. */
 export interface Connection {
   readonly client: Client
+  /** The stream that carries the connection. */
+  readonly socket: Duplex
   /** Returns why the connection ended, as a clause, or undefined while it is up. */
   lost(): string | undefined
   /** Calls the listener once when the connection has ended. Returns a function that removes it. */
@@ -52,6 +54,7 @@ export const watchClient = (client: Client, sock: Duplex): Connection => {
 
   return {
     client,
+    socket: sock,
     lost: () => endReason,
     onLost: (listener) => {
       if (endReason !== undefined) listener(endReason)

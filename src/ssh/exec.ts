@@ -16,6 +16,7 @@ import { type ConnectionPool, type PooledCommand, SessionRefused } from './pool.
 import type { Command, CommandResult } from './port.js'
 import { REFUSED_COMMAND, type Ending } from './session-channel.js'
 import { type FrameKind, type LineOptions, commandLine } from './shell.js'
+import { streamInput } from './stream-input.js'
 import { rejectedPasswordFailure } from './sudo-failure.js'
 import { authenticateToSudo, type SudoLogin } from './sudo-password.js'
 
@@ -137,7 +138,7 @@ const trackExecution = (
   context: ExecContext,
   { label, stdin }: Command,
   mark: Mark,
-  { channel, ending, onLost, hasInput = false }: PooledCommand,
+  { channel, socket, ending, onLost, hasInput = false }: PooledCommand,
   releaseSlot: () => void,
 ): Execution => {
   const abandon = (): void => {
@@ -163,7 +164,6 @@ const trackExecution = (
         abandon()
         reject(unknownOutcomeFailure(context, label, `reading its input failed (${error.message})`, error))
       })
-      channel.once('close', () => stdin.unpipe(channel))
     }
   })
   // A rejection before the caller awaits this promise must not end the process.
@@ -172,22 +172,23 @@ const trackExecution = (
     channel.on('data', onStdout)
     channel.stderr.on('data', onStderr)
   }
-  return { channel, mark, hasInput, ended, read, abandon }
+  return { channel, socket, mark, hasInput, ended, read, abandon }
 }
 
 /** Sends a command its input if it lacks that, and closes stdin unless `keepOpen` is set. */
 export const sendInput = (
-  { channel, hasInput }: Execution,
+  { channel, socket, hasInput }: Execution,
   stdin: Command['stdin'],
   keepOpen: boolean,
 ): void => {
   if (hasInput) return
-  if (stdin instanceof Readable) stdin.pipe(channel, { end: !keepOpen })
-  else {
-    if (stdin !== undefined)
-      channel.write(typeof stdin === 'string' ? Buffer.from(stdin) : Buffer.from(stdin))
+  const end = (): void => {
     if (!keepOpen) channel.end()
   }
+  // trackExecution reports an error of the stream.
+  if (stdin instanceof Readable) return void streamInput(stdin, channel, socket).then(end, () => {})
+  if (stdin !== undefined) channel.write(Buffer.from(stdin))
+  end()
 }
 
 /** The limit for a command's stderr, and the default limit for its stdout. */

@@ -1,9 +1,12 @@
+import type { Writable } from 'node:stream'
 import type { ClientChannel } from 'ssh2'
 import type { Mark } from './frame.js'
 import type { Ending } from './session-channel.js'
 
 export interface Execution {
   readonly channel: ClientChannel
+  /** The stream that carries the channel's connection. */
+  readonly socket: Writable
   /** The mark that frames its answer. */
   readonly mark: Mark
   /** True if its input was sent with it. */

@@ -65,10 +65,10 @@ const RECONNECT_WAIT_MS = 30_000
 const LAST_WAIT_MS = 60_000
 
 /** The parts of a connection that the pool uses. */
-export type Pooled = Pick<Connection, 'lost' | 'onLost' | 'exec' | 'close'>
+export type Pooled = Pick<Connection, 'socket' | 'lost' | 'onLost' | 'exec' | 'close'>
 
-/** A started command, and the loss of the connection that it runs on. */
-export type PooledCommand = StartedCommand & Pick<Connection, 'onLost'>
+/** A started command, with the socket and the loss of the connection that it runs on. */
+export type PooledCommand = StartedCommand & Pick<Connection, 'socket' | 'onLost'>
 
 /** The server has refused a command's session until the end of the wait. The message is ssh2's. */
 export class SessionRefused extends Error {
@@ -135,7 +135,7 @@ export const createConnectionPool = (first: Pooled, connectAgain: () => Promise<
     try {
       const started = await rejectIfLate(opening, timeoutMs)
       started.channel.once('close', () => (chosen.commands -= 1))
-      return { ...started, onLost: chosen.connection.onLost }
+      return { ...started, socket: chosen.connection.socket, onLost: chosen.connection.onLost }
     } catch (error) {
       chosen.commands -= 1
       void opening.then((late) => late.channel.close()).catch(() => {})

@@ -78,10 +78,10 @@ describe('releases that cannot be had or are not what they should be', () => {
   })
 
   test(
-    'a link that needs more than 20 s for the data in flight is not taken for a lost one',
+    'an upload over a slow link lets neither the connection nor other commands time out',
     { tags: ['long'] },
     async () => {
-      await lab.command('slow', '1', '3mbit')
+      await lab.command('slow', '1', '2mbit')
       passed(await run(await alone(1, {}), fresh))
     },
   )

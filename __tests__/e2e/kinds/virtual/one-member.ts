@@ -9,7 +9,7 @@ import { story } from '../../smoke/story.js'
 import { outsideClient } from '../../support/cluster-at-work.js'
 import { reportOf } from '../../support/findings.js'
 import { labOfKind, VERSION } from '../../support/lab.js'
-import { base64, fromBase64, memberGateway } from '../../support/member-gateway.js'
+import { base64, type ClientTls, fromBase64, memberGateway } from '../../support/member-gateway.js'
 import { failed } from '../../support/refusal.js'
 import { passed } from '../../support/shape.js'
 
@@ -52,8 +52,12 @@ export const virtualMachine = (kind: string): Machine => {
 
 /** Declares the steps from the first deploy to a reboot. They leave a healthy member. */
 export const oneMemberLife = ({ lab, on, go, step }: Machine): void => {
+  // It is issued before the first deploy, so that it is valid also for a host whose clock is behind.
+  let client: ClientTls
+  beforeAll(async () => void (client = await outsideClient(lab())))
+
   const ask = async (path: string, body: object = {}): Promise<Record<string, unknown>> => {
-    const gateway = memberGateway(lab().hosts[0]!.address, await outsideClient(lab()), { timeoutMs: 30_000 })
+    const gateway = memberGateway(lab().hosts[0]!.address, client, { timeoutMs: 30_000 })
     return gateway.ask(path, body).finally(() => gateway.close())
   }
   const put = (value: string) => ask('/v3/kv/put', { key: base64('state'), value: base64(value) })
