@@ -701,4 +701,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '8be7d5c027e1f74203a7117bcfd24859d696625a58b612128ad652ec8dc0ae0f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '2ef4a17d7d31f6a38e6fcd76b6e3ace7c755e98e5833ca822ecc570387befe9f') throw new Error('etcd-deploy was updated during this run; run it again');

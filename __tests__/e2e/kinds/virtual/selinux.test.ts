@@ -22,8 +22,8 @@ oneMemberLife(machine)
 step('SELinux has denied nothing to etcd or to the action', async () => {
   expect(await on('getenforce')).toBe('Enforcing')
   const audit = await on('journalctl --no-pager -o cat _TRANSPORT=audit')
-  expect(audit).toMatch(/SERVICE_START .*unit=etcd /)
   const denials = audit.match(/avc: +denied.*/g) ?? []
-  // Debian's policy denies some accesses of udev and systemd-tmpfiles at every boot.
+  // Debian's policy denies some accesses of udev and systemd-tmpfiles at every boot, which shows that the log works.
+  expect(denials).not.toEqual([])
   expect(denials.filter((line) => !/ scontext=\w+:\w+:(?:udev|systemd_tmpfiles)_t:/.test(line))).toEqual([])
 })

@@ -3,7 +3,7 @@
 # layout.
 #
 # The writes run as the service user, so that a link in the folder cannot lead to root's files. dd's times
-# exclude opening the file.
+# exclude opening the file. No program may offer to create it in /proc, because SELinux logs that as a denial.
 
 . lib/private-way.sh
 . lib/durable.sh
@@ -25,10 +25,10 @@ timeout "$4" nice -n 19 $as sh -c '
   exec 3>"$1"
   $3 "$1"
   # etcd preallocates its WAL too.
-  fallocate -l $(($2 * 8192)) /proc/self/fd/3 2>/dev/null
+  { fallocate -n -l $(($2 * 8192)) /proc/self/fd/3 && truncate -c -s $(($2 * 8192)) /proc/self/fd/3; } 2>/dev/null
   at=0
   while [ $at -lt "$2" ]; do
-    dd if=/dev/zero of=/proc/self/fd/3 bs=8192 count=1 seek=$at conv=notrunc oflag=dsync || exit
+    dd if=/dev/zero of=/proc/self/fd/3 bs=8192 count=1 seek=$at conv=nocreat,notrunc oflag=dsync || exit
     at=$((at + 1))
   done
 ' sh "$file" "$3" "$unname" </dev/null 2>&1
