@@ -35,6 +35,9 @@ export const virtualMachine = (kind: string): Machine => {
       'archive-sha256': mirrorDigests(lab),
       'allow-downtime': 'true',
       soak: '0s',
+      // An emulated host needs seconds to start etcd, and for each TLS handshake with RSA.
+      'health-timeout': '5m',
+      'certificate-key': 'ecdsa-p256',
     }
   }, 3_600_000)
   afterAll(() => lab.command('down'))
