@@ -41123,4 +41123,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '2ef4a17d7d31f6a38e6fcd76b6e3ace7c755e98e5833ca822ecc570387befe9f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3fe322e1d006b593e5d131434b25c4ea3fb88a114ca131157b42b8ac552b3028') throw new Error('etcd-deploy was updated during this run; run it again');

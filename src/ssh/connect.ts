@@ -90,8 +90,8 @@ export interface ConnectRequest {
 const KEEPALIVE = { keepaliveInterval: 5000, keepaliveCountMax: 3 }
 
 /**
- * Counts all data from the host as a sign of life. ssh2 counts only the answers to its pings, and on a slow link
- * those wait for longer than that behind an upload. This uses a private field, like session-channel.ts.
+ * Counts all data from the host as a sign of life. ssh2 counts only the answers to its pings, which can wait
+ * behind a transfer on a slow link. This uses a private field, like session-channel.ts.
  */
 const stayAliveOnData = (client: Client, sock: Duplex): void => {
   const { _resetKA: resetKeepalive } = client as unknown as { readonly _resetKA: () => void }

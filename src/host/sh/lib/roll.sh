@@ -69,7 +69,7 @@ end_timer() {
   _had_unit=no
   [ ! -e "$2/$1.service" ] || _had_unit=yes
   durable_remove "$2/multi-user.target.wants/$1.service" "$2/$1.service" "$2/$1.service.part"
-  [ $_had_unit = yes ] || return 0
+  [ "$_had_unit" = yes ] || return 0
   [ "${3-}" = detached ] || { forget_unit "$1"; return; }
   (exec </dev/null >/dev/null 2>&1 8<&- 9>&-; forget_unit "$1") &
 }
