@@ -46,11 +46,6 @@ export type HostFinding = FindingFacts &
 /** A problem that must be fixed before the first change. All findings are reported together. */
 export type Finding = HostFinding & { readonly about: About }
 
-export const ALLOW_DOWNTIME: RunRemedy = {
-  next: 'set allow-downtime to true if that is acceptable',
-  advice: { set: { 'allow-downtime': 'true' } },
-}
-
 /** A first run that leaves every member at its address and ports. */
 export const OLD_URLS_FIRST: AdvisedRun = { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true }
 

@@ -14,8 +14,9 @@ import type { MemberChange } from '../changes.js'
 import { checkHost, restartFindings, restartNotes } from '../checks/checks.js'
 import { rejectedSourceCause } from '../checks/links.js'
 import { type Work, type WorkOnHost, storageNotes } from '../checks/space.js'
+import { downtimeFindings } from '../downtime.js'
 import { type ManualFinding, when, withSubject } from '../findings.js'
-import { ALLOW_DOWNTIME, aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
+import { aboutMembers, type Finding, type QuorumPlan } from '../plan.js'
 
 /**
  * If the member runs with a CA that no other member has, returns the kind, problem and advice that replace
@@ -155,11 +156,10 @@ export const judgeQuorum = (
               down: true,
             }))
         : []),
-      ...when(tolerance === 0 && running.length > 0 && !roll.allowDowntime, {
-        kind: 'downtime-not-allowed',
-        about: aboutMembers(...running.map(({ member }) => member.name)),
-        problem: `must be restarted, and with ${count(voters, 'voter')} that stops writes`,
-        ...ALLOW_DOWNTIME,
+      ...downtimeFindings(roll, {
+        members: running.map(({ member }) => member.name),
+        voters,
+        cause: 'must be restarted',
       }),
     ],
   }

@@ -16,10 +16,10 @@ import { alarmFindings } from '../checks/alarms.js'
 import { authenticationFindings, deniesAccess } from '../checks/authentication.js'
 import { deletedDataFindings } from '../checks/database.js'
 import { oldDataAdvice } from '../checks/old-data-advice.js'
+import { downtimeFindings } from '../downtime.js'
 import { when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import {
-  ALLOW_DOWNTIME,
   DEPLOY_FIRST,
   ABOUT_CLUSTER,
   aboutMembers,
@@ -100,7 +100,12 @@ export const defragFindings = (
       alarms: (cluster.alarms ?? []).filter(({ alarm }) => alarm !== 'NOSPACE'),
     }),
     ...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, members)),
-    ...defragDowntimeFindings(desired, members),
+    ...downtimeFindings(desired.roll, {
+      members,
+      voters: desired.members.length,
+      cause: 'does not respond while it is defragmented',
+      effect: 'may stop reads and writes',
+    }),
   ]
 }
 
@@ -228,17 +233,6 @@ const stillFullWarnings = (
     `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
   )
 }
-
-const defragDowntimeFindings = (
-  { members: all, roll }: Desired,
-  members: readonly string[],
-): readonly Finding[] =>
-  when(members.length > 0 && faultTolerance(all.length) === 0 && !roll.allowDowntime, {
-    kind: 'downtime-not-allowed',
-    about: aboutMembers(...members),
-    problem: `does not respond while it is defragmented, and with ${count(all.length, 'voter')} that may stop reads and writes`,
-    ...ALLOW_DOWNTIME,
-  })
 
 /**
  * Plans the defragmentation of databases with enough unused space, or refuses it. With `recover-space`, a

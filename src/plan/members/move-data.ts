@@ -7,7 +7,6 @@ import { lowestVersion } from '../../cluster/version.js'
 import { listensAt, runningSettings, serviceSettings } from '../../etcd/settings/settings.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
 import type { AdvisedRun } from '../../failure.js'
-import { count } from '../../text.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { reworkFindings } from '../checks/checks.js'
 import { flagValueFindings } from '../checks/environment.js'
@@ -16,8 +15,9 @@ import { linksMendedBy } from '../checks/links.js'
 import { remedyWithoutData } from '../checks/surplus-members.js'
 import { unitChange } from '../differences/text-diff.js'
 import { unitForExistingMember } from '../differences/unit.js'
+import { downtimeFindings } from '../downtime.js'
 import { when, withSubject } from '../findings.js'
-import { summaryOf, ALLOW_DOWNTIME, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
+import { summaryOf, aboutMembers, type Finding, type Plan, type Remedy } from '../plan.js'
 import { NO_WORK, type Relocated } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
@@ -153,7 +153,11 @@ export const planDataMoves = (
       asked: '',
     }),
     ...notInHostsDuringMoveFindings(desired, observed, observed.cluster!),
-    ...downtimeFindings(desired, observed, names),
+    ...downtimeFindings(desired.roll, {
+      members: names,
+      voters: observed.cluster!.members.filter(({ isLearner }) => !isLearner).length,
+      cause: 'must be stopped',
+    }),
   ]
   if (findings.length > 0) return blocked('the data of members cannot be moved now', { findings })
   const { clusterId } = observed.cluster!
@@ -312,18 +316,4 @@ export const planAddressCorrection = (
     ),
     notes: ['no member is restarted for that'],
   }
-}
-
-const downtimeFindings = (
-  { roll }: Desired,
-  { cluster }: Observed,
-  names: readonly string[],
-): readonly Finding[] => {
-  const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
-  return when(voters <= 2 && !roll.allowDowntime, {
-    kind: 'downtime-not-allowed',
-    about: aboutMembers(...names),
-    problem: `must be stopped, and with ${count(voters, 'voter')} that stops writes`,
-    ...ALLOW_DOWNTIME,
-  })
 }

@@ -117,10 +117,10 @@ const localPeerFindings = (
   member: Member,
   coming: readonly Member[],
 ): readonly Finding[] => {
-  // The restart that opens it comes first, unless something forbids that.
+  if (coming.every(({ peerUrl }) => isLocalUrl(peerUrl))) return []
+  // An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
   const awaitsRestart = observed.cluster?.members.length === 1 && isClosedToPeers([member], observed)
-  const isRemote = ({ peerUrl }: Member): boolean => !isLocalUrl(peerUrl)
-  return when(coming.some(isRemote) && (awaitsRestart || !isRemote(member)), {
+  return when(awaitsRestart || isLocalUrl(member.peerUrl), {
     kind: 'peer-url-is-local',
     about: aboutMembers(member.name),
     problem: 'accepts peers only on loopback, where new members cannot reach it',

@@ -335,9 +335,9 @@ export const mustRestartFirst = (
   const waits = (member: Member): boolean =>
     hostOf(observed, member).service.activeState !== 'active' ||
     linksMendedBy(current, observed, member) !== undefined ||
-    isClosedToPeers(staying, observed) ||
     moving.some((entry) => entry.member.name === member.name)
-  return among(change.joining.map(({ member }) => member)).length === 0 && staying.some(waits)
+  if (among(change.joining.map(({ member }) => member)).length > 0) return false
+  return staying.some(waits) || isClosedToPeers(staying, observed)
 }
 
 /**

@@ -11,15 +11,9 @@ import { alarmFindings } from '../checks/alarms.js'
 import { frozenHosts } from '../checks/frozen.js'
 import { linkFindings } from '../checks/links.js'
 import { wholeClusterFindings } from '../data/defrag.js'
+import { downtimeFindings } from '../downtime.js'
 import { when, withSubject } from '../findings.js'
-import {
-  ALLOW_DOWNTIME,
-  aboutMembers,
-  type Finding,
-  type Plan,
-  type QuorumPlan,
-  subjectName,
-} from '../plan.js'
+import { aboutMembers, type Finding, type Plan, type QuorumPlan, subjectName } from '../plan.js'
 import { describeSnapshotObstacle, raftSnapshotsNeeded, snapshotObstacle } from '../release/raft-snapshots.js'
 import { membersIn, type Stage } from '../stage.js'
 import { NO_WORK } from '../stages/planned-work.js'
@@ -174,11 +168,10 @@ const turnFindings = (
           },
         ]
       : []),
-    ...when(faultTolerance(members.length) === 0 && !roll.allowDowntime, {
-      kind: 'downtime-not-allowed',
-      about: aboutMembers(...names),
-      problem: `is down during its ${operation}, and with ${count(members.length, 'voter')} that stops writes`,
-      ...ALLOW_DOWNTIME,
+    ...downtimeFindings(roll, {
+      members: names,
+      voters: members.length,
+      cause: `is down during its ${operation}`,
     }),
   ]
 }
