@@ -4,7 +4,7 @@ import { brokenInvariants, brokenSafety } from '../../invariants/outside.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { advisedInputs, finding, findingsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
-import { memberGateway } from '../support/member-gateway.js'
+import { askOnce } from '../support/member-gateway.js'
 import { failed } from '../support/refusal.js'
 import { etcdctl as etcdctlOn } from '../support/roll-faults.js'
 import { watch } from '../support/roll-watch.js'
@@ -140,10 +140,8 @@ describe('databases with unused room', () => {
   })
 
   test('accept writes again after the NOSPACE alarm of a member that no longer exists', async () => {
-    const { ask, close } = memberGateway(cluster.addresses[0]!, cluster.client)
-    await ask('/v3/maintenance/alarm', { action: 'ACTIVATE', memberID: '57005', alarm: 'NOSPACE' }).finally(
-      close,
-    )
+    const alarm = { action: 'ACTIVATE', memberID: '57005', alarm: 'NOSPACE' }
+    await askOnce(cluster.addresses[0]!, cluster.client, '/v3/maintenance/alarm', alarm)
     await expect(cluster.lab.on(1, `${etcdctl(1)} put key value`)).rejects.toThrow('space exceeded')
     expect((await done({ 'recover-space': 'true' })).log).toContain('dead, which no longer exists')
     expect(await cluster.lab.on(1, `${etcdctl(1)} put key value`)).toContain('OK')

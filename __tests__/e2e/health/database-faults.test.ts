@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest'
-import { base64, memberGateway } from '../support/member-gateway.js'
+import { base64, askOnce } from '../support/member-gateway.js'
 import { SETTLE, type Target, testFaults } from './fault-suite.js'
 import { DATABASE_FAULTS } from './fault-table.js'
 
@@ -7,10 +7,8 @@ const DATABASE = '/var/lib/etcd/member/snap/db'
 const QUOTA = 16 * 2 ** 20
 const VALUE = base64('x'.repeat(200_000))
 
-const askLeader = ({ addresses, leader, client }: Target, path: string, body: object = {}) => {
-  const { ask, close } = memberGateway(addresses[leader - 1]!, client, { timeoutMs: 30_000 })
-  return ask(`/v3/${path}`, body).finally(close)
-}
+const askLeader = ({ addresses, leader, client }: Target, path: string, body: object = {}) =>
+  askOnce(addresses[leader - 1]!, client, `/v3/${path}`, body)
 
 const fillTo = async (target: Target, shareOfQuota: number): Promise<void> => {
   const size = async () => Number((await askLeader(target, 'maintenance/status'))['dbSize'])

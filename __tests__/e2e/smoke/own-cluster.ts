@@ -10,7 +10,7 @@ import { brokenSafety } from '../../invariants/outside.js'
 import { describedInputs } from '../../workflows/described.js'
 import { outsideClient } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
-import { type ClientTls, memberGateway } from '../support/member-gateway.js'
+import { type ClientTls, askOnce } from '../support/member-gateway.js'
 import { expectReadableLog } from '../support/readable-log.js'
 import { attend } from '../support/roll-watch.js'
 import { shownLog } from '../support/shape.js'
@@ -84,10 +84,8 @@ export const describedCluster = (lab: Lab, folder: string, inputs: Texts, client
     if (result.exitCode === 0) operations.add(reportOf(result).operation)
     return result
   }
-  const ask = async <Answer>(host: number, path: string, body: object = {}): Promise<Answer> => {
-    const gateway = memberGateway(addresses[host - 1]!, client, { timeoutMs: PATIENCE.answerMs })
-    return (await gateway.ask(path, body).finally(() => gateway.close())) as Answer
-  }
+  const ask = async <Answer>(host: number, path: string, body: object = {}): Promise<Answer> =>
+    (await askOnce(addresses[host - 1]!, client, path, body, PATIENCE.answerMs)) as Answer
   const keysOnAll = (prefix: string) => Promise.all(addresses.map((at) => readBack(at, client, prefix)))
   const expectNoWriteLost = async (): Promise<void> => {
     for (const has of await keysOnAll(WRITTEN))

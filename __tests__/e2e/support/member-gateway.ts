@@ -56,5 +56,17 @@ export const memberGateway = (
   return { ask, hungUp, close: () => agent.destroy() }
 }
 
+/** Sends one request on a connection of its own. */
+export const askOnce = (
+  address: string,
+  tls: ClientTls,
+  path: string,
+  body: object = {},
+  timeoutMs = 30_000,
+): ReturnType<Ask> => {
+  const { ask, close } = memberGateway(address, tls, { timeoutMs })
+  return ask(path, body).finally(close)
+}
+
 export const base64 = (text: string): string => Buffer.from(text).toString('base64')
 export const fromBase64 = (text: string): string => Buffer.from(text, 'base64').toString()

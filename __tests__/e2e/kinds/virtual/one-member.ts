@@ -9,7 +9,7 @@ import { story } from '../../smoke/story.js'
 import { outsideClient } from '../../support/cluster-at-work.js'
 import { reportOf } from '../../support/findings.js'
 import { labOfKind, VERSION } from '../../support/lab.js'
-import { base64, type ClientTls, fromBase64, memberGateway } from '../../support/member-gateway.js'
+import { askOnce, base64, type ClientTls, fromBase64 } from '../../support/member-gateway.js'
 import { failed } from '../../support/refusal.js'
 import { passed } from '../../support/shape.js'
 
@@ -59,10 +59,7 @@ export const oneMemberLife = ({ lab, on, go, step }: Machine): void => {
   let client: ClientTls
   beforeAll(async () => void (client = await outsideClient(lab())))
 
-  const ask = async (path: string, body: object = {}): Promise<Record<string, unknown>> => {
-    const gateway = memberGateway(lab().hosts[0]!.address, client, { timeoutMs: 30_000 })
-    return gateway.ask(path, body).finally(() => gateway.close())
-  }
+  const ask = (path: string, body?: object) => askOnce(lab().hosts[0]!.address, client, path, body)
   const put = (value: string) => ask('/v3/kv/put', { key: base64('state'), value: base64(value) })
   const expectServing = async (version: string, value: string): Promise<void> => {
     expect(await ask('/v3/maintenance/status')).toMatchObject({ version })
@@ -105,7 +102,7 @@ export const oneMemberLife = ({ lab, on, go, step }: Machine): void => {
     await expectServing(VERSION, 'saved')
   })
 
-  step('after reboot, a new kernel runs the member', async () => {
+  step('the member serves after a reboot of its host', async () => {
     const bootId = () => on('cat /proc/sys/kernel/random/boot_id')
     const before = await bootId()
     passed(await go('reboot', { 'reboot-when': 'always' }))
