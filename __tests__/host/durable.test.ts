@@ -32,6 +32,10 @@ describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
   it.each([
     ['echo new | durable_write a/one', ['sync a/one.part', 'mv a/one.part a/one', 'sync a/']],
     [
+      'echo new | durable_write a/one a/two a/three',
+      ['sync a/one.part', 'mv a/one.part a/one', 'mv a/two a/three', 'sync a/'],
+    ],
+    [
       'durable_install a/one "b c/one" a/two "b c/two"',
       ['sync a/one a/two', 'mv a/one b c/one', 'mv a/two b c/two', 'sync a/ b c/'],
     ],

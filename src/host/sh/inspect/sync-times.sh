@@ -3,7 +3,7 @@
 # layout.
 #
 # The writes run as the service user, so that a link in the folder cannot lead to root's files. dd's times
-# exclude opening the file. No program may offer to create it in /proc, because SELinux logs that as a denial.
+# exclude opening the file. No program may open it through /proc with O_CREAT, which SELinux logs as a denial.
 
 . lib/private-way.sh
 . lib/durable.sh

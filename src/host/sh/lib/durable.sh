@@ -69,8 +69,11 @@ durable_install() {
   ) && durable_rename "$@"
 }
 
-# `durable_write FILE` replaces a file of root with stdin. The file is never empty or incomplete.
-durable_write() { { cat >"$1.part" && durable_install "$1.part" "$1"; } || { rm -f -- "$1.part" && false; }; }
+# `durable_write FILE [FROM TO]...` replaces a file of root with stdin. The file is never empty or incomplete.
+# Further renames follow at once, and share the sync of its name.
+durable_write() {
+  { cat >"$1.part" && flush "$1.part" && durable_rename "$1.part" "$@"; } || { rm -f -- "$1.part" && false; }
+}
 
 # `durable_remove [-r] PATH...` deletes those of the files that exist, and with -r also directories.
 durable_remove() (

@@ -30,10 +30,7 @@ take_lock() {
 outcome() { head -n 1 -- "$state/outcome" 2>/dev/null || :; }
 set_outcome() { printf '%s\n' "$@" | durable_write "$state/outcome"; }
 # Records the outcome and ends the change: a timer that fires after this finds nothing to revert.
-end_change() {
-  printf '%s\n' "$@" >"$state/outcome.part" && flush "$state/outcome.part" &&
-    durable_rename "$state/outcome.part" "$state/outcome" "$state/previous" "$state/.done"
-}
+end_change() { printf '%s\n' "$@" | durable_write "$state/outcome" "$state/previous" "$state/.done"; }
 unconfirmed() { [ -d "$state/previous" ]; }
 # shellcheck disable=SC2034 # whoever calls it reads it
 beside() { temp=${1%/*}/.${1##*/}.etcd-deploy-roll; }
@@ -66,10 +63,9 @@ await_restart() {
 end_timer() {
   systemctl stop -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
   systemctl reset-failed -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
-  _had_unit=no
-  [ ! -e "$2/$1.service" ] || _had_unit=yes
-  durable_remove "$2/multi-user.target.wants/$1.service" "$2/$1.service" "$2/$1.service.part"
-  [ "$_had_unit" = yes ] || return 0
+  _link=$2/multi-user.target.wants/$1.service _file=$2/$1.service
+  [ -e "$_file" ] || { durable_remove "$_link" "$_file.part"; return 0; }
+  durable_remove "$_link" "$_file" "$_file.part"
   [ "${3-}" = detached ] || { forget_unit "$1"; return; }
   (exec </dev/null >/dev/null 2>&1 8<&- 9>&-; forget_unit "$1") &
 }
