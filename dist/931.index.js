@@ -1122,4 +1122,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3fe322e1d006b593e5d131434b25c4ea3fb88a114ca131157b42b8ac552b3028') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'be1ea8879abbf167cc67f49acd71439b3dc089e57925c43d330e3406690bc81f') throw new Error('etcd-deploy was updated during this run; run it again');

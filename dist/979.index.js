@@ -3269,8 +3269,8 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony export */   Pn: function() { return /* binding */ differentCaCause; },
 /* harmony export */   qs: function() { return /* binding */ judgeReadiness; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
@@ -3281,8 +3281,10 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80575);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51075);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(68578);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
+
 
 
 
@@ -3318,8 +3320,8 @@ const differentCaCause = ({ layout }, host, hosts) => {
 const listedWithOtherScheme = ({ cluster, offlineData = [] }, { member, host }) => {
     const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
     const rows = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? [];
-    const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
-    const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .isPlainUrl */ .Aj)(url));
+    const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
+    const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .isPlainUrl */ .Aj)(url));
     return settings === undefined || listed.some(isServed) ? undefined : listed[0];
 };
 /**
@@ -3331,7 +3333,7 @@ const peerSchemeCause = (observed, change, changes) => {
     const url = listedWithOtherScheme(observed, change);
     if (url === undefined || changes.filter((one) => listedWithOtherScheme(observed, one)).length < 2)
         return {};
-    const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
+    const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
     return {
         kind: 'peer-scheme-differs',
         problem: `is listed at ${url}, but listens there ${how} TLS, so the other members cannot connect`,
@@ -3341,7 +3343,7 @@ const peerSchemeCause = (observed, change, changes) => {
 /** Starting a member that already runs would do nothing, so such a member gets different advice. */
 const adviceToBringBack = (desired, { member, host: { service, process } }) => process !== undefined && ['active', 'activating'].includes(service.activeState)
     ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
-    : `bring the members back first (systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .layoutOf */ .aH)(desired, member).serviceName})`;
+    : `bring the members back first (systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .layoutOf */ .aH)(desired, member).serviceName})`;
 /**
  * Returns the cluster's quorum, whether it holds now, and findings against restarting `rolling` one at a time
  * or renewing certificates: there is no quorum, another member stays down, or writes would stop without
@@ -3351,8 +3353,8 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
     const { members, roll, health } = desired;
     const { cluster, hosts, silent = [] } = observed;
     const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? members.length;
-    const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .quorumOf */ .NI)(voters);
-    const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .faultTolerance */ .c8)(voters);
+    const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(voters);
+    const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .faultTolerance */ .c8)(voters);
     const down = changes.filter((change) => change.down);
     const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff);
     const running = rolling.filter(({ host }) => host.service.activeState === 'active');
@@ -3376,11 +3378,11 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
             ...(!held
                 ? down.map((change) => ({
                     kind: 'no-quorum',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
                     down: true,
                     next: `${adviceToBringBack(desired, change)}; nothing is restarted, and no certificate replaced, until there is a quorum`,
-                    ...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
+                    ...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
                     ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .rejectedSourceCause */ .di)(change.host),
                     ...peerSchemeCause(observed, change, changes),
                 }))
@@ -3388,7 +3390,7 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
             ...(tolerance > 0 && held && running.some((change) => !change.down)
                 ? waiting.map((change) => ({
                     kind: 'restart-while-member-down',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and no member is restarted while another one is down`,
                     next: 'check its journal and bring it back first',
                     down: true,
@@ -3399,17 +3401,16 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
                     .filter((change) => change.renew.length === 0 || down.length > 1)
                     .map((change) => ({
                     kind: 'renewal-while-member-down',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
                     next: 'check its journal and bring it back first',
                     down: true,
                 }))
                 : []),
-            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(tolerance === 0 && running.length > 0 && !roll.allowDowntime, {
-                kind: 'downtime-not-allowed',
-                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(...running.map(({ member }) => member.name)),
-                problem: `must be restarted, and with ${(0,_text_js__WEBPACK_IMPORTED_MODULE_13__/* .count */ .U9)(voters, 'voter')} that stops writes`,
-                ..._plan_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOW_DOWNTIME */ .Or,
+            ...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_9__/* .downtimeFindings */ .C)(roll, {
+                members: running.map(({ member }) => member.name),
+                voters,
+                cause: 'must be restarted',
             }),
         ],
     };
@@ -3434,7 +3435,7 @@ const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
     const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartFindings */ .Es)(desired, observed);
     return {
         findings: [
-            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkHost */ .RC)(planned))),
+            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkHost */ .RC)(planned))),
             ...(restarts ? cluster : []),
         ],
         notes: [
@@ -3443,21 +3444,21 @@ const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
                 : cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFinding */ .jb)(finding)}`)),
             ...hosts.flatMap(({ change: { member, host }, planned }) => [
                 ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartNotes */ .Lv)(planned).map((problem) => `${member.name}: ${problem}, which would block a restart of its member`),
-                ...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_8__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .layoutOf */ .aH)(desired, member)),
+                ...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_8__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .layoutOf */ .aH)(desired, member)),
             ]),
         ],
     };
 };
 const plannedWork = (desired, observed, { member, host, parts, tools, renew, correct }, isSnapshotTaken) => {
     const works = [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(parts.size > 0, 'restart'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(renew.length > 0, 'renew'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(correct.length > 0, 'correct'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(parts.size > 0, 'restart'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(renew.length > 0, 'renew'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(correct.length > 0, 'correct'),
     ];
     const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0;
     return {
-        desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .desiredFor */ .ER)(desired, member),
+        desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(desired, member),
         observed,
         host,
         works: new Set(works),
@@ -5543,6 +5544,32 @@ const sha256 = (text) => (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)
 
 /***/ }),
 
+/***/ 68578:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   C: function() { return /* binding */ downtimeFindings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+
+
+
+
+/** Refuses an outage that costs the cluster its quorum, unless `allow-downtime` is set. */
+const downtimeFindings = ({ allowDowntime }, { members, voters, cause, effect = 'stops writes' }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .when */ .z)(members.length > 0 && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .faultTolerance */ .c8)(voters) === 0 && !allowDowntime, {
+    kind: 'downtime-not-allowed',
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(...members),
+    problem: `${cause}, and with ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(voters, 'voter')} that ${effect}`,
+    next: 'set allow-downtime to true if that is acceptable',
+    advice: { set: { 'allow-downtime': 'true' } },
+});
+
+
+/***/ }),
+
 /***/ 38491:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -5989,6 +6016,8 @@ var surplus_members = __webpack_require__(76481);
 var text_diff = __webpack_require__(29529);
 // EXTERNAL MODULE: ./src/plan/differences/unit.ts
 var differences_unit = __webpack_require__(6784);
+// EXTERNAL MODULE: ./src/plan/downtime.ts
+var downtime = __webpack_require__(68578);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
@@ -6133,7 +6162,11 @@ const planDataMoves = (desired, observed, relocated) => {
             asked: '',
         }),
         ...notInHostsDuringMoveFindings(desired, observed, observed.cluster),
-        ...downtimeFindings(desired, observed, names),
+        ...(0,downtime/* downtimeFindings */.C)(desired.roll, {
+            members: names,
+            voters: observed.cluster.members.filter(({ isLearner }) => !isLearner).length,
+            cause: 'must be stopped',
+        }),
     ];
     if (findings.length > 0)
         return (0,blocked/* blocked */.Z5)('the data of members cannot be moved now', { findings });
@@ -6259,15 +6292,6 @@ const planAddressCorrection = (desired, observed, moved) => {
         ...(0,plan_plan/* summaryOf */.YG)(clusterId, `correct the address of ${unlisted.map(({ member }) => member.name).join(' and ')} in the member list`),
         notes: ['no member is restarted for that'],
     };
-};
-const downtimeFindings = ({ roll }, { cluster }, names) => {
-    const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0;
-    return (0,plan_findings/* when */.z)(voters <= 2 && !roll.allowDowntime, {
-        kind: 'downtime-not-allowed',
-        about: (0,plan_plan/* aboutMembers */.zp)(...names),
-        problem: `must be stopped, and with ${(0,src_text/* count */.U9)(voters, 'voter')} that stops writes`,
-        ...plan_plan/* ALLOW_DOWNTIME */.Or,
-    });
 };
 
 // EXTERNAL MODULE: ./src/plan/state/current-member.ts
@@ -7134,6 +7158,7 @@ var risks = __webpack_require__(49689);
 
 
 
+
 /**
  * Reports what keeps every member from being taken out of service: the others are not all there, or do not
  * let the action in. `work` completes "it needs the role root to", and `done` "no member is".
@@ -7191,7 +7216,12 @@ const defragFindings = (desired, observed, members) => {
             alarms: (cluster.alarms ?? []).filter(({ alarm }) => alarm !== 'NOSPACE'),
         }),
         ...desired.members.flatMap((member) => defragHostFindings(desired, observed, member, members)),
-        ...defragDowntimeFindings(desired, members),
+        ...(0,downtime/* downtimeFindings */.C)(desired.roll, {
+            members,
+            voters: desired.members.length,
+            cause: 'does not respond while it is defragmented',
+            effect: 'may stop reads and writes',
+        }),
     ];
 };
 const fullDatabaseFindings = ({ defrag }, observed) => {
@@ -7286,12 +7316,6 @@ const stillFullWarnings = ({ defrag }, observed, members) => {
         : '';
     return (0,plan_findings/* when */.z)(left.length > 0, `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`);
 };
-const defragDowntimeFindings = ({ members: all, roll }, members) => (0,plan_findings/* when */.z)(members.length > 0 && (0,cluster_member/* faultTolerance */.c8)(all.length) === 0 && !roll.allowDowntime, {
-    kind: 'downtime-not-allowed',
-    about: (0,plan_plan/* aboutMembers */.zp)(...members),
-    problem: `does not respond while it is defragmented, and with ${(0,src_text/* count */.U9)(all.length, 'voter')} that may stop reads and writes`,
-    ...plan_plan/* ALLOW_DOWNTIME */.Or,
-});
 /**
  * Plans the defragmentation of databases with enough unused space, or refuses it. With `recover-space`, a
  * full database is also compacted, and its alarm disarmed.
@@ -7354,6 +7378,7 @@ var comeback = __webpack_require__(94740);
 var restart_neighbours = __webpack_require__(50295);
 ;// CONCATENATED MODULE: ./src/plan/restart/restart.ts
 /** Plans `restart` and `reboot`. */
+
 
 
 
@@ -7479,11 +7504,10 @@ const turnFindings = (desired, observed, names, now) => {
                 },
             ]
             : []),
-        ...(0,plan_findings/* when */.z)((0,cluster_member/* faultTolerance */.c8)(members.length) === 0 && !roll.allowDowntime, {
-            kind: 'downtime-not-allowed',
-            about: (0,plan_plan/* aboutMembers */.zp)(...names),
-            problem: `is down during its ${operation}, and with ${(0,src_text/* count */.U9)(members.length, 'voter')} that stops writes`,
-            ...plan_plan/* ALLOW_DOWNTIME */.Or,
+        ...(0,downtime/* downtimeFindings */.C)(roll, {
+            members: names,
+            voters: members.length,
+            cause: `is down during its ${operation}`,
         }),
     ];
 };
@@ -10358,10 +10382,11 @@ const quorumFindings = ({ cluster }, change) => {
  * loopback.
  */
 const localPeerFindings = (observed, member, coming) => {
-    // The restart that opens it comes first, unless something forbids that.
+    if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(peerUrl)))
+        return [];
+    // An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
     const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__/* .isClosedToPeers */ .T)([member], observed);
-    const isRemote = ({ peerUrl }) => !(0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(peerUrl);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(coming.some(isRemote) && (awaitsRestart || !isRemote(member)), {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(member.peerUrl), {
         kind: 'peer-url-is-local',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
         problem: 'accepts peers only on loopback, where new members cannot reach it',
@@ -10845,9 +10870,10 @@ const mustRestartFirst = (current, observed, change, moving) => {
     const staying = among(change.staying);
     const waits = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
         (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
-        (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__/* .isClosedToPeers */ .T)(staying, observed) ||
         moving.some((entry) => entry.member.name === member.name);
-    return among(change.joining.map(({ member }) => member)).length === 0 && staying.some(waits);
+    if (among(change.joining.map(({ member }) => member)).length > 0)
+        return false;
+    return staying.some(waits) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__/* .isClosedToPeers */ .T)(staying, observed);
 };
 /**
  * Returns `--initial-cluster` and the state `existing` for each joining member. The list has the members that
@@ -15777,4 +15803,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3fe322e1d006b593e5d131434b25c4ea3fb88a114ca131157b42b8ac552b3028') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'be1ea8879abbf167cc67f49acd71439b3dc089e57925c43d330e3406690bc81f') throw new Error('etcd-deploy was updated during this run; run it again');

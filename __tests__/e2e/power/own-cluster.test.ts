@@ -83,14 +83,15 @@ step('a cancelled restore', async () => {
   await cluster.expectServing(later)
 })
 
-step('a backup that deletes old data', async () => {
+step('a new service name and user', () => change({ 'service-name': 'store', 'service-user': 'store' }))
+
+step('a backup that deletes the old data, also from before the rename', async () => {
   const oldData = () => onAll(lab(), 'ls /srv/etcd | grep -c "^member\\." || :')
   expect(await oldData()).toEqual(thrice('1'))
   await cluster.survive('backup', { 'remove-old-data': '1s' })
   expect(await oldData()).toEqual(thrice('0'))
 })
 
-step('a new service name and user', () => change({ 'service-name': 'store', 'service-user': 'store' }))
 step('enabling authentication', () => change(AUTHENTICATION))
 
 step('a destroy that keeps the data', async () => {
