@@ -701,4 +701,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'be1ea8879abbf167cc67f49acd71439b3dc089e57925c43d330e3406690bc81f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '271eef25290c3eb2e4c771c6555b88f023bc6845dce6c6ff4a9f960f2e7be4cc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7029,14 +7029,16 @@ const unwritableDataFindings = ({ dataDir, walDir }, { member, locked }) => {
         return [];
     const { path, user, owner } = locked;
     const folders = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)].join(' ');
-    return [
-        {
-            kind: 'data-not-writable',
-            about: (0,plan_plan/* aboutMembers */.zp)(member),
+    const cause = owner === user
+        ? {
+            problem: `etcd runs as ${user}, who owns ${path} but cannot read or write it`,
+            next: `check that its file system is not read-only, and run chmod -R u+rwX ${folders} there`,
+        }
+        : {
             problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
             next: `run chown -R ${user}: ${folders} there`,
-        },
-    ];
+        };
+    return [{ kind: 'data-not-writable', about: (0,plan_plan/* aboutMembers */.zp)(member), ...cause }];
 };
 const addressFindings = (host) => {
     const missing = missingAddresses(host);
@@ -15803,4 +15805,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'be1ea8879abbf167cc67f49acd71439b3dc089e57925c43d330e3406690bc81f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '271eef25290c3eb2e4c771c6555b88f023bc6845dce6c6ff4a9f960f2e7be4cc') throw new Error('etcd-deploy was updated during this run; run it again');

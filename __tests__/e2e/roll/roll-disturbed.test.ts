@@ -99,20 +99,36 @@ describe('a cluster that others work on too', () => {
     )
   })
 
+  test(
+    'a member cannot read its own log: the run is refused, and its advice works',
+    { tags: ['long'] },
+    async () => {
+      const { second } = await roles()
+      await cluster.lab.on(second, 'systemctl stop etcd; chmod 0 /var/lib/etcd/member/wal/*.wal')
+      const inputs = { 'etcd-args': '--snapshot-count=20000' }
+      const { failure, outputs } = failed(await cluster.go(FROM, inputs))
+      expect(outputs['changed']).toBe('false')
+      await cluster.lab.on(second, /run (chmod .*?) there/.exec(failure!)![1]!)
+      passed(await cluster.go(FROM, inputs))
+    },
+  )
+
   test('a member is down and cannot be repaired: the others are left alone', { tags: ['long'] }, async () => {
     const { second } = await roles()
-    await cluster.lab.on(second, 'systemctl stop etcd; chmod 0 /var/lib/etcd/member/wal/*.wal')
+    // Only etcd notices a gap in the sequence of its log files.
+    const stray = '/var/lib/etcd/member/wal/0000000000000005-0000000000000000.wal'
+    await cluster.lab.on(second, `systemctl stop etcd; install -o etcd -m 600 /dev/null ${stray}`)
     const before = await cluster.starts()
     const inputs = { 'etcd-args': '--snapshot-count=10000', 'health-timeout': '10s' }
     const result = failed(await cluster.go(FROM, inputs))
     const { member, what, why, state, rolled, untouched } = saidOf(cluster, result)
     expect([member, rolled, untouched]).toEqual([second, [], cluster.hosts.filter((host) => host !== second)])
     expect(what).toContain('did not become healthy')
-    expect(why).toMatch(/\.wal: permission denied/)
-    expect(state).toMatch(/was rolled back.*still not healthy.*\.wal: permission denied/)
+    expect(why).toMatch(/wal: file sequence/)
+    expect(state).toMatch(/was rolled back.*still not healthy.*wal: file sequence/)
     expect(result.outputs['changed']).toBe('true')
     expect(await restartedSince(before)).toEqual([second])
-    await cluster.lab.on(second, 'chmod 600 /var/lib/etcd/member/wal/*.wal')
+    await cluster.lab.on(second, `rm ${stray}`)
     passed(await cluster.go(FROM, inputs))
   })
 

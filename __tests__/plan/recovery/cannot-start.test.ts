@@ -31,6 +31,14 @@ describe('members that hold their data and cannot start', () => {
     await expectWording('cannot-write', findingsOf(makePlan(w.desired, w.world(hosts), { now: w.now })))
   })
 
+  it('are advised to change the mode if the service user already owns the data', () => {
+    const closed = w.but(stopped, { locked: { path: '/var/lib/etcd/member', user: 'etcd', owner: 'etcd' } })
+    const plan = makePlan(w.desired, w.world(w.hostsOf(stopped, closed, stopped)), { now: w.now })
+    expect(findingsOf(plan)).toMatchObject([
+      { kind: 'data-not-writable', member: two, next: mentioning('chmod -R u+rwX /var/lib/etcd ') },
+    ])
+  })
+
   it('are named with the address that their host has lost', async () => {
     const moved = w.but(stopped, { addresses: ['127.0.0.1', '::1', '10.9.9.9'] })
     const stays = (member: (typeof w.members)[number]): HostObserved => ({

@@ -53,14 +53,17 @@ const unwritableDataFindings = (
   if (locked === undefined) return []
   const { path, user, owner } = locked
   const folders = [dataDir, ...when(walDir !== '', walDir)].join(' ')
-  return [
-    {
-      kind: 'data-not-writable',
-      about: aboutMembers(member),
-      problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
-      next: `run chown -R ${user}: ${folders} there`,
-    },
-  ]
+  const cause =
+    owner === user
+      ? {
+          problem: `etcd runs as ${user}, who owns ${path} but cannot read or write it`,
+          next: `check that its file system is not read-only, and run chmod -R u+rwX ${folders} there`,
+        }
+      : {
+          problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
+          next: `run chown -R ${user}: ${folders} there`,
+        }
+  return [{ kind: 'data-not-writable', about: aboutMembers(member), ...cause }]
 }
 
 const addressFindings = (host: HostObserved): readonly Finding[] => {
