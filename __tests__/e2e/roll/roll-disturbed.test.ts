@@ -115,7 +115,7 @@ describe('a cluster that others work on too', () => {
 
   test('a member is down and cannot be repaired: the others are left alone', { tags: ['long'] }, async () => {
     const { second } = await roles()
-    // Only etcd notices a gap in the sequence of its log files.
+    // No plan notices an empty log file, but etcd panics on it.
     const stray = '/var/lib/etcd/member/wal/0000000000000005-0000000000000000.wal'
     await cluster.lab.on(second, `systemctl stop etcd; install -o etcd -m 600 /dev/null ${stray}`)
     const before = await cluster.starts()
@@ -124,8 +124,8 @@ describe('a cluster that others work on too', () => {
     const { member, what, why, state, rolled, untouched } = saidOf(cluster, result)
     expect([member, rolled, untouched]).toEqual([second, [], cluster.hosts.filter((host) => host !== second)])
     expect(what).toContain('did not become healthy')
-    expect(why).toMatch(/wal: file sequence/)
-    expect(state).toMatch(/was rolled back.*still not healthy.*wal: file sequence/)
+    expect(why).toContain('panic: cannot use none as id')
+    expect(state).toMatch(/was rolled back.*still not healthy.*cannot use none as id/)
     expect(result.outputs['changed']).toBe('true')
     expect(await restartedSince(before)).toEqual([second])
     await cluster.lab.on(second, `rm ${stray}`)
