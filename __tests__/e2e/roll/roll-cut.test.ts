@@ -27,6 +27,21 @@ describe('a roll that loses the network to one host', () => {
     }
   })
 
+  /**
+   * TCP doubles its wait with every retransmission, so a connection between followers can stay silent for as
+   * long again as the outage. etcd reports it as active, and the health-timeout of these runs is shorter.
+   */
+  const mend = async (host: number): Promise<void> => {
+    await lab.command('mend', String(host))
+    const peers = `ss -Htni state established '( sport = :2380 or dport = :2380 )'`
+    await expect
+      .poll(async () => (await Promise.all(HOSTS.map((one) => lab.on(one, peers)))).join(), {
+        timeout: 150_000,
+        interval: 1000,
+      })
+      .not.toContain('backoff:')
+  }
+
   for (const [when, command] of [
     ['before its timer is set', ARM],
     ['when its files are to be replaced', SWAP],
@@ -34,7 +49,7 @@ describe('a roll that loses the network to one host', () => {
     ['before it is confirmed', CONFIRM],
   ] as const)
     test(
-      `to the second member ${when}, until its timer has fired: it is reverted there`,
+      `to the second member ${when}, until its host has confirmed or reverted the change`,
       longUnless(command === RESTART),
       async () => {
         const endured = await victims.endure(async () => {
@@ -49,7 +64,7 @@ describe('a roll that loses the network to one host', () => {
           await expect
             .poll(() => lab.on(host, 'ls -A /var/lib/etcd-deploy/etcd'), { timeout: 100_000, interval: 500 })
             .not.toContain('previous')
-          await lab.command('mend', String(host))
+          await mend(host)
         }, 'healed')
         expect(endured.problems).toEqual([])
       },
@@ -89,7 +104,7 @@ describe('a roll that loses the network to one host', () => {
           return 'run'
         }
         failed(await victims.disturb({ command: RESTART, turn: 2, act }))
-        await lab.command('mend', String(other))
+        await mend(other)
       }, 'healed')
       expect(endured.problems.filter((problem) => !problem.includes('were down at the same time'))).toEqual(
         [],
