@@ -153,7 +153,7 @@ describe('three members that are stopped', () => {
 for (const size of [1, 2, 5]) {
   describe(`a cluster of ${size}`, longUnless(size !== 2), () => {
     shareUntilFailure(async () => {
-      cluster = await clusterAtWork(size, VERSION)
+      cluster = await clusterAtWork(size, VERSION, { 'allow-even-members': String(size === 2) })
       await putKeys(cluster, KEYS, 20)
       return () => cluster.leave()
     })
