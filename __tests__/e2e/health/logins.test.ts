@@ -50,7 +50,10 @@ for (const isNewest of [true, false]) {
         const { result, logins } = await countLogins(() => cluster.check('hosts'))
         passed(result)
         // The read and the hash. In 3.5.30 also the status, and its etcdctl logs in twice for both.
-        expect(logins).toEqual(MEMBER_HOSTS.map(() => (version === VERSION ? 5 : 2)))
+        // Those logins are raft entries. A follower that answers after the leader then seems to be ahead of it,
+        // and the data comparison asks every member for its status once more.
+        const counts = version === VERSION ? [5, 7] : [2]
+        expect(counts.map((count) => MEMBER_HOSTS.map(() => count))).toContainEqual(logins)
       })
 
       test.each(CHECK_MODES)('reports a wrong password with %s', async (mode) => {
