@@ -16770,6 +16770,7 @@ const openForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .BY_W
     const texts = new Map();
     const problems = [];
     const doubts = [];
+    const received = new Set();
     const noted = new Set();
     const warnings = [];
     const givenText = (input) => {
@@ -16795,6 +16796,11 @@ const openForm = (read, secrets = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .BY_W
             .filter((secret) => secret.length >= MIN_SECRET_LENGTH)
             .some((secret) => value.includes(secret) || isPartOfSecret(value, secret));
     const record = (list, input, { value, rule, example, secret }) => {
+        // A long list may repeat one fault thousands of times, and each would search all secrets.
+        const given = JSON.stringify([input, value, rule, secret]);
+        if (received.has(given))
+            return;
+        received.add(given);
         const problem = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .SECRET_INPUTS */ .pH.has(input) || secret
             ? { input, value: value === '' ? '' : _table_js__WEBPACK_IMPORTED_MODULE_3__/* .SECRET */ .bB, rule, example }
             : mayRevealSecret(input, value)
@@ -43107,4 +43113,4 @@ const unbreakableUnits = (text) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '271eef25290c3eb2e4c771c6555b88f023bc6845dce6c6ff4a9f960f2e7be4cc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7049013e213b33fecb4018fe8d43913e37d7817311fea3638e30b2e677aa41dc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -15805,4 +15805,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '271eef25290c3eb2e4c771c6555b88f023bc6845dce6c6ff4a9f960f2e7be4cc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7049013e213b33fecb4018fe8d43913e37d7817311fea3638e30b2e677aa41dc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -66,6 +66,7 @@ export const openForm = (
   const texts = new Map<InputName, string>()
   const problems: InputProblem[] = []
   const doubts: InputProblem[] = []
+  const received = new Set<string>()
   const noted = new Set<string>()
   const warnings: string[] = []
 
@@ -97,6 +98,10 @@ export const openForm = (
       .some((secret) => value.includes(secret) || isPartOfSecret(value, secret))
 
   const record = (list: InputProblem[], input: InputName, { value, rule, example, secret }: Fault): void => {
+    // A long list may repeat one fault thousands of times, and each would search all secrets.
+    const given = JSON.stringify([input, value, rule, secret])
+    if (received.has(given)) return
+    received.add(given)
     const problem =
       SECRET_INPUTS.has(input) || secret
         ? { input, value: value === '' ? '' : SECRET, rule, example }
