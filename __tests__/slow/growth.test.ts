@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { openForm } from '../../src/inputs/form.js'
 import { IS_LONG_RUN } from '../long.js'
 import { growsTooFast, growths, hangs } from '../parsers/growth.js'
 import { PARSERS } from '../parsers/registry.js'
@@ -25,6 +26,18 @@ describe('the time that a reader takes grows with its text, and no faster', () =
     },
     600_000,
   )
+
+  it('also if each of many different problems is compared with many passwords', () => {
+    const lines = (characters: number, line: (index: number) => string) =>
+      Array.from({ length: characters / 16 }, (_, index) => line(index)).join('\n')
+    const read = (text: string) => {
+      const form = openForm((name) => (name === 'user-passwords' ? text : ''))
+      for (const line of text.split('\n'))
+        form.fault('hosts', { value: `#${line}`, rule: 'bad', example: '' })
+    }
+    const grow = (characters: number) => lines(characters, (index) => `u${index}=secret${index}`)
+    expect(growsTooFast(read, grow, [2 * 1024, 16 * 1024])).toBe(undefined)
+  }, 600_000)
 })
 
 // These patterns are slow on purpose, and more so on a busy machine.

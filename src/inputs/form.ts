@@ -66,7 +66,6 @@ export const openForm = (
   const texts = new Map<InputName, string>()
   const problems: InputProblem[] = []
   const doubts: InputProblem[] = []
-  const received = new Set<string>()
   const noted = new Set<string>()
   const warnings: string[] = []
 
@@ -86,22 +85,16 @@ export const openForm = (
     return found
   }
 
+  // A long list may have thousands of faults, so the secrets are collected only once.
+  let secretTexts: readonly string[] | undefined
   const mayRevealSecret = (input: InputName, value: string): boolean =>
     hasSecret(input) ||
     (!isDigest(input, text(input)) && looksSecret(value)) ||
-    [...SECRET_INPUTS]
-      // The names in `user-passwords` may be shown.
-      .flatMap((name) =>
-        name === 'user-passwords' ? passwordLinesIn(text(name)).map(({ password }) => password) : text(name),
-      )
-      .filter((secret) => secret.length >= MIN_SECRET_LENGTH)
-      .some((secret) => value.includes(secret) || isPartOfSecret(value, secret))
+    (secretTexts ??= collectSecrets(text)).some(
+      (secret) => value.includes(secret) || isPartOfSecret(value, secret),
+    )
 
   const record = (list: InputProblem[], input: InputName, { value, rule, example, secret }: Fault): void => {
-    // A long list may repeat one fault thousands of times, and each would search all secrets.
-    const given = JSON.stringify([input, value, rule, secret])
-    if (received.has(given)) return
-    received.add(given)
     const problem =
       SECRET_INPUTS.has(input) || secret
         ? { input, value: value === '' ? '' : SECRET, rule, example }
@@ -144,6 +137,14 @@ export const openForm = (
     doubts,
     warnings,
   }
+}
+
+const collectSecrets = (text: Form['text']): readonly string[] => {
+  const secrets = [...SECRET_INPUTS].flatMap((name) =>
+    // The names in `user-passwords` may be shown.
+    name === 'user-passwords' ? passwordLinesIn(text(name)).map(({ password }) => password) : text(name),
+  )
+  return [...new Set(secrets)].filter((secret) => secret.length >= MIN_SECRET_LENGTH)
 }
 
 const isDigest = (input: InputName, text: string): boolean =>
