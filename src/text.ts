@@ -94,3 +94,7 @@ export interface StyledText {
 
 /** Quotes a word for a shell command that is shown as advice. */
 export const singleQuoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
+
+/** Like `singleQuoted`, but leaves a word as it is if a shell would. */
+export const shellWord = (word: string): string =>
+  /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word)

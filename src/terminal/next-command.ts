@@ -8,7 +8,7 @@ import { looksSecret } from '../inputs/looks-secret.js'
 import type { Source } from '../inputs/source.js'
 import { isInputName, specOf, type GivenFlags, HIDDEN_INPUTS, PLANS_FOR } from '../inputs/table.js'
 import type { CommandFor } from '../report/next-run.js'
-import { inert, singleQuoted } from '../text.js'
+import { inert, shellWord } from '../text.js'
 
 export interface Invocation {
   readonly flags: GivenFlags['flags']
@@ -39,9 +39,7 @@ export const commandBuilder =
       values.flatMap((value) => optionWords(name, canShowValue(name, value, redact) ? value : '@FILE')),
     )
     const cluster = source.cluster ? [source.cluster.name] : []
-    return ['etcd-deploy', operation, ...cluster, ...words]
-      .map((word) => (/^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word)))
-      .join(' ')
+    return ['etcd-deploy', operation, ...cluster, ...words].map(shellWord).join(' ')
   }
 
 /**

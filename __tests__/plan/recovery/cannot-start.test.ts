@@ -39,6 +39,14 @@ describe('members that hold their data and cannot start', () => {
     ])
   })
 
+  it('are given a command that quotes an unusual path', () => {
+    const desired = { ...w.desired, layout: { ...w.desired.layout, dataDir: '/srv/etcd data' } }
+    const plan = makePlan(desired, w.world(w.hostsOf(stopped, w.but(stopped, locked), stopped)), {
+      now: w.now,
+    })
+    expect(findingsOf(plan)).toMatchObject([{ next: mentioning("chown -R etcd: '/srv/etcd data' ") }])
+  })
+
   it('are named with the address that their host has lost', async () => {
     const moved = w.but(stopped, { addresses: ['127.0.0.1', '::1', '10.9.9.9'] })
     const stays = (member: (typeof w.members)[number]): HostObserved => ({

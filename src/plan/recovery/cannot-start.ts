@@ -2,6 +2,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
+import { shellWord } from '../../text.js'
 import { blockedIfAny } from '../blocked.js'
 import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'
@@ -52,7 +53,7 @@ const unwritableDataFindings = (
 ): readonly Finding[] => {
   if (locked === undefined) return []
   const { path, user, owner } = locked
-  const folders = [dataDir, ...when(walDir !== '', walDir)].join(' ')
+  const folders = [dataDir, ...when(walDir !== '', walDir)].map(shellWord).join(' ')
   const cause =
     owner === user
       ? {
