@@ -71,6 +71,9 @@ export interface MemberListed {
   readonly isLearner: boolean
 }
 
+export const countVoters = (members: readonly Pick<MemberListed, 'isLearner'>[]): number =>
+  members.filter(({ isLearner }) => !isLearner).length
+
 /** `member list`, with the IDs of the cluster and of the member that answered. */
 export interface MemberListReply {
   readonly clusterId: string

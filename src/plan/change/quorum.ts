@@ -3,6 +3,7 @@ import { faultTolerance, hasPeerAddress, isPlainUrl, quorumOf } from '../../clus
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths } from '../../cluster/places.js'
+import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
@@ -102,7 +103,7 @@ export const judgeQuorum = (
 ): QuorumCheck => {
   const { members, roll, health } = desired
   const { cluster, hosts, silent = [] } = observed
-  const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? members.length
+  const voters = cluster ? countVoters(cluster.members) : members.length
   const quorum = quorumOf(voters)
   const tolerance = faultTolerance(voters)
   const down = changes.filter((change) => change.down)

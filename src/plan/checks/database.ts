@@ -3,6 +3,7 @@ import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import { countVoters } from '../../cluster/status/answers.js'
 import type { ManualFinding } from '../findings.js'
 import type { Check } from './space.js'
 
@@ -26,7 +27,7 @@ export const deletedDataFindings = (
  * (server/storage/backend/backend.go, defrag). It needs no quorum.
  */
 const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, host: HostObserved): string => {
-  const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? desired.members.length
+  const voters = cluster ? countVoters(cluster.members) : desired.members.length
   const intact = hosts.filter(
     ({ member, hasMemberData, deleted }) =>
       hasMemberData && !deleted && cluster?.statuses?.some((status) => status.member === member),

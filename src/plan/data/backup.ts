@@ -7,6 +7,7 @@ import {
   type MemberStatus,
   type Observed,
 } from '../../cluster/observed.js'
+import { countVoters } from '../../cluster/status/answers.js'
 import { describeAlarm } from '../../cluster/status/alarms.js'
 import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/status/divergence.js'
 import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
@@ -99,9 +100,6 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
   }
 }
 
-export const countVoters = ({ members }: ClusterObserved): number =>
-  members.filter(({ isLearner }) => !isLearner).length
-
 /**
  * Returns the members that agree with each other in a diverged cluster, if they are more than half of its
  * voters. Returns undefined if another member may have writes that they lack, as when most members have lost
@@ -109,7 +107,9 @@ export const countVoters = ({ members }: ClusterObserved): number =>
  */
 export const agreeingMajority = (cluster: ClusterObserved): readonly string[] | undefined => {
   const { divergence, statuses = [] } = cluster
-  const majority = divergence?.sides.find(({ members }) => 2 * members.length > countVoters(cluster))?.members
+  const majority = divergence?.sides.find(
+    ({ members }) => 2 * members.length > countVoters(cluster.members),
+  )?.members
   if (majority === undefined || divergence?.shownBy === 'log') return undefined
   if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer) return majority
   const newest = (isInside: boolean): bigint => {

@@ -3,6 +3,7 @@ import { type Member, hasPeerUrl, isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import { type FolderMove, walFolder } from '../../cluster/places.js'
+import { countVoters } from '../../cluster/status/answers.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { listensAt, runningSettings, serviceSettings } from '../../etcd/settings/settings.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
@@ -155,7 +156,7 @@ export const planDataMoves = (
     ...notInHostsDuringMoveFindings(desired, observed, observed.cluster!),
     ...downtimeFindings(desired.roll, {
       members: names,
-      voters: observed.cluster!.members.filter(({ isLearner }) => !isLearner).length,
+      voters: countVoters(observed.cluster!.members),
       cause: 'must be stopped',
     }),
   ]

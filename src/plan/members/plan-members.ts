@@ -2,6 +2,7 @@ import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster
 import { type Member, quorumOf } from '../../cluster/member.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import { type Observed, hasDowngradeNote } from '../../cluster/observed.js'
+import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { renderUnit } from '../../etcd/unit/unit.js'
@@ -98,7 +99,7 @@ const quorumFindings = (
   const down = removedFirst(change).flatMap(({ member, votes, serves }) =>
     votes && serves !== true ? [member.name] : [],
   )
-  const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
+  const voters = countVoters(cluster?.members ?? [])
   const [left, quorum] = [voters - down.length, quorumOf(voters)]
   return when(down.length > 0 && left < quorum, {
     kind: 'too-few-voters-to-replace',

@@ -8,7 +8,7 @@ import {
 import { type Member, quorumOf, faultTolerance, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type ClusterObserved, type Observed, clusterNamed } from '../../cluster/observed.js'
-import type { MemberListed } from '../../cluster/status/answers.js'
+import { countVoters, type MemberListed } from '../../cluster/status/answers.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { count } from '../../text.js'
 import { isClosedToPeers } from '../adopted/lone-member.js'
@@ -274,7 +274,7 @@ export const describeMembershipChange = (
   ]
   const voters = steps.reduce<readonly number[]>(
     (counts, step) => [...counts, counts.at(-1)! + step],
-    [listed.filter(({ isLearner }) => !isLearner).length],
+    [countVoters(listed)],
   )
   const fewest = Math.min(...voters)
   const [replaced, added] = [

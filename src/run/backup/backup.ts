@@ -1,9 +1,10 @@
 import { carryOut } from '../../apply/carry-out.js'
 import type { Observed } from '../../cluster/observed.js'
+import { countVoters } from '../../cluster/status/answers.js'
 import type { Site } from '../../host/site.js'
 import { answeringFirst, compareSnapshotSource, memberQueriesAt } from '../../observe/snapshot-source.js'
 import { describeStateBeforeStep } from '../../plan/blocked.js'
-import { agreeingMajority, countVoters } from '../../plan/data/backup.js'
+import { agreeingMajority } from '../../plan/data/backup.js'
 import { makePlan } from '../../plan/make-plan.js'
 import { membersIn } from '../../plan/stage.js'
 import { listedAt } from '../../plan/state/member-list.js'
@@ -72,7 +73,7 @@ const withSourceCompared = async (
   const compared = await compareSnapshotSource(
     memberQueriesAt(source.member, source.site),
     answeringFirst(others, cluster),
-    { voters: countVoters(cluster) },
+    { voters: countVoters(cluster.members) },
   )
   if (compared.kind !== 'differ') return { ...observed, source: compared }
   const diverged = { ...cluster, divergence: compared.divergence }

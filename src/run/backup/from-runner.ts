@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream/promises'
 import { DAMAGED, DAMAGED_NEXT, judgeSnapshotRevision, MIN_SAVE_RATE } from '../../apply/snapshot.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../../cluster/data/snapshots.js'
 import { timeForBytes, timeForDatabase } from '../../cluster/sizes.js'
-import { type Answer, stepOnAuthenticationError } from '../../cluster/status/answers.js'
+import { type Answer, countVoters, stepOnAuthenticationError } from '../../cluster/status/answers.js'
 import { compareMinors } from '../../cluster/version.js'
 import { endpointHashKv, type RunEtcdctl, snapshotSave } from '../../etcd/api/etcdctl.js'
 import { hashKvAnswer, toAnswer } from '../../etcd/api/replies.js'
@@ -28,7 +28,7 @@ import {
   seenAtEndpoints,
   sourceEndpoint,
 } from '../../plan/data/backup-endpoints.js'
-import { agreeingMajority, countVoters } from '../../plan/data/backup.js'
+import { agreeingMajority } from '../../plan/data/backup.js'
 import { encryptStream } from '../../runner/files.js'
 import { openSnapshotFile } from '../../runner/snapshot-file.js'
 import { untilAborted } from '../../time/abort.js'
@@ -82,7 +82,7 @@ const observeEndpoints = async (
   const compared = await compareSnapshotSource(
     dataSourceAt(run, source),
     others.map((other) => dataSourceAt(run, other)),
-    { voters: countVoters(seen.cluster) },
+    { voters: countVoters(seen.cluster.members) },
   )
   if (compared.kind !== 'differ') return { ...seen, source: compared }
   const cluster = { ...seen.cluster, divergence: compared.divergence }

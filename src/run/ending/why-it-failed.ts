@@ -4,6 +4,7 @@
 import { groupBy } from '../../cluster/group-by.js'
 import { hasPeerUrl, quorumOf } from '../../cluster/member.js'
 import { logDirectory, unitName } from '../../cluster/places.js'
+import { countVoters } from '../../cluster/status/answers.js'
 import { exitReasonInJournal, type ExitReason } from '../../etcd/exit-reason.js'
 import { redactWords } from '../../etcd/settings/hidden.js'
 import { Failure, type FailureFacts, type NextStep, runOf } from '../../failure.js'
@@ -100,7 +101,7 @@ export const wouldDeployStart = (down: readonly DownMember[], verdict: HealthVer
   raisedAlarms(verdict).length === 0
 
 export const hasQuorum = ({ endpoints, members }: HealthVerdict): boolean => {
-  const voters = Math.max(endpoints.length, members.filter(({ isLearner }) => !isLearner).length)
+  const voters = Math.max(endpoints.length, countVoters(members))
   return endpoints.filter(({ healthy }) => healthy).length >= quorumOf(voters)
 }
 
