@@ -4631,7 +4631,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
 };
 
 // EXTERNAL MODULE: ./src/cluster/status/answers.ts
-var answers = __webpack_require__(51286);
+var status_answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/etcd/storage/wal.ts
 var wal = __webpack_require__(47348);
 // EXTERNAL MODULE: ./src/host/raft-members.ts
@@ -4699,7 +4699,7 @@ const enableBriefly = async (saver, before) => {
     throw raftSnapshotFailure({
         where: saver.name,
         why: `the temporary downgrade to ${(0,cluster_version/* minorOf */.Hs)(before)} that triggers them could not be enabled: ${answer.reason}`,
-        ...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RETRY */.p6),
+        ...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RETRY */.p6),
     });
 };
 /**
@@ -4739,7 +4739,7 @@ const waitForEachMember = async (context, savers, { what, doing, check }) => {
     throw raftSnapshotFailure({
         where: namesOf(late),
         why: `${why}, after ${(0,format/* formatDuration */.a3)(pollOptions.timeoutMs)}`,
-        ...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the journals of all members')),
+        ...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the journals of all members')),
         member: late[0]?.name,
     }).withFacts(what === undefined ? {} : { what });
 };
@@ -4861,7 +4861,7 @@ const requireStatusBeforeSave = async (saver) => {
     throw raftSnapshotFailure({
         where: saver.name,
         why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
-        ...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? (0,src_failure/* retryAfter */.P9)('bring it back')),
+        ...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? (0,src_failure/* retryAfter */.P9)('bring it back')),
         member: saver.name,
     });
 };
@@ -5868,7 +5868,7 @@ const compactThrough = async (context, host, revision) => {
             where: member.name,
             why: answer.reason,
             state: 'no member was defragmented, and the alarm NOSPACE is still raised; if the compaction has begun, etcd finishes it',
-            ...((0,answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RESUME */.IY),
+            ...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RESUME */.IY),
             member: member.name,
         });
     }
@@ -6141,7 +6141,7 @@ const outputOf = ({ name, where }, result) => {
         what: `cannot read the keys of ${name}`,
         where,
         why,
-        ...(0,answers/* stepOnAuthenticationError */.e2)(why),
+        ...(0,status_answers/* stepOnAuthenticationError */.e2)(why),
     });
 };
 const endpointRow = async (store, words, parse) => {
@@ -6328,7 +6328,7 @@ const tryPutTransaction = async ({ etcdctl, where }, puts) => {
     if (isTransactionTooLarge(result.stderr) || result.stderr.includes('unknown flag'))
         return 'tooLarge';
     const why = (0,src_text/* visibleLine */.P8)((0,replies/* etcdctlError */.W3)(result));
-    const step = (0,answers/* stepOnAuthenticationError */.e2)(why) ?? {
+    const step = (0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? {
         next: 'check the cluster with operation: health, then run again to write the rest',
         nextRun: (0,src_failure/* runOf */.ng)('health'),
     };
@@ -6797,7 +6797,7 @@ const defragmentOn = async (site, { name, clientUrl }, { timeoutMs, wake }) => {
     const command = (0,api_etcdctl/* defrag */.qX)({ endpoint: clientUrl, commandTimeoutMs: timeoutMs });
     const answer = (0,replies/* toAnswer */.Gl)(await (0,abort/* untilAborted */.Eu)((0,etcdctl/* runEtcdctl */.Rk)(site, command), wake), () => undefined);
     if (!answer.ok)
-        throw defragmentFailure(name, answer.reason, (0,answers/* stepOnAuthenticationError */.e2)(answer.reason));
+        throw defragmentFailure(name, answer.reason, (0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason));
     const unsynced = await syncDatabase(site, (0,host_site/* dataDirAt */.N)(site));
     return (unsynced &&
         `${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`);
@@ -6813,7 +6813,7 @@ const moveLeadership = async (site, from, to, requestMs) => {
         where: from.name,
         why,
         state: 'no member was restarted for it',
-        ...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of both members')),
+        ...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of both members')),
     });
     const moved = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* moveLeader */.nt)(access, to.id)), () => undefined);
     if (moved.ok)
@@ -6883,7 +6883,7 @@ const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure *
     what: 'cannot change the member list',
     where: member.name,
     why,
-    ...((0,answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
+    ...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
 });
 /**
  * Implements the engine's ClusterDriver on real hosts over SSH. Files to swap in must already be staged on
@@ -9209,7 +9209,7 @@ const faultOfTrial = ({ what, isAllowed }, error) => {
         return isAllowed ? undefined : `can ${what}, which should be denied`;
     if (isAllowed)
         return `cannot ${what}: ${error}`;
-    return (0,answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${what}: ${error}`;
+    return (0,status_answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${what}: ${error}`;
 };
 /**
  * Tries the action's own login on a member, and then each user's over gRPC. Users with a password also try
@@ -9276,7 +9276,7 @@ const tryOverGateway = async ({ member, site }, users, ca) => {
         try {
             for (const trial of trials) {
                 const error = await post(...gatewayRequestOf(trial)).then(() => undefined, src_failure/* errorClause */.Y7);
-                if (error !== undefined && !(0,answers/* authenticationRefusal */.dz)(error))
+                if (error !== undefined && !(0,status_answers/* authenticationRefusal */.dz)(error))
                     return { problems, gatewayUntried: error };
                 const fault = faultOfTrial(trial, error);
                 if (fault === undefined)
@@ -9952,7 +9952,7 @@ const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseS
     const reasons = await key.begin();
     if (reasons) {
         await key.remove();
-        const denied = reasons.find((reason) => (0,answers/* authenticationRefusal */.dz)(reason) !== undefined);
+        const denied = reasons.find((reason) => (0,status_answers/* authenticationRefusal */.dz)(reason) !== undefined);
         return denied ? { kind: 'denied', reason: denied } : { kind: 'unusable', reason: reasons.join('; ') };
     }
     let gaps = newWriteGaps(performance.now());
@@ -10980,7 +10980,7 @@ const endpointFindings = ({ verdict, cluster, denial }, hasSource) => {
         ...(denial === undefined
             ? []
             : [
-                finding('authentication', `gives a snapshot only to a user with the role root (${denial})`, (0,answers/* adviceOnAuthenticationError */.Y4)(denial)),
+                finding('authentication', `gives a snapshot only to a user with the role root (${denial})`, (0,status_answers/* adviceOnAuthenticationError */.Y4)(denial)),
             ]),
     ];
 };
@@ -11532,7 +11532,7 @@ const observeEndpoints = async ({ inputs: { desired } }, run) => {
     if (source === undefined)
         return seen;
     const others = endpointsWithData(seen).filter(({ memberId }) => memberId !== source.memberId);
-    const compared = await compareSnapshotSource(dataSourceAt(run, source), others.map((other) => dataSourceAt(run, other)), { voters: (0,backup/* countVoters */.Tu)(seen.cluster) });
+    const compared = await compareSnapshotSource(dataSourceAt(run, source), others.map((other) => dataSourceAt(run, other)), { voters: (0,status_answers/* countVoters */.Tu)(seen.cluster.members) });
     if (compared.kind !== 'differ')
         return { ...seen, source: compared };
     const cluster = { ...seen.cluster, divergence: compared.divergence };
@@ -11581,7 +11581,7 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
         const answer = await (0,abort/* untilAborted */.Eu)(asked, run.signal);
         if (answer.ok)
             return answer.value;
-        const failure = fail(what, (0,snapshots/* withoutQuotedRecord */.gy)(answer.reason), (0,answers/* stepOnAuthenticationError */.e2)(answer.reason));
+        const failure = fail(what, (0,snapshots/* withoutQuotedRecord */.gy)(answer.reason), (0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason));
         throw (0,snapshots/* isDamagedSnapshotError */.M2)(answer.reason)
             ? failure.withFacts({ next: DAMAGED_NEXT, kinds: [DAMAGED] })
             : failure;
@@ -11688,6 +11688,7 @@ var backup_snapshots = __webpack_require__(38941);
 
 
 
+
 /**
  * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
  * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if `expect-plan`
@@ -11733,7 +11734,7 @@ const withSourceCompared = async (run, sites, observed) => {
     const others = [...reached.filter((one) => one !== source), ...beyond]
         .filter(({ member }) => agreeing?.includes(member.name) ?? true)
         .map(({ member, site }) => memberQueriesAt(member, site));
-    const compared = await compareSnapshotSource(memberQueriesAt(source.member, source.site), answeringFirst(others, cluster), { voters: (0,backup/* countVoters */.Tu)(cluster) });
+    const compared = await compareSnapshotSource(memberQueriesAt(source.member, source.site), answeringFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
     if (compared.kind !== 'differ')
         return { ...observed, source: compared };
     const diverged = { ...cluster, divergence: compared.divergence };
@@ -12347,7 +12348,7 @@ const examinedByMetrics = ({ role, version = '', dbSize = 0, dbSizeInUse = 0, qu
 /** Returns what a status says, for a member whose metrics cannot be read. */
 const examinedByStatus = (status) => {
     if (!status.ok) {
-        if ((0,answers/* authenticationRefusal */.dz)(status.reason))
+        if ((0,status_answers/* authenticationRefusal */.dz)(status.reason))
             return { role: 'running' };
         return { role: 'unknown', why: `it reports neither metrics nor status: ${status.reason}` };
     }
@@ -13960,7 +13961,7 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy)
         return {
             snapshot,
             contents,
-            loginRefusal: tried && (0,answers/* authenticationRefusal */.dz)(tried.stderr),
+            loginRefusal: tried && (0,status_answers/* authenticationRefusal */.dz)(tried.stderr),
             outsiders: await Promise.all(probes),
             ...(await readClientsAndKeyLoss(situation, scratch)),
         };
@@ -14304,4 +14305,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7049013e213b33fecb4018fe8d43913e37d7817311fea3638e30b2e677aa41dc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '52aac0a73269ed6f18ebbba9761353d33b4abf156329b37ca060bbb8ed866fa0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1122,4 +1122,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7049013e213b33fecb4018fe8d43913e37d7817311fea3638e30b2e677aa41dc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '52aac0a73269ed6f18ebbba9761353d33b4abf156329b37ca060bbb8ed866fa0') throw new Error('etcd-deploy was updated during this run; run it again');

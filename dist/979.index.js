@@ -3272,18 +3272,20 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51286);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48992);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80575);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51075);
 /* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(68578);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
+
 
 
 
@@ -3352,7 +3354,7 @@ const adviceToBringBack = (desired, { member, host: { service, process } }) => p
 const judgeQuorum = (desired, observed, changes, rolling) => {
     const { members, roll, health } = desired;
     const { cluster, hosts, silent = [] } = observed;
-    const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? members.length;
+    const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_13__/* .countVoters */ .Tu)(cluster.members) : members.length;
     const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(voters);
     const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .faultTolerance */ .c8)(voters);
     const down = changes.filter((change) => change.down);
@@ -3417,9 +3419,9 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 };
 const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }) => {
     if (tolerance > 0)
-        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_13__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
+        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_14__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
     const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`;
-    return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_13__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
+    return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_14__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
         `database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
 };
 /**
@@ -3435,7 +3437,7 @@ const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
     const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartFindings */ .Es)(desired, observed);
     return {
         findings: [
-            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkHost */ .RC)(planned))),
+            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkHost */ .RC)(planned))),
             ...(restarts ? cluster : []),
         ],
         notes: [
@@ -3451,10 +3453,10 @@ const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
 };
 const plannedWork = (desired, observed, { member, host, parts, tools, renew, correct }, isSnapshotTaken) => {
     const works = [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(parts.size > 0, 'restart'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(renew.length > 0, 'renew'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(correct.length > 0, 'correct'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(parts.size > 0, 'restart'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(renew.length > 0, 'renew'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(correct.length > 0, 'correct'),
     ];
     const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0;
     return {
@@ -4889,24 +4891,24 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /* harmony export */   ED: function() { return /* binding */ refusalWithoutSource; },
 /* harmony export */   I: function() { return /* binding */ divergenceWarnings; },
 /* harmony export */   I_: function() { return /* binding */ agreeingMajority; },
-/* harmony export */   Tu: function() { return /* binding */ countVoters; },
 /* harmony export */   V6: function() { return /* binding */ snapshotSources; },
 /* harmony export */   W6: function() { return /* binding */ planBackup; },
 /* harmony export */   Z$: function() { return /* binding */ snapshotClusterFindings; },
 /* harmony export */   pb: function() { return /* binding */ restoreReleaseWarnings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(51286);
 /* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
 /* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74593);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
 /* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(86439);
 /* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16905);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80575);
 /* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(5792);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
 /* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(45612);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
 /* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77449);
@@ -4914,8 +4916,9 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(32459);
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(31317);
 /* harmony import */ var _stages_retention_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51789);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(98872);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(98872);
 /* harmony import */ var _old_data_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7886);
+
 
 
 
@@ -4999,7 +5002,6 @@ const planBackup = (desired, observed) => {
         ...(warnings.length > 0 && { warnings }),
     };
 };
-const countVoters = ({ members }) => members.filter(({ isLearner }) => !isLearner).length;
 /**
  * Returns the members that agree with each other in a diverged cluster, if they are more than half of its
  * voters. Returns undefined if another member may have writes that they lack, as when most members have lost
@@ -5007,7 +5009,7 @@ const countVoters = ({ members }) => members.filter(({ isLearner }) => !isLearne
  */
 const agreeingMajority = (cluster) => {
     const { divergence, statuses = [] } = cluster;
-    const majority = divergence?.sides.find(({ members }) => 2 * members.length > countVoters(cluster))?.members;
+    const majority = divergence?.sides.find(({ members }) => 2 * members.length > (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_18__/* .countVoters */ .Tu)(cluster.members))?.members;
     if (majority === undefined || divergence?.shownBy === 'log')
         return undefined;
     if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer)
@@ -5029,7 +5031,7 @@ const divergenceWarnings = ({ divergence }, agreeing) => {
     ];
 };
 /** Warns if a restore will need another release than the one that the cluster runs. */
-const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .canBumpRevision */ .qK)(version), `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .BUMPS_SINCE */ .pL[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(version)]} or later`);
+const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .canBumpRevision */ .qK)(version), `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .BUMPS_SINCE */ .pL[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version)]} or later`);
 /**
  * Returns the voters that see a leader. A learner serves no snapshot
  * (server/etcdserver/api/v3rpc/interceptor.go).
@@ -5038,7 +5040,7 @@ const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((me
     const host = hosts.find((one) => one.member === member.name);
     const status = cluster.statuses?.find((one) => one.member === member.name);
     const isElsewhere = cluster.elsewhere?.some((one) => one.member === member.name) === true;
-    const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_20__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === true;
+    const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_21__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === true;
     return host === undefined || status?.raft === undefined || isElsewhere || isLearner
         ? []
         : [{ member, host, status, leads: status.isLeader }];
@@ -5083,8 +5085,8 @@ const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
     ...(0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .authenticationFindings */ .NJ)(observed, purpose),
 ];
 /** Checks whether a release is known to send a snapshot of a deleted database file. */
-const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
-const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), [
+const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
+const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), [
     ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
     ...(host.deleted?.isRewritable && !sendsDeletedDatabase(version)
         ? (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_8__/* .deletedDataFindings */ .EZ)(desired, observed, host)
@@ -5996,6 +5998,8 @@ var bootstrap_evidence = __webpack_require__(29733);
 var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/cluster/places.ts
 var cluster_places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/status/answers.ts
+var answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
@@ -6039,6 +6043,7 @@ var plan_members = __webpack_require__(12762);
 // EXTERNAL MODULE: ./src/plan/members/who-joins-and-leaves.ts
 var who_joins_and_leaves = __webpack_require__(93752);
 ;// CONCATENATED MODULE: ./src/plan/members/move-data.ts
+
 
 
 
@@ -6164,7 +6169,7 @@ const planDataMoves = (desired, observed, relocated) => {
         ...notInHostsDuringMoveFindings(desired, observed, observed.cluster),
         ...(0,downtime/* downtimeFindings */.C)(desired.roll, {
             members: names,
-            voters: observed.cluster.members.filter(({ isLearner }) => !isLearner).length,
+            voters: (0,answers/* countVoters */.Tu)(observed.cluster.members),
             cause: 'must be stopped',
         }),
     ];
@@ -6995,6 +7000,7 @@ var start_elsewhere = __webpack_require__(84422);
 
 
 
+
 /**
  * Returns a blocked plan if members cannot start because etcd may not write to their data or, without a
  * quorum, their hosts have lost their addresses. Call it before other checks, which would take such members
@@ -7028,7 +7034,7 @@ const unwritableDataFindings = ({ dataDir, walDir }, { member, locked }) => {
     if (locked === undefined)
         return [];
     const { path, user, owner } = locked;
-    const folders = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)].join(' ');
+    const folders = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)].map(src_text/* shellWord */.r7).join(' ');
     const cause = owner === user
         ? {
             problem: `etcd runs as ${user}, who owns ${path} but cannot read or write it`,
@@ -10281,10 +10287,11 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 /* harmony export */   v: function() { return /* binding */ planMembers; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(51286);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25427);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69818);
 /* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99422);
@@ -10297,21 +10304,22 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
 /* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
 /* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(30612);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(77913);
 /* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(75480);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
 /* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(59854);
 /* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(58699);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(32459);
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(31317);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(80572);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(80572);
 /* harmony import */ var _steps_waypoints_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(19691);
 /* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(18860);
 /* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(49689);
 /* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(47712);
 /* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(91455);
 /* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(93752);
+
 
 
 
@@ -10370,9 +10378,9 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 };
 const quorumFindings = ({ cluster }, change) => {
     const down = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
-    const voters = cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0;
-    const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_25__/* .quorumOf */ .NI)(voters)];
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(down.length > 0 && left < quorum, {
+    const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_25__/* .countVoters */ .Tu)(cluster?.members ?? []);
+    const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_26__/* .quorumOf */ .NI)(voters)];
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(down.length > 0 && left < quorum, {
         kind: 'too-few-voters-to-replace',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...down),
         problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
@@ -10388,7 +10396,7 @@ const localPeerFindings = (observed, member, coming) => {
         return [];
     // An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
     const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__/* .isClosedToPeers */ .T)([member], observed);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(member.peerUrl), {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(member.peerUrl), {
         kind: 'peer-url-is-local',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
         problem: 'accepts peers only on loopback, where new members cannot reach it',
@@ -10398,10 +10406,10 @@ const localPeerFindings = (observed, member, coming) => {
 /** etcd itself adds no member while one is down. */
 const stayingMemberFindings = (desired, observed, member) => {
     const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name);
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member);
     const { activeState } = host.service;
     const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
-    const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
+    const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
     if (activeState === 'active' && answers)
         return foreignData;
     return [
@@ -10417,9 +10425,9 @@ const stayingMemberFindings = (desired, observed, member) => {
     ];
 };
 const trustFindings = (desired, observed, member, remedy) => {
-    const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member);
+    const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member);
     const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(distrusted.length > 0, {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(distrusted.length > 0, {
         kind: 'new-ca-not-trusted',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
         problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
@@ -10441,8 +10449,8 @@ const adviceOnNewCa = (old, joining) => {
     const names = listed.map(({ member }) => member.name).join(' and ');
     const consents = [
         'prune',
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(old.length % 2 === 0, 'allow-even-members'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(old.length <= 2, 'allow-downtime'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(old.length % 2 === 0, 'allow-even-members'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(old.length <= 2, 'allow-downtime'),
     ];
     const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
         `if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`;
@@ -10465,7 +10473,7 @@ const joinReleaseFindings = (desired, asked) => {
     const begin = `new members begin with ${version}, which the others run`;
     return [
         ...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__/* .unknownFlagFindings */ .z$)(desired, version, `${begin}: set it once all members run ${asked}`),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
             kind: 'archive-of-other-release',
             about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutInput */ .qj)('archive'),
             problem: `contains etcd ${asked}, but ${begin}`,
@@ -10497,7 +10505,7 @@ const planMembers = (asked, observed, change, now) => {
     const findings = [
         ...memberChangeFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
         ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .unprovenMemberFindings */ .WJ)(observed, [...staying, ...serving]),
-        ...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name), findings)),
+        ...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name), findings)),
     ];
     if (findings.length > 0)
         return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
@@ -10507,12 +10515,12 @@ const planMembers = (asked, observed, change, now) => {
     const warnings = [
         ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .membershipWarnings */ .iG)(observed, change),
         ...staying
-            .map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member))
-            .flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_28__/* .keepsOtherLayout */ .H)(desired, host))),
+            .map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member))
+            .flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_29__/* .keepsOtherLayout */ .H)(desired, host))),
     ];
     const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
         member: name,
-        host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, { name }),
+        host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, { name }),
         leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
     }));
     const from = asked.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_15__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_7__/* .preferringIntactData */ .EM)(leaders));
@@ -10536,8 +10544,8 @@ const planMembers = (asked, observed, change, now) => {
             ...(0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
             quorum: description.quorum,
             notes: [
-                ...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member))),
-                ...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_26__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member).serviceName} there)`)),
+                ...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member))),
+                ...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member).serviceName} there)`)),
             ],
         },
     };
@@ -10554,7 +10562,7 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
     });
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-    const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_27__/* .hostOf */ .w)(observed, member);
+    const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member);
     // The replaced member is stopped by then.
     const host = replaces ? { ...seen, process: undefined } : seen;
     if (setup) {
@@ -10573,8 +10581,8 @@ const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags 
  */
 const runningRelease = (asked, observed) => {
     const { release } = asked;
-    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_29__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_30__/* .servedVersion */ .a)(host, observed.cluster)));
-    return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_31__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
+    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_30__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_31__/* .servedVersion */ .a)(host, observed.cluster)));
+    return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_32__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
         ? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__/* .resolveRelease */ .CM)({ ...asked, release: { ...release, version: '' } }, observed, 'existing')
         : { ok: true, release: { ...release, version }, logLine: '' };
 };
@@ -10602,8 +10610,9 @@ const targetForNewMembers = (asked, version, oldHosts, now) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51286);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(48992);
 /* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(99422);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
@@ -10616,6 +10625,7 @@ const targetForNewMembers = (asked, version, oldHosts, now) => {
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
 /* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(65644);
+
 
 
 
@@ -10837,7 +10847,7 @@ const describeMembershipChange = (listed, change) => {
         ...joining.map(() => 1),
         ...last.map(voterChangeOnRemoval),
     ];
-    const voters = steps.reduce((counts, step) => [...counts, counts.at(-1) + step], [listed.filter(({ isLearner }) => !isLearner).length]);
+    const voters = steps.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_16__/* .countVoters */ .Tu)(listed)]);
     const fewest = Math.min(...voters);
     const [replaced, added] = [
         joining.filter(({ replaces }) => replaces?.listed),
@@ -10860,7 +10870,7 @@ const describeMembershipChange = (listed, change) => {
     };
 };
 const voterChangeOnRemoval = ({ votes }) => (votes ? -1 : 0);
-const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
+const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_17__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
 const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
 /**
  * Checks whether a staying member must restart before the member list changes: it is stopped, gets a new
@@ -15805,4 +15815,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7049013e213b33fecb4018fe8d43913e37d7817311fea3638e30b2e677aa41dc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '52aac0a73269ed6f18ebbba9761353d33b4abf156329b37ca060bbb8ed866fa0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3487,6 +3487,8 @@ const splitOnce = (line, separator) => {
 };
 /** Quotes a word for a shell command that is shown as advice. */
 const singleQuoted = (word) => `'${word.replaceAll("'", "'\\''")}'`;
+/** Like `singleQuoted`, but leaves a word as it is if a shell would. */
+const shellWord = (word) => /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word);
 
 ;// CONCATENATED MODULE: ./src/ci/log.ts
 

@@ -16,6 +16,7 @@ const lab = usePowerLab()
 const step = story()
 let cluster: PowerCluster
 let confirm: string
+let firstId: string
 let snapshot: string
 
 const change = async (more: Texts): Promise<void> => {
@@ -63,6 +64,7 @@ step('a backup, and its restore', async () => {
   const saved = await cluster.write()
   snapshot = basename((await cluster.survive('backup')).outputs['snapshot']!)
   const restored = await cluster.go('restore', { 'restore-from': snapshot, confirm })
+  firstId = confirm
   confirm = restored.outputs['cluster-id']!
   await expectDurable(lab(), HOSTS)
   await cluster.expectServing(saved)
@@ -84,6 +86,11 @@ step('a cancelled restore', async () => {
 })
 
 step('a new service name and user', () => change({ 'service-name': 'store', 'service-user': 'store' }))
+
+step('a refusal that knows of the restore before the rename', async () => {
+  const result = await run(cluster.inputsFor('plan', { 'expect-cluster-id': firstId }), cluster.options)
+  expect(result.outputs['failure']).toContain('a restore has given the expected cluster a new ID')
+})
 
 step('a backup that deletes the old data, also from before the rename', async () => {
   const oldData = () => onAll(lab(), 'ls /srv/etcd | grep -c "^member\\." || :')

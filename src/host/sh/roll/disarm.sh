@@ -7,13 +7,17 @@ state=$1 revert=$2 units=$3 line=$4
 . lib/journal.sh
 . lib/dependents.sh
 
-# A renamed service takes over the record of the directories that its data was in. Under the former name, they
-# would count as another service's, and remove-old-data would keep what was set aside there.
-inherit_data_folders() {
-  [ -f "$state/renamed" ] && IFS= read -r former <"$state/renamed" || return 0
-  record=${state%/*}/$former/data-folders
-  [ -f "$record" ] && [ "$(property "$former" LoadState)" = not-found ] || return 0
-  cat -- "$record" >>"$state/data-folders" && flush_new "$state/data-folders" && durable_remove "$record"
+# A renamed service takes over the records that outlast a run: its latest restore, and the directories that its
+# data was in. A record that cannot be moved does not fail the confirmed change. Without the directories,
+# remove-old-data takes what was set aside there for another service's, and keeps it.
+inherit_records() {
+  [ -f "$state/.done/hand-over" ] && IFS= read -r former <"$state/.done/hand-over" || return 0
+  [ "$former" != "${state##*/}" ] && [ "$(property "$former" LoadState)" = not-found ] || return 0
+  former=${state%/*}/$former
+  [ ! -f "$former/restored" ] || durable_rename "$former/restored" "$state/restored"
+  [ -f "$former/data-folders" ] || return 0
+  cat -- "$former/data-folders" >>"$state/data-folders" && flush_new "$state/data-folders" &&
+    durable_remove "$former/data-folders"
 }
 
 [ -d "$state" ] || exit 0
@@ -27,6 +31,6 @@ if unconfirmed; then
 fi
 outcome
 [ "$(outcome)" = confirmed ] || exit 0
-inherit_data_folders
+inherit_records
 end_timer "$revert" "$units" detached
 durable_remove -r "$state/.done" "$state/next" "$state/renamed"
