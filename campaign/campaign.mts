@@ -95,12 +95,19 @@ const keepShortened = async (
   ground.say(`to see it again: script/campaign --replay ${join(folder, 'shortest.json')}`)
 }
 
+/** Names the bundle by its Git tree, so that results add up across commits that do not change it. */
+const nameOfBundle = (): string => {
+  const git = (...args: string[]): string =>
+    execFileSync('git', ['-C', ROOT, '-c', 'safe.directory=*', ...args], { encoding: 'utf8' }).trim()
+  const suffix = git('status', '--porcelain', 'dist') === '' ? '' : '-dirty'
+  return `dist ${git('rev-parse', '--short=12', 'HEAD:dist')}${suffix}`
+}
+
 const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result> => {
   const { replay, action, without } = options
   const chains = replay ? [await readJson<Chain>(replay)] : chainsOf(options.seed, options.only)
   const seed = replay ? `replay-${options.seed}` : options.seed
-  const commit = ['-C', ROOT, '-c', 'safe.directory=*', 'describe', '--always', '--dirty', '--exclude=*']
-  const checkout = action ?? execFileSync('git', commit, { encoding: 'utf8' }).trim()
+  const checkout = action ?? nameOfBundle()
   const product = without ? `${checkout} without ${without}` : checkout
   const ground: Ground = {
     lab: await labUp(process.env['CAMPAIGN_LAB'] ?? 'campaign', HOSTS.length, [], 'power'),

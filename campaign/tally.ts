@@ -5,7 +5,7 @@ import type { Played } from './step.js'
 
 /** What one campaign writes into `result.json`. */
 export interface Result {
-  /** The commit of the checkout, or the bundle that was played in its place. */
+  /** The Git tree of `dist/`, or the checkout that was tested in its place. */
   readonly product: string
   readonly seed: string
   readonly outcomes: readonly Outcome[]
