@@ -39,8 +39,9 @@ disk_make() {
   case $(file_system_of "$1") in
     ext4) mkfs.ext4 -q -m 0 -E lazy_itable_init=0,lazy_journal_init=0 "$image" ;;
     xfs) mkfs.xfs -q "$image" ;;
-    # With separate block groups, a disk that was full once would have no room for metadata.
-    btrfs) mkfs.btrfs -q --mixed "$image" ;;
+    # `-m single` starts with too little room for metadata to recover from a full disk. With `--mixed`, the
+    # kernel sometimes fails to replay its log after a power loss.
+    btrfs) mkfs.btrfs -q -m dup "$image" ;;
   esac >/dev/null
   disk_mount "$1" "$2"
 }
