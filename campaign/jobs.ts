@@ -19,6 +19,8 @@ export interface Job {
   readonly followedBy?: Job
   /** Done once, before its first run. */
   before?(): Promise<unknown>
+  /** Checks whether a run has passed, but reports work that it could not do. After a fault, it is repeated. */
+  isPartial?(result: RunResult): boolean
   /** Done after the run that passes. */
   after?(result: RunResult): Promise<unknown>
 }
@@ -152,6 +154,10 @@ export const finishJob = async (
   const detours = [...followed]
   for (let job = given; ;) {
     const result = await runJob(cluster, job)
+    if (result.exitCode === 0 && pauses.length > 0 && job.isPartial?.(result)) {
+      await sleep(pauses.shift()! * 1000)
+      continue
+    }
     if (result.exitCode === 0) return void (await job.after?.(result))
     const failure = result.outputs['failure'] ?? result.log.slice(-500)
     const [advised, first] = [asAdvised(cluster, job, result), advisedFirst(result)]

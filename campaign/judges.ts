@@ -93,6 +93,12 @@ export const judgeQuorum = (
   ])
 }
 
+/** `diagnose` passes with what it could measure, and lists the rest as unchecked. */
+export const reportsUnreadDatabase = ({ report }: { readonly report: unknown }): boolean => {
+  const { diagnosis } = report as { diagnosis: { database?: unknown; unchecked: readonly string[] } }
+  return !diagnosis.database && diagnosis.unchecked.some((what) => what.startsWith('what fills the database'))
+}
+
 /** Judges a diagnosis: it must have read a database, and found the keys there that are always there. */
 export const judgeDiagnosis = ({
   outputs,

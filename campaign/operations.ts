@@ -7,7 +7,7 @@ import { below, headerOf } from './etcd.js'
 import { Harm } from './harm.js'
 import { eventually, loseData, reinstall, releasesOf, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
-import { FIXED, judgeBackup, judgeDiagnosis } from './judges.js'
+import { FIXED, judgeBackup, judgeDiagnosis, reportsUnreadDatabase } from './judges.js'
 import type { Random } from './random.js'
 import { hasOwnLayout, spareHosts, withInputs } from './wanted.js'
 import { type Wish, WISHES, type WishName } from './wishes.js'
@@ -112,7 +112,7 @@ const EVENTS = {
   diagnose: {
     runs: ['diagnose'],
     allows: 'others',
-    begin: () => [{ operation: 'diagnose', after: judgeDiagnosis }],
+    begin: () => [{ operation: 'diagnose', isPartial: reportsUnreadDatabase, after: judgeDiagnosis }],
   },
   snapshots: { runs: ['snapshots'], allows: 'others', begin: () => [{ operation: 'snapshots' }] },
   backup: {

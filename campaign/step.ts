@@ -105,6 +105,8 @@ const playDisturbed = async (
   const { job, result, point } = await disturb(cluster, first, disturbance)
   if (point !== undefined) Object.assign(played, { fault: step.fault, point })
   const isShaken = point !== undefined
+  if (result.exitCode === 0 && isShaken && job.isPartial?.(result))
+    return finishJob(cluster, job, { isShaken, earlier })
   if (result.exitCode === 0) return void (await job.after?.(result))
   if (job.mustFail && isShaken) {
     const isLeftAlone = played.fault === 'killed' || played.fault === 'cancelled'

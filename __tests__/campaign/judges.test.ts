@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { historiesOf, judgeOrder, judgeQuorum, judgeWatch } from '../../campaign/judges.js'
+import {
+  historiesOf,
+  judgeOrder,
+  judgeQuorum,
+  judgeWatch,
+  reportsUnreadDatabase,
+} from '../../campaign/judges.js'
 import { decode, encode } from '../../campaign/protobuf.js'
 import { tally, upperBound } from '../../campaign/tally.js'
 
@@ -15,6 +21,13 @@ it('a watch must have each event, and each once', async () => {
   await judgeWatch({ watched: at(1n, 2n) }, ['k2'], 0)
   await expect(judgeWatch({ watched: at(1n, 3n) }, ['k2'], 0)).rejects.toThrow('k2')
   await expect(judgeWatch({ watched: at(1n, 2n, 2n) }, ['k2'], 0)).rejects.toThrow('out of order')
+})
+
+it('a diagnosis may lack the database only if it says so', () => {
+  const reports = (diagnosis: object) => reportsUnreadDatabase({ report: { diagnosis } })
+  expect(reports({ unchecked: ['what fills the database: etcd-1: the SSH connection is lost'] })).toBe(true)
+  expect(reports({ unchecked: ['the metrics of etcd-1'] })).toBe(false)
+  expect(reports({ database: {}, unchecked: [] })).toBe(false)
 })
 
 describe('the quorum', () => {
