@@ -48,7 +48,7 @@ describe('the operations of the campaign', () => {
   })
 
   it('share no code with the action', () => {
-    const files = readdirSync('campaign').filter((file) => file.endsWith('ts'))
+    const files = readdirSync('campaign').filter((file) => /\.m?ts$/.test(file))
     expect(files.filter((file) => readFileSync(`campaign/${file}`, 'utf8').includes('/src/'))).toEqual([])
   })
 })
