@@ -25729,16 +25729,18 @@ const withHiddenEdits = (plan, observed) => {
 /* harmony export */   Wp: function() { return /* binding */ overrideRemarks; },
 /* harmony export */   hV: function() { return /* binding */ adoptedUnitWarnings; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55640);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
 /* harmony import */ var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(6651);
 /** Says what stays as another tool made it, and which input would change it. */
+
 
 
 
@@ -25763,7 +25765,7 @@ const rootInOpenDataFindings = ({ adopted, dataDir, exposed = [], }) => {
     return [...new Set([...open, ...owned])].map((path) => ({
         kind: 'unsafe-directory',
         problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
-        next: `unless another program needs that permission, run chown root ${path} and chmod go-w ${path}; etcd need not be restarted`,
+        next: `unless another program needs that permission, run chown root ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .shellWord */ .r7)(path)} and chmod go-w ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .shellWord */ .r7)(path)}; etcd need not be restarted`,
     }));
 };
 /** The advice on a sandbox for a member that cannot get this action's unit. */
@@ -25782,7 +25784,7 @@ const layoutFindings = (desired, host) => {
         ['service-user', given.serviceUser, layout.serviceUser],
         [
             'hardening',
-            (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'hardening') ? String(etcd.hardening) : undefined,
+            (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .isGiven */ .qR)(desired, 'hardening') ? String(etcd.hardening) : undefined,
             String(hasSandbox(host)),
         ],
     ];
@@ -25846,7 +25848,7 @@ const overrideRemarks = (host, runs, unasked) => {
     const { program, layout } = host.adopted;
     const { dropIn } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout);
     const isHidden = layout.adopted?.program !== program.path && program.version !== '';
-    const isNewer = isHidden && runs !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isDowngrade */ .qk)([program.version], runs);
+    const isNewer = isHidden && runs !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngrade */ .qk)([program.version], runs);
     const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${runs || 'another etcd'}`;
     const { changes = [], findings = [], unmet = [] } = unasked ?? {};
     const inputs = unmet.join(' and ');
@@ -41742,10 +41744,9 @@ const withSharedCleanup = (sessions, cleanUp) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   JK: function() { return /* binding */ sudoSignals; },
-/* harmony export */   ay: function() { return /* binding */ commandLine; },
-/* harmony export */   hD: function() { return /* binding */ quote; }
+/* harmony export */   ay: function() { return /* binding */ commandLine; }
 /* harmony export */ });
-/* unused harmony exports BOOT, packShellWords, unpackShellWords, ENVIRONMENT */
+/* unused harmony exports BOOT, packShellWords, unpackShellWords, ENVIRONMENT, quote */
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 
 /**
@@ -43118,4 +43119,4 @@ const unbreakableUnits = (text) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '52aac0a73269ed6f18ebbba9761353d33b4abf156329b37ca060bbb8ed866fa0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0a36e7b3d0b73a5a48df1257a33d62f9566f9525a20d5151d7be59a04cbee5fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -8184,6 +8184,7 @@ var old_cluster = __webpack_require__(22552);
 
 
 
+
 /**
  * Returns the release of the restored members: `version`, else that of an interrupted restore, else the
  * hosts' newest, else the snapshot's if it can raise the revision. The last resort is the best patch of the
@@ -8405,7 +8406,7 @@ const restoreFolderFindings = ({ desired, observed, traces }, member) => {
         ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
             kind: 'not-writable',
             problem: `the user ${serviceUser} cannot write to ${path}`,
-            next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${path} there`,
+            next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${(0,src_text/* shellWord */.r7)(path)} there`,
         })),
     ];
 };
@@ -14305,4 +14306,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '52aac0a73269ed6f18ebbba9761353d33b4abf156329b37ca060bbb8ed866fa0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0a36e7b3d0b73a5a48df1257a33d62f9566f9525a20d5151d7be59a04cbee5fe') throw new Error('etcd-deploy was updated during this run; run it again');

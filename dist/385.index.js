@@ -1200,8 +1200,6 @@ const createSshKey = (type, comment) => {
     };
 };
 
-// EXTERNAL MODULE: ./src/ssh/shell.ts
-var shell = __webpack_require__(49000);
 ;// CONCATENATED MODULE: ./src/init/results.ts
 /** The results of `init`, as texts: the key files, and the commands to run next. */
 
@@ -1226,8 +1224,6 @@ const keyFiles = ({ keysDir, given }, { inputs, isNewCluster }, keyType) => {
         [`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
     }).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
 };
-/** Quotes a word for a shell only if it needs that, because people read these commands. */
-const shellWord = (word) => (/^[\w@=:,./-]+$/.test(word) ? word : (0,shell/* quote */.hD)(word));
 const nextSteps = (request, findings, written) => {
     const { environment, branches, uses, ci, server } = request;
     const isReviewed = ci === 'github-review';
@@ -1289,7 +1285,7 @@ const terminalSteps = (request, findings, clusters) => {
         ...(isFound ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
         ...commands.map((name) => `--${name}=${request.given[name]}`),
     ];
-    const command = (operation) => `  ${['etcd-deploy', operation, ...words].map(shellWord).join(' ')}`;
+    const command = (operation) => `  ${['etcd-deploy', operation, ...words].map(src_text/* shellWord */.r7).join(' ')}`;
     const forSudo = request.given['sudo-password'] && !request.inputFiles['sudo-password']
         ? [
             `The sudo password was not stored. Set ${(0,table/* variableOf */.Qn)('sudo-password')}, or add --sudo-password @FILE.`,
@@ -1315,7 +1311,7 @@ const storeSecretsCommands = ({ environment, keysDir, inputFiles }, inputs, writ
         `${PLACEHOLDER}${input}`;
     const fill = (name, secrets) => [
         `gh api --silent --method PUT 'repos/{owner}/{repo}/environments/${name}'`,
-        ...secrets.map((input) => `gh secret set ${(0,table/* variableOf */.Qn)(input, '')} --env ${name} <${shellWord(sourceFile(input))}`),
+        ...secrets.map((input) => `gh secret set ${(0,table/* variableOf */.Qn)(input, '')} --env ${name} <${(0,src_text/* shellWord */.r7)(sourceFile(input))}`),
     ];
     return [
         ...fill(environment, secretInputs(inputs, 'changes')),
@@ -1351,9 +1347,9 @@ const authorizeKeyCommands = ({ keysDir, inputFiles }, { desired, inputs }) => {
         const publicKey = keyFile(`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
         // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
         const line = ['ssh-copy-id', '-f', '-i', publicKey, ...options, `${user}@${host}`]
-            .map(shellWord)
+            .map(src_text/* shellWord */.r7)
             .join(' ');
-        return isAwkward ? `(cd ${(0,shell/* quote */.hD)(keysDir)} && ${line})` : line;
+        return isAwkward ? `(cd ${(0,src_text/* singleQuoted */.f3)(keysDir)} && ${line})` : line;
     };
     return [
         'mkdir -p ~/.ssh',
@@ -2147,4 +2143,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '52aac0a73269ed6f18ebbba9761353d33b4abf156329b37ca060bbb8ed866fa0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0a36e7b3d0b73a5a48df1257a33d62f9566f9525a20d5151d7be59a04cbee5fe') throw new Error('etcd-deploy was updated during this run; run it again');

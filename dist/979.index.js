@@ -3105,6 +3105,7 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
 /* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52851);
 /* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42204);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
@@ -3116,6 +3117,7 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
 /* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(80572);
+
 
 
 
@@ -3211,7 +3213,7 @@ const openUnitWarnings = ({ layout }, { service }) => {
     if (service.unit === undefined || service.loadState === 'masked')
         return [];
     const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)];
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; run chown root ${path} and chmod go-w ${path}; etcd need not be restarted`);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; run chown root ${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .shellWord */ .r7)(path)} and chmod go-w ${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .shellWord */ .r7)(path)}; etcd need not be restarted`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
     const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .uncoveredSourceAddresses */ .$_)(host);
@@ -3644,6 +3646,8 @@ var flags = __webpack_require__(25813);
 var release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
@@ -3665,6 +3669,7 @@ var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var settings_environment = __webpack_require__(53903);
 ;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
+
 
 
 
@@ -3839,7 +3844,7 @@ const closedFoldersCheck = {
             .map(([path, how]) => ({
             kind: 'folder-closed',
             problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${how}`,
-            next: `run chmod o+x ${path} there, or choose a directory outside of it`,
+            next: `run chmod o+x ${(0,src_text/* shellWord */.r7)(path)} there, or choose a directory outside of it`,
         }));
     },
 };
@@ -3938,6 +3943,7 @@ var space = __webpack_require__(51075);
 
 
 
+
 /**
  * Checks that the unit's `User=` and `Group=` exist (systemd.exec(5)), and that no other user has the same
  * UID. A login shell is not needed.
@@ -3976,7 +3982,7 @@ const accountCheck = {
 const missingUserFinding = (user, dataDir) => ({
     kind: 'user-missing',
     problem: `there is no user ${user} any more, so its member cannot start`,
-    next: `create it again with the UID that owns ${dataDir} (stat -c %u ${dataDir}): useradd --system --user-group --uid ID ${user}`,
+    next: `create it again with the UID that owns ${dataDir} (stat -c %u ${(0,src_text/* shellWord */.r7)(dataDir)}): useradd --system --user-group --uid ID ${user}`,
 });
 /** Reports databases near the requested quota, which would fail a rolling restart's health check. */
 const quotaFindings = (desired, cluster) => (cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
@@ -4104,7 +4110,7 @@ const unsafeDirectoryAdvice = ({ path, how, isEtcds }, input) => {
     if (hasStickyBit(how))
         return `leave that directory as it is, and put ${input} in one that only root can write to`;
     // chmod comes first, so that the former owner never loses access.
-    return `make it writable only by root: chmod a+x,go-w ${path} && chown root ${path}`;
+    return `make it writable only by root: chmod a+x,go-w ${(0,src_text/* shellWord */.r7)(path)} && chown root ${(0,src_text/* shellWord */.r7)(path)}`;
 };
 /** Checks whether a mode such as `drwxrwxrwt` marks a directory that all users share. */
 const hasStickyBit = (how) => /^d\S{8}[tT]/.test(how);
@@ -4625,8 +4631,10 @@ const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
 /* harmony export */ });
 /* unused harmony export spaceNeeds */
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 /* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14790);
+
 
 
 
@@ -4789,7 +4797,7 @@ const noexecCheck = {
     find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(binDir.mount?.noexec, {
         kind: 'noexec',
         problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
-        next: `mount it without noexec (mount -o remount,exec ${binDir.mount?.point}, and in /etc/fstab), or choose another bin-dir`,
+        next: `mount it without noexec (mount -o remount,exec ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .shellWord */ .r7)(binDir.mount?.point ?? '')}, and in /etc/fstab), or choose another bin-dir`,
     }),
 };
 /**
@@ -4802,17 +4810,17 @@ const mountCheck = {
     find: ({ host: { unmounted = [] } }) => unmounted.map((point) => ({
         kind: 'disk-not-mounted',
         problem: `${point} is listed in /etc/fstab, but is not mounted`,
-        next: `mount it (mount ${point}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
+        next: `mount it (mount ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .shellWord */ .r7)(point)}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
     })),
 };
 /** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
 const snapshotMountCheck = {
     name: 'the disk for snapshots is mounted',
     stops: spaceCheck.stops,
-    find: ({ host: { snapshotDir: { unmounted: point } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(point !== undefined && snapshotOf !== undefined, {
+    find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(point !== '' && snapshotOf !== undefined, {
         kind: 'disk-not-mounted',
         problem: `${point} is listed in /etc/fstab, but is not mounted`,
-        next: `mount it (mount ${point}) and run again, or choose another snapshot-dir`,
+        next: `mount it (mount ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .shellWord */ .r7)(point)}) and run again, or choose another snapshot-dir`,
     }),
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
@@ -6070,6 +6078,7 @@ var who_joins_and_leaves = __webpack_require__(93752);
 
 
 
+
 /**
  * Returns the members whose data or WAL must move to the requested directories; none without `move-data`. If
  * there are any, it adds members that an interrupted run has moved and left stopped, which must serve before
@@ -6257,7 +6266,7 @@ const moveTargetExistsFindings = ({ member, moves }, { process, unitHolds = [], 
         kind: 'move-target-exists',
         about: (0,plan_plan/* aboutMembers */.zp)(member.name),
         problem: `${to} already exists, so ${from} cannot be moved there`,
-        next: `choose another directory, or rename what is in the way: mv -T ${to} ${to}.kept-1`,
+        next: `choose another directory, or rename what is in the way: mv -T ${(0,src_text/* shellWord */.r7)(to)} ${(0,src_text/* shellWord */.r7)(to)}.kept-1`,
     }));
 };
 const missingDataFindings = ({ layout }, { member, hasMemberData, unitHolds }) => (0,plan_findings/* when */.z)(!hasMemberData && unitHolds !== undefined && unitHolds.length === 0, {
@@ -8175,7 +8184,7 @@ const adviceOnFormerMember = (layout) => {
     const folders = [`${layout.dataDir}/member`, (0,cluster_places/* walFolder */.F9)(layout)].filter((path) => path !== '');
     // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
     const ending = 'old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)';
-    const renames = [ending, ...folders.map((path) => `mv ${path} ${path}.$old`)].join(' && ');
+    const renames = [ending, ...folders.map(src_text/* shellWord */.r7).map((path) => `mv ${path} ${path}.$old`)].join(' && ');
     return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`;
 };
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts';
@@ -12335,22 +12344,24 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony export */   y: function() { return /* binding */ layoutOfRestore; }
 /* harmony export */ });
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
 /* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87514);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32459);
 /* harmony import */ var _stages_restore_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(27909);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
 /* harmony import */ var _old_cluster_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22552);
 /*
  * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it:
  * otherwise the hosts would hold two clusters.
  */
+
 
 
 
@@ -12433,7 +12444,7 @@ const cancelRestoreFindingsOn = (host, hosts) => {
         kind: 'disk-not-mounted',
         about,
         problem: `${point} is listed in /etc/fstab, but is not mounted`,
-        next: `mount it (mount ${point}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
+        next: `mount it (mount ${(0,_text_js__WEBPACK_IMPORTED_MODULE_10__/* .shellWord */ .r7)(point)}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
     }));
 };
 /**
@@ -12447,14 +12458,14 @@ const unlistedRestoreHostFindings = (desired, observed) => {
     const members = (0,_old_cluster_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedMembersWithHosts */ .hJ)({ desired, observed }, recorded);
     const seen = members.flatMap(({ host }) => host ?? []);
     const hasOldData = ({ dataOf }) => records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId);
-    if (new Set(seen).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .quorumOf */ .NI)(members.length) && seen.some(hasOldData))
+    if (new Set(seen).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(members.length) && seen.some(hasOldData))
         return [];
     return members
         .filter(({ host }) => host === undefined)
         .map(({ name, peerUrl }) => ({
         kind: 'restore-host-unseen',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(name),
-        problem: `takes part in the restore and may have committed it, but its host (${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_10__/* .urlHostname */ .ry)(peerUrl)}) is not listed in hosts`,
+        problem: `takes part in the restore and may have committed it, but its host (${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .urlHostname */ .ry)(peerUrl)}) is not listed in hosts`,
         next: 'add its host to hosts, with that address or peer=; if it is permanently lost, list a blank host at its address, or finish ' +
             'the restore, which loses all writes since the snapshot: run operation: restore again without that host, and list it in gone-members',
     }));
@@ -12473,13 +12484,13 @@ const layoutOfRestore = (desired, observed, host) => {
     return { ...(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .layoutInUnit */ .CR)(desired, model), serviceUser };
 };
 const cancelPreflightFindings = (desired, observed, name) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { name });
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, { name });
     const layout = layoutOfRestore(desired, observed, host) ?? desired.layout;
     // sh/lib/restore.sh does not switch to a user that a blank host does not have yet.
     if (!host.userExists && !host.service.unit)
         return [];
     const works = new Set(['cancel-restore']);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, works }));
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, works }));
 };
 
 
@@ -12775,12 +12786,14 @@ const restOfLine = (text, prefix) => trimmedLines(text)
 /* harmony export */   _: function() { return /* binding */ databaseAheadFinding; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
 /**
  * Handles a surviving member whose database has applied entries that its log lacks. `--force-new-cluster`
  * then panics and leaves the log unreadable, or is refused by newer releases (etcd pull request 22686). The
  * database itself is intact, so a restore from it keeps every key.
  */
+
 
 
 const appliedBy = ({ appliedBeyondLog = '0' }) => BigInt(appliedBeyondLog);
@@ -12810,7 +12823,7 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
         kind: 'database-ahead-of-log',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(member),
         problem: `its database has applied index ${appliedBy(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
-        next: `restore from that database, without force-new-cluster: as root, run systemctl stop ${serviceName} && cp ${dataDir}/member/snap/db ${copy} there, then run ${inputs.join(', ')}`,
+        next: `restore from that database, without force-new-cluster: as root, run systemctl stop ${serviceName} && cp ${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .shellWord */ .r7)(dataDir)}/member/snap/db ${copy} there, then run ${inputs.join(', ')}`,
     };
 };
 
@@ -15815,4 +15828,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '52aac0a73269ed6f18ebbba9761353d33b4abf156329b37ca060bbb8ed866fa0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0a36e7b3d0b73a5a48df1257a33d62f9566f9525a20d5151d7be59a04cbee5fe') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -5,7 +5,7 @@ import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { type InputName, variableOf } from '../inputs/table.js'
 import { formatTarget } from '../ssh/known-hosts.js'
 import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
-import { quote } from '../ssh/shell.js'
+import { shellWord, singleQuoted } from '../text.js'
 import type { NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import { KEY_FILE_NAMES } from './key-notes.js'
@@ -34,9 +34,6 @@ export const keyFiles = (
     text ? [{ path: join(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : [],
   )
 }
-
-/** Quotes a word for a shell only if it needs that, because people read these commands. */
-const shellWord = (word: string): string => (/^[\w@=:,./-]+$/.test(word) ? word : quote(word))
 
 export const nextSteps = (request: InitRequest, findings: Findings, written: readonly NewFile[]): string => {
   const { environment, branches, uses, ci, server } = request
@@ -184,7 +181,7 @@ const authorizeKeyCommands = (
     const line = ['ssh-copy-id', '-f', '-i', publicKey, ...options, `${user}@${host}`]
       .map(shellWord)
       .join(' ')
-    return isAwkward ? `(cd ${quote(keysDir)} && ${line})` : line
+    return isAwkward ? `(cd ${singleQuoted(keysDir)} && ${line})` : line
   }
   return [
     'mkdir -p ~/.ssh',

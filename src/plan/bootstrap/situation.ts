@@ -4,7 +4,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
-import { count } from '../../text.js'
+import { count, shellWord } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
 import { deletedDataFindings } from '../checks/database.js'
 import type { KindWithoutRun } from '../finding-kind.js'
@@ -276,7 +276,7 @@ const adviceOnFormerMember = (layout: Desired['layout']): string => {
   const folders = [`${layout.dataDir}/member`, walFolder(layout)].filter((path) => path !== '')
   // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
   const ending = 'old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)'
-  const renames = [ending, ...folders.map((path) => `mv ${path} ${path}.$old`)].join(' && ')
+  const renames = [ending, ...folders.map(shellWord).map((path) => `mv ${path} ${path}.$old`)].join(' && ')
   return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`
 }
 

@@ -14,6 +14,7 @@ import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.j
 import { databaseQuota } from '../../etcd/flags/flags.js'
 import { archOfMachine } from '../../etcd/releases/release.js'
 import { casMissingFrom } from '../../pki/trust.js'
+import { shellWord } from '../../text.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { separateCaDir } from '../other-etcds/neighbours.js'
 import { aboutMembers, type Finding } from '../plan.js'
@@ -69,7 +70,7 @@ export const accountCheck: Check = {
 const missingUserFinding = (user: string, dataDir: string): HostFinding => ({
   kind: 'user-missing',
   problem: `there is no user ${user} any more, so its member cannot start`,
-  next: `create it again with the UID that owns ${dataDir} (stat -c %u ${dataDir}): useradd --system --user-group --uid ID ${user}`,
+  next: `create it again with the UID that owns ${dataDir} (stat -c %u ${shellWord(dataDir)}): useradd --system --user-group --uid ID ${user}`,
 })
 
 /** Reports databases near the requested quota, which would fail a rolling restart's health check. */
@@ -220,7 +221,7 @@ const unsafeDirectoryAdvice = ({ path, how, isEtcds }: ExposedFact, input: strin
   if (hasStickyBit(how))
     return `leave that directory as it is, and put ${input} in one that only root can write to`
   // chmod comes first, so that the former owner never loses access.
-  return `make it writable only by root: chmod a+x,go-w ${path} && chown root ${path}`
+  return `make it writable only by root: chmod a+x,go-w ${shellWord(path)} && chown root ${shellWord(path)}`
 }
 
 /** Checks whether a mode such as `drwxrwxrwt` marks a directory that all users share. */

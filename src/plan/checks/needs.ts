@@ -7,6 +7,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf } from '../../cluster/places.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
+import { shellWord } from '../../text.js'
 import { when } from '../findings.js'
 import type { Check, Work, WorkOnHost } from './space.js'
 
@@ -219,7 +220,7 @@ const closedFoldersCheck: Check = {
       .map(([path, how]) => ({
         kind: 'folder-closed',
         problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${how}`,
-        next: `run chmod o+x ${path} there, or choose a directory outside of it`,
+        next: `run chmod o+x ${shellWord(path)} there, or choose a directory outside of it`,
       }))
   },
 }

@@ -3,6 +3,7 @@ import type { DirectoryFact } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { spaceForSnapshot } from '../../cluster/sizes.js'
+import { shellWord } from '../../text.js'
 import { type HostFinding, when } from '../findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
 
@@ -284,7 +285,7 @@ export const noexecCheck: Check = {
     when(binDir.mount?.noexec, {
       kind: 'noexec',
       problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
-      next: `mount it without noexec (mount -o remount,exec ${binDir.mount?.point}, and in /etc/fstab), or choose another bin-dir`,
+      next: `mount it without noexec (mount -o remount,exec ${shellWord(binDir.mount?.point ?? '')}, and in /etc/fstab), or choose another bin-dir`,
     }),
 }
 
@@ -299,7 +300,7 @@ export const mountCheck: Check = {
     unmounted.map((point) => ({
       kind: 'disk-not-mounted',
       problem: `${point} is listed in /etc/fstab, but is not mounted`,
-      next: `mount it (mount ${point}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
+      next: `mount it (mount ${shellWord(point)}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
     })),
 }
 
@@ -307,11 +308,11 @@ export const mountCheck: Check = {
 export const snapshotMountCheck: Check = {
   name: 'the disk for snapshots is mounted',
   stops: spaceCheck.stops,
-  find: ({ host: { snapshotDir: { unmounted: point } = {} }, snapshotOf }) =>
-    when(point !== undefined && snapshotOf !== undefined, {
+  find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) =>
+    when(point !== '' && snapshotOf !== undefined, {
       kind: 'disk-not-mounted',
       problem: `${point} is listed in /etc/fstab, but is not mounted`,
-      next: `mount it (mount ${point}) and run again, or choose another snapshot-dir`,
+      next: `mount it (mount ${shellWord(point)}) and run again, or choose another snapshot-dir`,
     }),
 }
 

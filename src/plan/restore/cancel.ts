@@ -8,6 +8,7 @@ import { quorumOf, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
+import { shellWord } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { layoutInUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
@@ -93,7 +94,7 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
     kind: 'disk-not-mounted',
     about,
     problem: `${point} is listed in /etc/fstab, but is not mounted`,
-    next: `mount it (mount ${point}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
+    next: `mount it (mount ${shellWord(point)}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
   }))
 }
 

@@ -14,6 +14,7 @@ import { unitSettings } from '../../etcd/settings/settings.js'
 import { directoriesIn } from '../../etcd/unit/found-start.js'
 import { hasAddressesOf, inputsFromUnit, settingsIn } from '../../etcd/unit/read-unit.js'
 import { readCertificate } from '../../pki/certificate.js'
+import { shellWord } from '../../text.js'
 import { rootInOpenDataFindings } from '../adopted/remarks.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { dormantEvidence, evidenceOf, hasRetiredUnit } from '../bootstrap/evidence.js'
@@ -323,7 +324,7 @@ const restoreFolderFindings = (
     ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
       kind: 'not-writable' as const,
       problem: `the user ${serviceUser} cannot write to ${path}`,
-      next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${path} there`,
+      next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${shellWord(path)} there`,
     })),
   ]
 }
