@@ -28,14 +28,13 @@ describe('the time that a reader takes grows with its text, and no faster', () =
   )
 
   it('also if each of many different problems is compared with many passwords', () => {
-    const lines = (characters: number, line: (index: number) => string) =>
-      Array.from({ length: characters / 16 }, (_, index) => line(index)).join('\n')
     const read = (text: string) => {
       const form = openForm((name) => (name === 'user-passwords' ? text : ''))
       for (const line of text.split('\n'))
         form.fault('hosts', { value: `#${line}`, rule: 'bad', example: '' })
     }
-    const grow = (characters: number) => lines(characters, (index) => `u${index}=secret${index}`)
+    const grow = (characters: number) =>
+      Array.from({ length: characters / 16 }, (_, index) => `u${index}=secret${index}`).join('\n')
     expect(growsTooFast(read, grow, [2 * 1024, 16 * 1024])).toBe(undefined)
   }, 600_000)
 })
