@@ -87,9 +87,12 @@ step('a cancelled restore', async () => {
 
 step('a new service name and user', () => change({ 'service-name': 'store', 'service-user': 'store' }))
 
-step('a refusal that knows of the restore before the rename', async () => {
-  const result = await run(cluster.inputsFor('plan', { 'expect-cluster-id': firstId }), cluster.options)
-  expect(result.outputs['failure']).toContain('a restore has given the expected cluster a new ID')
+step('a refusal that knows of the restore before the rename, and its advice', async () => {
+  const plan = (id: string) => run(cluster.inputsFor('plan', { 'expect-cluster-id': id }), cluster.options)
+  const refused = await plan(firstId)
+  expect(refused.outputs['failure']).toContain('a restore has given the expected cluster a new ID')
+  expect(refused.outputs['failure']).toContain(`set expect-cluster-id to ${confirm}`)
+  expect((await plan(confirm)).outputs['plan-kind']).toBe('none')
 })
 
 step('a backup that deletes the old data, also from before the rename', async () => {
