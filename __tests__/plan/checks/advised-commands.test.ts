@@ -1,26 +1,50 @@
 /** Paths that a host reports can contain anything, and users paste the advised commands into a root shell. */
+import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
 import * as w from '../world.js'
 
-const path = "/srv/ann's disk;id"
-const quoted = String.raw`'/srv/ann'\''s disk;id'`
+const path = "/srv/ann's disk;echo $HOME"
 const how = 'drwxrwx---, owner root'
 const bare = w.bareHost(w.members[0]!)
 
-test.each<[command: string, change: Partial<HostObserved>]>([
-  [`mount ${quoted})`, { unmounted: [path] }],
+/** Runs a command line in a shell, and returns the arguments that each program would receive. */
+const callsOf = (line: string) => {
+  const recorders = ['mount', 'chmod', 'chown'].map(
+    (name) => `${name}() { printf '%s\\t' ${name} "$@"; echo; }`,
+  )
+  const output = execFileSync('sh', ['-c', [...recorders, line].join('\n')], { encoding: 'utf8' })
+  return output
+    .trimEnd()
+    .split('\t\n')
+    .map((call) => call.split('\t'))
+}
+
+test.each<[problem: string, change: Partial<HostObserved>, command: RegExp, calls: string[][]]>([
+  ['an unmounted disk', { unmounted: [path] }, /\((.*)\) and run again/, [['mount', path]]],
   [
-    `mount -o remount,exec ${quoted},`,
+    'a noexec mount',
     { binDir: { ...bare.binDir, mount: { device: '8:1', point: path, type: 'ext4', noexec: true } } },
+    /\((.*), and in/,
+    [['mount', '-o', 'remount,exec', path]],
   ],
   [
-    `chmod a+x,go-w ${quoted} && chown root ${quoted}`,
+    'a writable directory',
     { exposed: [{ of: 'data', path, how, isEtcds: false }] },
+    /by root: (.*)/,
+    [
+      ['chmod', 'a+x,go-w', path],
+      ['chown', 'root', path],
+    ],
   ],
-  [`chmod o+x ${quoted} `, { offers: { lacks: [], systemd: 252, closed: [{ of: 'bin', path, how }] } }],
-])('advises %s', (command, change) => {
+  [
+    'an inaccessible directory',
+    { offers: { lacks: [], systemd: 252, closed: [{ of: 'bin', path, how }] } },
+    /^run (.*) there/,
+    [['chmod', 'o+x', path]],
+  ],
+])('the advice for %s passes the path as one argument', (_, change, command, calls) => {
   const host = { ...bare, ...change }
   const findings = checkHost({
     desired: w.desired,
@@ -28,5 +52,5 @@ test.each<[command: string, change: Partial<HostObserved>]>([
     host,
     works: new Set(['bootstrap']),
   })
-  expect(findings.map(({ next }) => next)).toEqual([expect.stringContaining(command)])
+  expect(findings.map(({ next }) => callsOf(command.exec(next)![1]!))).toEqual([calls])
 })
