@@ -1,8 +1,11 @@
 /** @module-tag long */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
+import { upgradeManually } from '../support/manual-upgrade.js'
+import { failed } from '../support/refusal.js'
 import { expectUndisturbed, watch } from '../support/roll-watch.js'
+import { saidOf } from './roll-said.js'
 
 const [V35, V36, V37] = LATEST
 
@@ -11,13 +14,13 @@ const why = missing.length > 0 ? ` (skipped: this machine cannot have etcd ${mis
 
 describe.skipIf(missing.length > 0)(`three members on the lines of today${why}`, () => {
   let cluster: AtWork
-  beforeAll(async () => {
+  beforeEach(async () => {
     cluster = await clusterAtWork(3, V35)
+    return cluster.leave
   })
-  afterAll(() => cluster?.leave())
 
-  const rolled = async (what: string, version: string) => {
-    const watched = await watch(cluster, () => cluster.go(version))
+  const rolled = async (what: string, version: string, inputs = {}) => {
+    const watched = await watch(cluster, () => cluster.go(version, inputs))
     expectUndisturbed(what, watched)
     expect(watched.restarted).toHaveLength(3)
     expect(await cluster.versions()).toEqual(cluster.hosts.map(() => version))
@@ -31,6 +34,29 @@ describe.skipIf(missing.length > 0)(`three members on the lines of today${why}`,
     await rolled(`${V36} -> ${V37}`, V37)
     const again = await cluster.go(V37)
     expect(again.outputs).toMatchObject({ changed: 'false', healthy: 'true' })
+    await cluster.expectClean()
+  })
+
+  test(`are rolled back if ${V37} panics after a manual upgrade to ${V36}, and the plan's advice works`, async () => {
+    for (const host of cluster.hosts) await upgradeManually(cluster.lab, host, V36)
+    await cluster.onAll(
+      `timeout 60 sh -c 'until journalctl -u etcd | grep -q "updated storage version.*3.6"; do sleep 0.5; done'`,
+    )
+
+    const before = await cluster.starts()
+    const result = failed(await cluster.go(V37))
+    expect(result.log).toMatch(/not start on 3\.7.*low --snapshot-count/)
+    expect(result.failure).toContain('unmarshal should never fail')
+    const { member, state, rolled: confirmed, reverted } = saidOf(cluster, result)
+    expect([reverted, confirmed]).toEqual([member, []])
+    expect(state).toContain(`is healthy with ${V36}`)
+    const after = await cluster.starts()
+    expect(cluster.hosts.filter((_, index) => after[index] !== before[index])).toEqual([member])
+    expect(await cluster.versions()).toEqual([V36, V36, V36])
+
+    const advised = { 'etcd-args': '--snapshot-count=100' }
+    await rolled('a low snapshot count', V36, advised)
+    await rolled(`${V36} -> ${V37}`, V37, advised)
     await cluster.expectClean()
   })
 })

@@ -1,11 +1,9 @@
-import { execFile } from 'node:child_process'
-import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { mirrorDigests } from '../../../lab/lab.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
+import { upgradeManually } from '../support/manual-upgrade.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
 
@@ -62,13 +60,7 @@ describe('a cluster that was grown on an old 3.5', () => {
   const startLastOnNewest = async (): Promise<number> => {
     const starts = await cluster.starts()
     const last = starts.indexOf(Math.max(...starts)) + 1
-    const { file } = cluster.lab.mirror.archives[NEWEST]!
-    const root = join(cluster.lab.dir, `hosts/${last}/root/root`)
-    await promisify(execFile)('tar', ['-xzf', file, '-C', root, '--strip-components=1', '--no-same-owner'])
-    await cluster.lab.on(
-      last,
-      'systemctl stop etcd; rm /opt/kube/bin/etcd; install -m 755 /root/etcd /opt/kube/bin/etcd; systemctl start etcd || true',
-    )
+    await upgradeManually(cluster.lab, last, NEWEST)
     return last
   }
   const isBroughtToTheEnd = async (): Promise<void> => {
