@@ -113,6 +113,21 @@ describe('a cluster that others work on too', () => {
     },
   )
 
+  test(
+    'a member has a read-only file system: the run is refused until it is writable',
+    { tags: ['long'] },
+    async () => {
+      const { second } = await roles()
+      await cluster.lab.on(second, 'systemctl stop etcd; mount -o bind,ro /var/lib/etcd /var/lib/etcd')
+      const inputs = { 'etcd-args': '--snapshot-count=25000' }
+      const { failure, outputs } = failed(await cluster.go(FROM, inputs))
+      expect(outputs['changed']).toBe('false')
+      expect(failure).toContain('check that its file system is not read-only')
+      await cluster.lab.on(second, 'umount /var/lib/etcd')
+      passed(await cluster.go(FROM, inputs))
+    },
+  )
+
   test('a member is down and cannot be repaired: the others are left alone', { tags: ['long'] }, async () => {
     const { second } = await roles()
     // No plan notices an empty log file, but etcd panics on it.
