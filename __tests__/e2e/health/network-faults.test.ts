@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pairExpiringIn } from '../support/openssl.js'
+import { waitForPeerConnections } from '../support/peer-connections.js'
 import { type Injected, resetCounters, SETTLE, type Target, testFaults } from './fault-suite.js'
 import { NETWORK_FAULTS } from './fault-table.js'
 
@@ -50,8 +51,8 @@ const congestLink = async ({ lab, follower, onFollower }: Target): Promise<Injec
   }
 }
 
-/** etcd closes a peer connection that has been silent for 5 s (rafthttp.DefaultConnReadTimeout). */
-const PEER_TIMEOUT_MS = 6000
+/** Several election timeouts, so that the member has lost its leader before the checks start. */
+const PARTITION_MS = 6000
 
 testFaults(NETWORK_FAULTS, {
   clientPortClosed: (target) => dropPackets(target, 'sport 2379'),
@@ -70,8 +71,16 @@ testFaults(NETWORK_FAULTS, {
 
   partitioned: async (target) => {
     const injected = await dropPackets(target, 'sport 2380', 'dport 2380')
-    await sleep(PEER_TIMEOUT_MS)
-    return { ...injected, says: /peer port/ }
+    await sleep(PARTITION_MS)
+    return {
+      says: /peer port/,
+      fix: async () => {
+        await injected.fix()
+        // Log entries and heartbeats use separate connections. While only the first has resumed, the member
+        // finds and loses its leader with each entry, and etcd counts that as a leader change.
+        await waitForPeerConnections(target.lab, target.hosts)
+      },
+    }
   },
 
   slowLink: congestLink,

@@ -4,6 +4,7 @@ import type { Fate } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { longUnless } from '../../long.js'
 import { e2eLab } from '../support/lab.js'
+import { waitForPeerConnections } from '../support/peer-connections.js'
 import { failed } from '../support/refusal.js'
 import { makeVictims, type Victims } from '../support/roll-kill.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
@@ -27,19 +28,10 @@ describe('a roll that loses the network to one host', () => {
     }
   })
 
-  /**
-   * TCP doubles its wait with every retransmission, so a connection between followers can stay silent for as
-   * long again as the outage. etcd reports it as active, and the health-timeout of these runs is shorter.
-   */
   const mend = async (host: number): Promise<void> => {
     await lab.command('mend', String(host))
-    const peers = `ss -Htni state established '( sport = :2380 or dport = :2380 )'`
-    await expect
-      .poll(async () => (await Promise.all(HOSTS.map((one) => lab.on(one, peers)))).join(), {
-        timeout: 150_000,
-        interval: 1000,
-      })
-      .not.toContain('backoff:')
+    // This can take longer than the health-timeout of these runs.
+    await waitForPeerConnections(lab, HOSTS)
   }
 
   for (const [when, command] of [
