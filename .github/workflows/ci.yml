@@ -102,7 +102,7 @@ jobs:
     needs: choose
     if: needs.choose.outputs.shards != '[]'
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ github.event_name == 'schedule' && 240 || 40 }}
+    timeout-minutes: ${{ github.event_name == 'schedule' && 240 || 90 }}
     permissions:
       contents: read # to check out
     strategy:

@@ -40,7 +40,7 @@ jobs:
     needs: due
     if: needs.due.outputs.tag != ''
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 300
     permissions:
       contents: read # to check out
     strategy:
