@@ -41842,21 +41842,25 @@ const sudoPrefix = (sudo, { halves }) => {
 };
 /** Longest piece of encoded words, in characters. */
 const MAX_PIECE_LENGTH = 900;
+const octalEscape = (byte) => `\\0${byte.charCodeAt(0).toString(8).padStart(3, '0')}`;
 /** Escapes, for printf's %b, every byte that some shell could interpret inside single quotes. */
 const escapeForPrintf = (words) => Buffer.from(words)
     .toString('latin1')
-    .replace(/[^\x20-\x7e]|['\\!]/g, (byte) => `\\0${byte.charCodeAt(0).toString(8).padStart(3, '0')}`);
+    .replace(/[^\x20-\x7e]|['\\!]/g, octalEscape);
 /**
  * Escapes a text of shell words for printf's %b, and splits it into pieces that are safe in single quotes in
- * any login shell. No piece ends with a backslash, which in fish would escape the quote.
+ * any login shell. No piece ends with a backslash, which in fish would escape the quote. No piece starts with
+ * a dash, because the `env` of uutils 0.0.30 acts on `-u` and `-S` even among its command's arguments.
  */
 const packShellWords = (words) => {
     const text = escapeForPrintf(words);
     const pieces = [];
+    // Leaves room for the escape of a leading dash.
+    const length = MAX_PIECE_LENGTH - octalEscape('-').length;
     for (let at = 0; at < text.length;) {
-        const slice = text.slice(at, at + MAX_PIECE_LENGTH);
+        const slice = text.slice(at, at + length);
         const piece = slice.endsWith('\\') ? slice.slice(0, -1) : slice;
-        pieces.push(piece);
+        pieces.push(piece.replace(/^-/, octalEscape));
         at += piece.length;
     }
     return pieces;
@@ -43119,4 +43123,4 @@ const unbreakableUnits = (text) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0a36e7b3d0b73a5a48df1257a33d62f9566f9525a20d5151d7be59a04cbee5fe') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '67d13d595189137beead0001cf20d76cf5f81a7098a0bbfe7fc944fec78d554f') throw new Error('etcd-deploy was updated during this run; run it again');

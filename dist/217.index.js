@@ -41123,4 +41123,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0a36e7b3d0b73a5a48df1257a33d62f9566f9525a20d5151d7be59a04cbee5fe') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '67d13d595189137beead0001cf20d76cf5f81a7098a0bbfe7fc944fec78d554f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -223,4 +223,18 @@ describe('the words of a command line', () => {
       }),
     )
   })
+
+  it('never look like an option, wherever the text is split', () => {
+    for (let offset = 0; offset <= 1800; offset++) {
+      const text = `${'x'.repeat(offset)}-u a='b' -S c --split-string -1${'-'.repeat(1000)}`
+      const pieces = packShellWords(text)
+      expect(pieces.filter((piece) => piece.startsWith('-') || piece.length > 900)).toEqual([])
+      expect(unpackShellWords(pieces)).toBe(text)
+    }
+  })
+
+  it.each(HOST_SHELLS)('keep a dash at the start of a piece where sh is %s', (sh) => {
+    const text = '-1-'.repeat(1500)
+    expect(through('dash', { script: PRINT, args: [text] }, 'answer', sh)).toBe(`${text}\x01`)
+  })
 })

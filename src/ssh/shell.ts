@@ -119,23 +119,28 @@ const sudoPrefix = (sudo: LineOptions['sudo'], { halves }: Mark): string => {
 /** Longest piece of encoded words, in characters. */
 const MAX_PIECE_LENGTH = 900
 
+const octalEscape = (byte: string): string => `\\0${byte.charCodeAt(0).toString(8).padStart(3, '0')}`
+
 /** Escapes, for printf's %b, every byte that some shell could interpret inside single quotes. */
 const escapeForPrintf = (words: string): string =>
   Buffer.from(words)
     .toString('latin1')
-    .replace(/[^\x20-\x7e]|['\\!]/g, (byte) => `\\0${byte.charCodeAt(0).toString(8).padStart(3, '0')}`)
+    .replace(/[^\x20-\x7e]|['\\!]/g, octalEscape)
 
 /**
  * Escapes a text of shell words for printf's %b, and splits it into pieces that are safe in single quotes in
- * any login shell. No piece ends with a backslash, which in fish would escape the quote.
+ * any login shell. No piece ends with a backslash, which in fish would escape the quote. No piece starts with
+ * a dash, because the `env` of uutils 0.0.30 acts on `-u` and `-S` even among its command's arguments.
  */
 export const packShellWords = (words: string): readonly string[] => {
   const text = escapeForPrintf(words)
   const pieces: string[] = []
+  // Leaves room for the escape of a leading dash.
+  const length = MAX_PIECE_LENGTH - octalEscape('-').length
   for (let at = 0; at < text.length;) {
-    const slice = text.slice(at, at + MAX_PIECE_LENGTH)
+    const slice = text.slice(at, at + length)
     const piece = slice.endsWith('\\') ? slice.slice(0, -1) : slice
-    pieces.push(piece)
+    pieces.push(piece.replace(/^-/, octalEscape))
     at += piece.length
   }
   return pieces

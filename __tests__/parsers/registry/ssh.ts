@@ -223,8 +223,8 @@ export const SSH: readonly Parser[] = [
   },
 ]
 
-/** A shell would end its word, or read something into it. */
+/** A shell would end its word or read something into it, or `env` would take it for an option. */
 const badPiece = (text: string): string | undefined =>
-  packShellWords(text).some((piece) => /['!\n]|[^\x20-\x7e]|\\$/.test(piece))
+  packShellWords(text).some((piece) => /^-|['!\n]|[^\x20-\x7e]|\\$/.test(piece))
     ? 'a piece that a shell would read otherwise'
     : undefined
