@@ -25735,7 +25735,7 @@ const withHiddenEdits = (plan, observed) => {
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(55640);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80889);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
 /* harmony import */ var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(6651);
@@ -25765,7 +25765,7 @@ const rootInOpenDataFindings = ({ adopted, dataDir, exposed = [], }) => {
     return [...new Set([...open, ...owned])].map((path) => ({
         kind: 'unsafe-directory',
         problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
-        next: `unless another program needs that permission, run chown root ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .shellWord */ .r7)(path)} and chmod go-w ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .shellWord */ .r7)(path)}; etcd need not be restarted`,
+        next: `unless another program needs that permission, ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_7__/* .giveToRootAdvice */ .l)(path)}`,
     }));
 };
 /** The advice on a sandbox for a member that cannot get this action's unit. */
@@ -26873,6 +26873,20 @@ const manualRevival = (desired, observed, host, canRevive) => {
         ? `fix any other problem listed here, or ${byHand}`
         : `it may still vote, and the quorum would then depend on it; if writes already fail or you accept downtime, ${byHand}`;
 };
+
+
+/***/ }),
+
+/***/ 80889:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   l: function() { return /* binding */ giveToRootAdvice; }
+/* harmony export */ });
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+
+/** The advice for a path of a running member that only root should be able to write to. */
+const giveToRootAdvice = (path) => `run chown root ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .shellWord */ .r7)(path)} and chmod go-w ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .shellWord */ .r7)(path)}; etcd need not be restarted`;
 
 
 /***/ }),
@@ -43123,4 +43137,4 @@ const unbreakableUnits = (text) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '67d13d595189137beead0001cf20d76cf5f81a7098a0bbfe7fc944fec78d554f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1879e133c03fcc82b3934e6f6cbd95f5641eb6081fcce5fedfaf977a61e01fc8') throw new Error('etcd-deploy was updated during this run; run it again');

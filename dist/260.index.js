@@ -1156,4 +1156,4 @@ function getExecOutput(commandLine, args, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '67d13d595189137beead0001cf20d76cf5f81a7098a0bbfe7fc944fec78d554f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1879e133c03fcc82b3934e6f6cbd95f5641eb6081fcce5fedfaf977a61e01fc8') throw new Error('etcd-deploy was updated during this run; run it again');

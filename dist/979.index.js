@@ -3105,11 +3105,11 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
 /* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52851);
 /* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42204);
 /* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
 /* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(80889);
 /* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(30612);
 /* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(6784);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
@@ -3213,7 +3213,7 @@ const openUnitWarnings = ({ layout }, { service }) => {
     if (service.unit === undefined || service.loadState === 'masked')
         return [];
     const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)];
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; run chown root ${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .shellWord */ .r7)(path)} and chmod go-w ${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .shellWord */ .r7)(path)}; etcd need not be restarted`);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_16__/* .giveToRootAdvice */ .l)(path)}`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
     const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .uncoveredSourceAddresses */ .$_)(host);
@@ -3872,10 +3872,11 @@ const selinuxCheck = {
     stops: ['bootstrap', 'install'],
     find: ({ desired, host }) => {
         const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout];
+        const pattern = (0,src_text/* shellWord */.r7)(`${binDir}(/.*)?`);
         return (0,findings/* when */.z)(NOT_FOR_PROGRAMS.has(type) && !runsFromBinDir(desired, host), {
             kind: 'selinux-type',
             problem: `SELinux is enforcing, and systemd may not start binaries in ${binDir}, whose path has the type ${type}`,
-            next: `choose a bin-dir below /opt or /usr/local, or run there: install -d ${binDir} && semanage fcontext -a -t bin_t '${binDir}(/.*)?' && restorecon -R ${binDir}`,
+            next: `choose a bin-dir below /opt or /usr/local, or run there: install -d ${(0,src_text/* shellWord */.r7)(binDir)} && semanage fcontext -a -t bin_t ${pattern} && restorecon -R ${(0,src_text/* shellWord */.r7)(binDir)}`,
         });
     },
 };
@@ -3891,12 +3892,13 @@ const fapolicydCheck = {
             return [];
         const { binDir, nearest, allowed } = host.offers.fapolicyd;
         const allows = (folder) => allowed.some((start) => `${folder}/`.startsWith(start));
-        const create = `install -d ${binDir}`;
+        const create = `install -d ${(0,src_text/* shellWord */.r7)(binDir)}`;
+        const rule = (0,src_text/* shellWord */.r7)(`allow perm=any all : dir=${binDir}/`);
         return [
             ...(0,findings/* when */.z)(works.has('install') && !allows(binDir), {
                 kind: 'fapolicyd-denies',
                 problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
-                next: `run there: ${create} && echo 'allow perm=any all : dir=${binDir}/' >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`,
+                next: `run there: ${create} && echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`,
             }),
             ...(0,findings/* when */.z)(works.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
                 kind: 'fapolicyd-denies',
@@ -4634,6 +4636,8 @@ const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 /* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14790);
+/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(95064);
+
 
 
 
@@ -4807,21 +4811,13 @@ const noexecCheck = {
 const mountCheck = {
     name: 'disks are mounted',
     stops: ['bootstrap', 'start'],
-    find: ({ host: { unmounted = [] } }) => unmounted.map((point) => ({
-        kind: 'disk-not-mounted',
-        problem: `${point} is listed in /etc/fstab, but is not mounted`,
-        next: `mount it (mount ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .shellWord */ .r7)(point)}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
-    })),
+    find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_4__/* .unmountedDataDisk */ .r)(point, "the member's data")),
 };
 /** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
 const snapshotMountCheck = {
     name: 'the disk for snapshots is mounted',
     stops: spaceCheck.stops,
-    find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(point !== '' && snapshotOf !== undefined, {
-        kind: 'disk-not-mounted',
-        problem: `${point} is listed in /etc/fstab, but is not mounted`,
-        next: `mount it (mount ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .shellWord */ .r7)(point)}) and run again, or choose another snapshot-dir`,
-    }),
+    find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_4__/* .unmountedDisk */ .v)(point, ', or choose another snapshot-dir')),
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
 const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
@@ -4888,6 +4884,27 @@ const remedyWithoutData = (observed, row) => {
 const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ member }) => member === name) === true ||
     cluster?.answering?.includes(id) === true ||
     hosts.some(({ peers }) => peers?.includes(id) === true);
+
+
+/***/ }),
+
+/***/ 95064:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   r: function() { return /* binding */ unmountedDataDisk; },
+/* harmony export */   v: function() { return /* binding */ unmountedDisk; }
+/* harmony export */ });
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+
+/** Reports a mount point of /etc/fstab that is not mounted. `more` continues the sentence with the advice. */
+const unmountedDisk = (point, more) => ({
+    kind: 'disk-not-mounted',
+    problem: `${point} is listed in /etc/fstab, but is not mounted`,
+    next: `mount it (mount ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .shellWord */ .r7)(point)}) and run again${more}`,
+});
+/** Like `unmountedDisk`, for a disk that may hold the data that `data` names. */
+const unmountedDataDisk = (point, data) => unmountedDisk(point, `: ${data} may be on it; if that disk is gone, correct /etc/fstab`);
 
 
 /***/ }),
@@ -12346,10 +12363,10 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
+/* harmony import */ var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(95064);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
 /* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87514);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
@@ -12440,12 +12457,7 @@ const cancelRestoreFindingsOn = (host, hosts) => {
         ];
     }
     // Without its record, nothing would give the old data its name again once the disk is back.
-    return (host.unmounted ?? []).map((point) => ({
-        kind: 'disk-not-mounted',
-        about,
-        problem: `${point} is listed in /etc/fstab, but is not mounted`,
-        next: `mount it (mount ${(0,_text_js__WEBPACK_IMPORTED_MODULE_10__/* .shellWord */ .r7)(point)}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
-    }));
+    return (host.unmounted ?? []).map((point) => ({ ...(0,_checks_unmounted_js__WEBPACK_IMPORTED_MODULE_10__/* .unmountedDataDisk */ .r)(point, 'the old data'), about }));
 };
 /**
  * Reports members of an unfinished restore that may have committed it on hosts outside `hosts`. A blank
@@ -15828,4 +15840,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '67d13d595189137beead0001cf20d76cf5f81a7098a0bbfe7fc944fec78d554f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1879e133c03fcc82b3934e6f6cbd95f5641eb6081fcce5fedfaf977a61e01fc8') throw new Error('etcd-deploy was updated during this run; run it again');

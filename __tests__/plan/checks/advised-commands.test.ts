@@ -11,8 +11,8 @@ const bare = w.bareHost(w.members[0]!)
 
 /** Runs a command line in a shell, and returns the arguments that each program would receive. */
 const callsOf = (line: string) => {
-  const recorders = ['mount', 'chmod', 'chown'].map(
-    (name) => `${name}() { printf '%s\\t' ${name} "$@"; echo; }`,
+  const recorders = ['mount', 'chmod', 'chown', 'install', 'echo'].map(
+    (name) => `${name}() { printf '%s\\t' ${name} "$@"; printf '\\n'; }`,
   )
   const output = execFileSync('sh', ['-c', [...recorders, line].join('\n')], { encoding: 'utf8' })
   return output
@@ -44,13 +44,29 @@ test.each<[problem: string, change: Partial<HostObserved>, command: RegExp, call
     /^run (.*) there/,
     [['chmod', 'o+x', path]],
   ],
+  [
+    'fapolicyd',
+    {
+      offers: {
+        lacks: [],
+        systemd: 252,
+        closed: [],
+        fapolicyd: { binDir: path, nearest: path, allowed: [] },
+      },
+    },
+    /run there: (.*) >>/,
+    [
+      ['install', '-d', path],
+      ['echo', `allow perm=any all : dir=${path}/`],
+    ],
+  ],
 ])('the advice for %s passes the path as one argument', (_, change, command, calls) => {
   const host = { ...bare, ...change }
   const findings = checkHost({
     desired: w.desired,
     observed: w.world([host]),
     host,
-    works: new Set(['bootstrap']),
+    works: new Set(['bootstrap', 'install']),
   })
   expect(findings.map(({ next }) => callsOf(command.exec(next)![1]!))).toEqual([calls])
 })

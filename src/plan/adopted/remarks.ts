@@ -7,7 +7,7 @@ import type { DropInPlan } from '../../etcd/drop-in/drop-in.js'
 import { foreignSettings, startLine } from '../../etcd/unit/foreign-start.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
-import { shellWord } from '../../text.js'
+import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { type HostFinding, when } from '../findings.js'
 import { fitsOwnLayout, type AdoptedMember, orOwnLayout, startOf } from '../state/adopted.js'
 import { hiddenEditAdvice } from './hidden-edits.js'
@@ -34,7 +34,7 @@ export const rootInOpenDataFindings = ({
   return [...new Set([...open, ...owned])].map((path) => ({
     kind: 'unsafe-directory',
     problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
-    next: `unless another program needs that permission, run chown root ${shellWord(path)} and chmod go-w ${shellWord(path)}; etcd need not be restarted`,
+    next: `unless another program needs that permission, ${giveToRootAdvice(path)}`,
   }))
 }
 

@@ -7,13 +7,13 @@ import type { TargetState } from '../../cluster/target.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
-import { shellWord } from '../../text.js'
 import { adoptedChange } from '../adopted/differences.js'
 import type { Trust } from '../certificates/trust.js'
 import type { MemberChange } from '../changes.js'
 import { environmentFindings } from '../checks/environment.js'
 import { foreignDataFindings, memberIdentityFindings } from '../checks/identity.js'
 import { isCutOff, uncoveredSourceAddresses, linksMendedBy, proxyReasons } from '../checks/links.js'
+import { giveToRootAdvice } from '../checks/ownership-advice.js'
 import { differencesOf } from '../differences/differences.js'
 import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
@@ -134,7 +134,7 @@ const openUnitWarnings = ({ layout }: TargetState, { service }: HostObserved): r
   const [{ mode, owner }, path] = [service.unit, unitPath(layout)]
   return when(
     owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0,
-    `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; run chown root ${shellWord(path)} and chmod go-w ${shellWord(path)}; etcd need not be restarted`,
+    `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${giveToRootAdvice(path)}`,
   )
 }
 

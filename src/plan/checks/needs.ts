@@ -252,10 +252,11 @@ const selinuxCheck: Check = {
   stops: ['bootstrap', 'install'],
   find: ({ desired, host }) => {
     const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout]
+    const pattern = shellWord(`${binDir}(/.*)?`)
     return when(NOT_FOR_PROGRAMS.has(type) && !runsFromBinDir(desired, host), {
       kind: 'selinux-type',
       problem: `SELinux is enforcing, and systemd may not start binaries in ${binDir}, whose path has the type ${type}`,
-      next: `choose a bin-dir below /opt or /usr/local, or run there: install -d ${binDir} && semanage fcontext -a -t bin_t '${binDir}(/.*)?' && restorecon -R ${binDir}`,
+      next: `choose a bin-dir below /opt or /usr/local, or run there: install -d ${shellWord(binDir)} && semanage fcontext -a -t bin_t ${pattern} && restorecon -R ${shellWord(binDir)}`,
     })
   },
 }
@@ -271,12 +272,13 @@ const fapolicydCheck: Check = {
     if (host.offers?.fapolicyd === undefined) return []
     const { binDir, nearest, allowed } = host.offers.fapolicyd
     const allows = (folder: string): boolean => allowed.some((start) => `${folder}/`.startsWith(start))
-    const create = `install -d ${binDir}`
+    const create = `install -d ${shellWord(binDir)}`
+    const rule = shellWord(`allow perm=any all : dir=${binDir}/`)
     return [
       ...when(works.has('install') && !allows(binDir), {
         kind: 'fapolicyd-denies',
         problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
-        next: `run there: ${create} && echo 'allow perm=any all : dir=${binDir}/' >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`,
+        next: `run there: ${create} && echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`,
       }),
       ...when(works.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
         kind: 'fapolicyd-denies',

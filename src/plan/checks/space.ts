@@ -6,6 +6,7 @@ import { spaceForSnapshot } from '../../cluster/sizes.js'
 import { shellWord } from '../../text.js'
 import { type HostFinding, when } from '../findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
+import { unmountedDataDisk, unmountedDisk } from './unmounted.js'
 
 /**
  * A kind of work on a host.
@@ -297,11 +298,7 @@ export const mountCheck: Check = {
   name: 'disks are mounted',
   stops: ['bootstrap', 'start'],
   find: ({ host: { unmounted = [] } }) =>
-    unmounted.map((point) => ({
-      kind: 'disk-not-mounted',
-      problem: `${point} is listed in /etc/fstab, but is not mounted`,
-      next: `mount it (mount ${shellWord(point)}) and run again: the member's data may be on it; if that disk is gone, correct /etc/fstab`,
-    })),
+    unmounted.map((point) => unmountedDataDisk(point, "the member's data")),
 }
 
 /** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
@@ -309,11 +306,7 @@ export const snapshotMountCheck: Check = {
   name: 'the disk for snapshots is mounted',
   stops: spaceCheck.stops,
   find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) =>
-    when(point !== '' && snapshotOf !== undefined, {
-      kind: 'disk-not-mounted',
-      problem: `${point} is listed in /etc/fstab, but is not mounted`,
-      next: `mount it (mount ${shellWord(point)}) and run again, or choose another snapshot-dir`,
-    }),
+    when(point !== '' && snapshotOf !== undefined, unmountedDisk(point, ', or choose another snapshot-dir')),
 }
 
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/

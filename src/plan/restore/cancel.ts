@@ -8,10 +8,10 @@ import { quorumOf, urlHostname } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
-import { shellWord } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { layoutInUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
+import { unmountedDataDisk } from '../checks/unmounted.js'
 import { withSubject } from '../findings.js'
 import {
   committedHosts,
@@ -90,12 +90,7 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
     ]
   }
   // Without its record, nothing would give the old data its name again once the disk is back.
-  return (host.unmounted ?? []).map((point) => ({
-    kind: 'disk-not-mounted',
-    about,
-    problem: `${point} is listed in /etc/fstab, but is not mounted`,
-    next: `mount it (mount ${shellWord(point)}) and run again: the old data may be on it; if that disk is gone, correct /etc/fstab`,
-  }))
+  return (host.unmounted ?? []).map((point) => ({ ...unmountedDataDisk(point, 'the old data'), about }))
 }
 
 /**
