@@ -99,31 +99,30 @@ describe('a cluster that others work on too', () => {
     )
   })
 
-  test(
-    'a member cannot read its own log: the run is refused, and its advice works',
-    { tags: ['long'] },
-    async () => {
-      const { second } = await roles()
-      await cluster.lab.on(second, 'systemctl stop etcd; chmod 0 /var/lib/etcd/member/wal/*.wal')
-      const inputs = { 'etcd-args': '--snapshot-count=20000' }
-      const { failure, outputs } = failed(await cluster.go(FROM, inputs))
-      expect(outputs['changed']).toBe('false')
-      await cluster.lab.on(second, /run (chmod .*?) there/.exec(failure!)![1]!)
-      passed(await cluster.go(FROM, inputs))
+  test.for([
+    {
+      problem: 'cannot read its own log',
+      inject: 'chmod 0 /var/lib/etcd/member/wal/*.wal',
+      inputs: { 'etcd-args': '--snapshot-count=20000' },
+      advice: /run (chmod .*?) there/,
     },
-  )
-
-  test(
-    'a member has a read-only file system: the run is refused until it is writable',
+    {
+      problem: 'has a read-only file system',
+      inject: 'mount -o bind,ro /var/lib/etcd /var/lib/etcd',
+      inputs: { 'etcd-args': '--snapshot-count=25000' },
+      advice: /check that its file system is not read-only/,
+      fix: 'umount /var/lib/etcd',
+    },
+  ])(
+    'a member $problem: the run is refused, and its advice works',
     { tags: ['long'] },
-    async () => {
+    async ({ inject, inputs, advice, fix }) => {
       const { second } = await roles()
-      await cluster.lab.on(second, 'systemctl stop etcd; mount -o bind,ro /var/lib/etcd /var/lib/etcd')
-      const inputs = { 'etcd-args': '--snapshot-count=25000' }
+      await cluster.lab.on(second, `systemctl stop etcd; ${inject}`)
       const { failure, outputs } = failed(await cluster.go(FROM, inputs))
       expect(outputs['changed']).toBe('false')
-      expect(failure).toContain('check that its file system is not read-only')
-      await cluster.lab.on(second, 'umount /var/lib/etcd')
+      expect(failure).toMatch(advice)
+      await cluster.lab.on(second, fix ?? advice.exec(failure!)![1]!)
       passed(await cluster.go(FROM, inputs))
     },
   )
