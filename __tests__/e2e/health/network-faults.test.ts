@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pairExpiringIn } from '../support/openssl.js'
 import { waitForPeerConnections } from '../support/peer-connections.js'
-import { type Injected, resetCounters, SETTLE, type Target, testFaults } from './fault-suite.js'
+import { type Injected, SETTLE, type Target, testFaults } from './fault-suite.js'
 import { NETWORK_FAULTS } from './fault-table.js'
 
 /** Unlike the lab's firewall, a routing rule also shuts the runner out. The host still reaches itself. */
@@ -92,7 +92,7 @@ testFaults(NETWORK_FAULTS, {
       const id = await etcdctl(`member list | grep ${name(to)} | cut -d, -f1`)
       await etcdctl(`move-leader ${id}`, from)
     }
-    return { hosts: target.hosts, fix: () => resetCounters(target) }
+    return { hosts: target.hosts, fix: () => target.operate('restart') }
   },
 
   certificateDue: async (target) => ({
