@@ -73,7 +73,7 @@ const withRoles = async (cluster: AtWork): Promise<Omit<Target, 'version' | 'che
 }
 
 /** Restarts all members, so that the counters of etcd and systemd show nothing of an earlier fault. */
-export const resetCounters = async (cluster: AtWork): Promise<void> => {
+const resetCounters = async (cluster: AtWork): Promise<void> => {
   const { follower, otherFollower, leader } = await withRoles(cluster)
   // A leader would wait to transfer its leadership to a member that is stopping too.
   for (const host of [follower, otherFollower, leader]) await cluster.lab.on(host, 'systemctl stop etcd')
