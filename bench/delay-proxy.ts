@@ -15,6 +15,12 @@ export interface Trips {
 }
 
 /**
+ * The delays at which to count round trips. The count is never too low, so the lowest one is the most accurate.
+ * A reply that takes longer than the delay counts twice, so a slow or busy machine needs the longer delays.
+ */
+export const COUNTING_DELAYS_MS = [400, 1000, 1500]
+
+/**
  * A TCP proxy to `host`:`port` with a round trip of `rttMs`, as a long line with all the bandwidth there is: each piece arrives half of it
  * later in either direction, in order, however many are under way. Opening a connection takes a round trip, as the answer to
  * a SYN would. An end of one direction arrives like a piece and leaves the other one open. What is under way is held in memory, and no side is slowed

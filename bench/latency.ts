@@ -3,6 +3,7 @@ import type { SecureContextOptions } from 'node:tls'
 import { olderAction } from '../__tests__/e2e/support/older-action.js'
 import type { Lab } from '../lab/lab.js'
 import { type Bundle, type Bundles, bundlesOf } from './bundles.js'
+import { COUNTING_DELAYS_MS } from './delay-proxy.js'
 import { delayed, straight } from './doors.js'
 import { median } from './figures.js'
 import { withPeerDelay } from './peer-delay.js'
@@ -11,8 +12,6 @@ import { type ReadAndWrite, timeWarmClient } from './warm-client.js'
 /** The last release that timed no reads of its own. */
 const BASELINE = '2ecca42e'
 const PEER_RTT_MS = 20
-/** The count of round trips is exact only if the delay is longer than the work on the hosts. */
-const COUNTING_RTT_MS = 400
 
 interface LatencyBench {
   readonly lab: Lab
@@ -74,11 +73,15 @@ const compareWithWarmClient = async (
 }
 
 const countHealthTrips = async ({ lab, version, bundles }: LatencyBench, bundle: Bundle): Promise<number> => {
-  const trips = { count: 0 }
-  const doors = await delayed(lab, 3, COUNTING_RTT_MS, trips)
-  const inputs = { ...(await doors.inputs(version)), operation: 'health', 'ca-key': '', 'max-latency': '1s' }
-  await bundles.act(inputs, bundle).finally(() => doors.close())
-  return trips.count
+  const health = { operation: 'health', 'ca-key': '', 'max-latency': '1s' }
+  const counts: number[] = []
+  for (const delayMs of COUNTING_DELAYS_MS) {
+    const trips = { count: 0 }
+    const doors = await delayed(lab, 3, delayMs, trips)
+    await bundles.act({ ...(await doors.inputs(version)), ...health }, bundle).finally(() => doors.close())
+    counts.push(trips.count)
+  }
+  return Math.min(...counts)
 }
 
 /** Deploys three members, and prints each comparison. Returns whether all of them hold. */

@@ -4,15 +4,10 @@
  */
 import { statSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { COUNTING_DELAYS_MS } from '../../../bench/delay-proxy.js'
 import { delayed } from '../../../bench/doors.js'
 import { run } from '../../../lab/runner.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
-
-/**
- * The proxy never counts too few round trips, so one run within the limit verifies it. A reply that takes
- * longer than the delay counts twice, so a busy machine needs the longer delays.
- */
-const DELAYS_MS = [400, 1000, 1500]
 
 const runThroughProxy = async (operation: string, delayMs: number) => {
   const [lab, trips] = [await e2eLab(), { count: 0 }]
@@ -42,7 +37,7 @@ const runThroughProxy = async (operation: string, delayMs: number) => {
 
 test('a fresh deploy takes 17 round trips, besides the upload and the wait for the members', async () => {
   const fixedTrips: number[] = []
-  for (const delayMs of DELAYS_MS) {
+  for (const delayMs of COUNTING_DELAYS_MS) {
     await blankHosts(await e2eLab())
     const { trips, until, commands } = await runThroughProxy('deploy', delayMs)
     expect(commands.length, commands.join('\n')).toBeLessThanOrEqual(3 * 25)
@@ -62,7 +57,7 @@ test.each([
   // It leaves the cluster of the first test as it is.
   expect((await run(await lab.inputs([1, 2, 3], VERSION))).errors).toEqual([])
   const runs: Awaited<ReturnType<typeof runThroughProxy>>[] = []
-  for (const delayMs of DELAYS_MS) {
+  for (const delayMs of COUNTING_DELAYS_MS) {
     runs.push(await runThroughProxy(operation, delayMs))
     if (runs.at(-1)!.trips <= limits.trips) break
   }
