@@ -85,6 +85,7 @@ const main = async (): Promise<void> => {
     machine: { ...machine, stolen: stolen() },
     versions: VERSIONS,
     rounds: wish.rounds,
+    ...(other.dist !== undefined && { against }),
     measured,
     database,
     changes,

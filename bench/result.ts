@@ -17,6 +17,8 @@ export interface Result {
   /** Rolled from one to the other and back. */
   readonly versions: readonly [string, string]
   readonly rounds: number
+  /** The revision or folder of the other bundle; absent if only ours ran. */
+  readonly against?: string
   readonly measured: readonly Measured[]
   readonly database: readonly BigRoll[]
   /** Absent where that was not measured. */

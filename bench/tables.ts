@@ -156,7 +156,7 @@ interface Comparison extends Pick<Measured, 'ours' | 'against' | 'gaps'>, Compar
 }
 
 /** Returns the cases that both bundles ran, with their figures by round. */
-const comparisons = ({ measured, database, changes = [] }: Result): readonly Comparison[] => {
+export const comparisons = ({ measured, database, changes = [] }: Result): readonly Comparison[] => {
   const bigRolls = (bundle: Bundle, figure: 'tookMs' | 'gapMs') =>
     database.filter((roll) => roll.bundle === bundle).map((roll) => roll[figure])
   const rows = [

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Measured, Result } from '../../bench/result.js'
 import { regressions, tablesOf } from '../../bench/tables.js'
-import { withHeadline } from '../../script/generators/performance-page.js'
+import { withHeadline, withPerformance } from '../../script/generators/performance-page.js'
 
 const one = (more: Partial<Measured>): Measured => ({
   case: 'nothing',
@@ -116,4 +116,42 @@ it('names the cases that have become slower', () => {
 it('makes no headline of a benchmark without three members', () => {
   const page = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
   expect(() => withHeadline(page, { ...result, measured: [] }, 'en')).toThrow('with three members')
+})
+
+describe('the performance page', () => {
+  const page = readFileSync(new URL('../../docs/performance.md', import.meta.url), 'utf8')
+  const against = [100, 100, 100, 100, 100]
+  const measured = [
+    one({ ours: [90, 100, 110, 120, 130], against }),
+    one({ ours: [50, 50, 50, 50, 50], against, members: 5 }),
+  ]
+
+  it('compares each cluster size with the other release', () => {
+    const text = withPerformance(page, { ...result, against: 'v1.2.3', measured })
+    expect(text).toContain('a multiple of that of `v1.2.3`')
+    expect(text).toContain('| Operation | 3 members | 5 members |\n')
+    expect(text).toContain('| run with nothing to change | 1.10 (0.90-1.30) | 0.50 (0.50-0.50) |\n')
+    expect(text).toContain('found no regression')
+  })
+
+  it('lists a regression that is not in the table', () => {
+    const delayed = one({ ours: [129, 130, 130, 130, 131], against, rttMs: 100 })
+    expect(
+      withPerformance(page, { ...result, against: 'v1.2.3', measured: [...measured, delayed] }),
+    ).toContain(
+      'found 1 regression:\n\n- run with nothing to change, 3 members, round trip 100 ms: 1.30 (1.29-1.31)\n\n',
+    )
+  })
+
+  it('makes no claim about regressions without another release', () => {
+    const text = withPerformance(page, result)
+    expect(text).toContain('ran without another release')
+    expect(text).not.toContain('The benchmark found')
+  })
+
+  it('counts only our rounds with the large database', () => {
+    expect(withPerformance(page, { ...result, database: result.database.slice(0, 2) })).toContain(
+      'This table comes from 1 round,',
+    )
+  })
 })

@@ -1,8 +1,10 @@
 import { median } from '../../bench/figures.js'
 import { type Case, CASES, type Measured, type Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
+import { count } from '../../src/text.js'
 import { between } from './between.js'
 import { type Line, lineChart } from './line-chart.js'
+import { releaseComparison } from './release-comparison.js'
 
 const MADE = 'made from docs/performance.json by script/generate'
 
@@ -11,10 +13,17 @@ export const withPerformance = (page: string, result: Result): string => {
   // The other sizes are in the chart.
   const measured = result.measured.filter(({ members }) => members === 3)
   const { floor, delay, changes, downtime, database } = tablesOf({ ...result, measured })
-  return Object.entries({ setup: setup(result), floor, delay, changes, downtime, database }).reduce(
-    (text, [name, content]) => between(text, name, MADE, content),
-    page,
-  )
+  const rounds = count(result.database.filter(({ bundle }) => bundle === 'ours').length, 'round')
+  const sections = {
+    setup: setup(result),
+    floor,
+    comparison: releaseComparison(result),
+    delay,
+    changes,
+    downtime,
+    database: database && `${database}\n\nThis table comes from ${rounds}, and the write counts are totals.`,
+  }
+  return Object.entries(sections).reduce((text, [name, content]) => between(text, name, MADE, content), page)
 }
 
 /** The headline figures in a sentence, for each language that has a README. */
