@@ -9,6 +9,7 @@ import { rollBigDatabase } from './big-database.js'
 import { bundlesOf } from './bundles.js'
 import { measureCases } from './cases.js'
 import { measureChanges } from './changes.js'
+import { comparisons, hasRegressed } from './comparisons.js'
 import { measureDiagnose } from './diagnose.js'
 import { delayed, straight } from './doors.js'
 import { spread } from './figures.js'
@@ -20,7 +21,7 @@ import { measureLatency } from './latency.js'
 import { describeMachine, watchStolenTime } from './machine.js'
 import { measureRestore } from './restore.js'
 import type { Measured, Result } from './result.js'
-import { regressions, tablesOf } from './tables.js'
+import { tablesOf } from './tables.js'
 import { readWish, type Wish } from './wish.js'
 
 /** Rolled to and back: patch releases of one minor may follow each other both ways. */
@@ -94,8 +95,8 @@ const main = async (): Promise<void> => {
     posts: bundles.posts,
   }
   print(result)
-  const slower = regressions(result)
-  for (const title of slower) console.error(`slower than ${against} by more than its spread: ${title}`)
+  const slower = comparisons(result).filter(hasRegressed)
+  for (const { title } of slower) console.error(`slower than ${against} by more than its spread: ${title}`)
   if (slower.length > 0) process.exitCode = 1
   if (!wish.write) return
   await writeFile(KEPT, `${JSON.stringify(result, null, 1)}\n`)

@@ -19,15 +19,17 @@ export const ratios = (values: readonly number[], others: readonly number[]): re
     return other === undefined ? [] : [value / other]
   })
 
-/** What ratios tell: a difference only where every round has it, and there are at least five (chance: one in 32). */
-export const verdict = (found: readonly number[]): 'slower' | 'faster' | 'no difference told' =>
-  found.length < 5 || found.some((ratio) => ratio === 1)
-    ? 'no difference told'
-    : found.every((ratio) => ratio > 1)
-      ? 'slower'
-      : found.every((ratio) => ratio < 1)
-        ? 'faster'
-        : 'no difference told'
+/** The chance that an equally fast bundle loses this many rounds in a row is 1 in 32. */
+export const MIN_ROUNDS = 5
+
+/** Reports a difference only if every round shows it. */
+export const verdict = (
+  found: readonly number[],
+): 'slower' | 'faster' | 'inconclusive' | 'too few rounds' => {
+  if (found.length < MIN_ROUNDS) return 'too few rounds'
+  if (found.every((ratio) => ratio > 1)) return 'slower'
+  return found.every((ratio) => ratio < 1) ? 'faster' : 'inconclusive'
+}
 
 /** Checks whether every round was slower, and the median ratio exceeds 1 by more than the ratios' spread. */
 export const isRegression = (found: readonly number[]): boolean =>

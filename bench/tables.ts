@@ -1,13 +1,12 @@
 import { table } from '../script/generators/between.js'
-import { count } from '../src/text.js'
 import type { Bundle } from './bundles.js'
-import { isRegression, median, ratios, slope, spread, verdict } from './figures.js'
+import { comparisons } from './comparisons.js'
+import { median, ratios, slope, spread, verdict } from './figures.js'
 import {
   type BigRoll,
   type Case,
   CASES,
   type Changed,
-  type Compared,
   CHANGES,
   type Downtime,
   type Measured,
@@ -151,31 +150,6 @@ const changesTable = (changes: readonly Changed[]): string =>
     ]),
   )
 
-interface Comparison extends Pick<Measured, 'ours' | 'against' | 'gaps'>, Compared {
-  readonly title: string
-}
-
-/** Returns the cases that both bundles ran, with their figures by round. */
-export const comparisons = ({ measured, database, changes = [] }: Result): readonly Comparison[] => {
-  const bigRolls = (bundle: Bundle, figure: 'tookMs' | 'gapMs') =>
-    database.filter((roll) => roll.bundle === bundle).map((roll) => roll[figure])
-  const rows = [
-    ...measured.map((one) => ({
-      ...one,
-      title: `${CASES[one.case]}, ${count(one.members, 'member')}${one.rttMs === undefined ? '' : `, round trip ${one.rttMs} ms`}`,
-    })),
-    ...changes.map((one) => ({ ...one, title: CHANGES[one.change], against: one.against ?? [] })),
-    {
-      title: 'roll with a big database',
-      ours: bigRolls('ours', 'tookMs'),
-      against: bigRolls('against', 'tookMs'),
-      gaps: bigRolls('ours', 'gapMs'),
-      againstGaps: bigRolls('against', 'gapMs'),
-    },
-  ]
-  return rows.filter(({ against }) => against.length > 0)
-}
-
 const bothMedians = (ours: readonly number[] = [], other: readonly number[] = []): string =>
   ours.length === 0 || other.length === 0 ? '–' : `${median(ours).toFixed(0)} / ${median(other).toFixed(0)}`
 
@@ -203,9 +177,3 @@ const againstTable = (result: Result): string =>
       ]
     }),
   )
-
-/** Returns the titles of the cases in which our bundle is slower, by more than the spread. */
-export const regressions = (result: Result): readonly string[] =>
-  comparisons(result)
-    .filter(({ ours, against }) => isRegression(ratios(ours, against)))
-    .map(({ title }) => title)

@@ -25,10 +25,10 @@ it('compares values of one round with each other', () => {
 test.each<[readonly number[], ReturnType<typeof verdict>]>([
   [[1.01, 1.2, 1.1, 1.3, 1.02], 'slower'],
   [[0.99, 0.2, 0.9, 0.8, 0.7], 'faster'],
-  [[0.99, 1.2, 1.1, 1.3, 1.02], 'no difference told'],
-  [[1, 1, 1, 1, 1], 'no difference told'],
-  [[1.01, 1.2, 1.1, 1.3], 'no difference told'],
-  [[], 'no difference told'],
+  [[0.99, 1.2, 1.1, 1.3, 1.02], 'inconclusive'],
+  [[1, 1, 1, 1, 1], 'inconclusive'],
+  [[1.01, 1.2, 1.1, 1.3], 'too few rounds'],
+  [[], 'too few rounds'],
 ])('ratios of %j: %s', (found, told) => {
   expect(verdict(found)).toBe(told)
 })

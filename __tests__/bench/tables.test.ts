@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { comparisons, hasRegressed } from '../../bench/comparisons.js'
 import type { Measured, Result } from '../../bench/result.js'
-import { regressions, tablesOf } from '../../bench/tables.js'
+import { tablesOf } from '../../bench/tables.js'
 import { withHeadline, withPerformance } from '../../script/generators/performance-page.js'
 
 const one = (more: Partial<Measured>): Measured => ({
@@ -94,8 +95,8 @@ describe('a table', () => {
 
   it('compares bundles where there was another one', () => {
     expect(rowsOf(tables.against)).toEqual([
-      '| rolling upgrade, soak 0, 3 members | 1.00 (0.90-1.20) | 0.50 (0.45-0.60) | 2.00 (2.00-2.00) | no difference told | 102 / 119 | 45 / 70 |',
-      '| roll with a big database | 21.00 (20.00-22.00) | 40.00 | 0.50 | no difference told | – | 200 / 900 |',
+      '| rolling upgrade, soak 0, 3 members | 1.00 (0.90-1.20) | 0.50 (0.45-0.60) | 2.00 (2.00-2.00) | too few rounds | 102 / 119 | 45 / 70 |',
+      '| roll with a big database | 21.00 (20.00-22.00) | 40.00 | 0.50 | too few rounds | – | 200 / 900 |',
     ])
   })
 })
@@ -107,10 +108,8 @@ it('names the cases that have become slower', () => {
   ]
   const measured = [one({ ours: slow, against: fast }), one({ case: 'roll', ours: fast, against: slow })]
   const changes = [{ ...result.changes![0]!, ours: slow, against: fast }]
-  expect(regressions({ ...result, measured, changes })).toEqual([
-    'run with nothing to change, 3 members',
-    'add a member',
-  ])
+  const slower = comparisons({ ...result, measured, changes }).filter(hasRegressed)
+  expect(slower.map(({ title }) => title)).toEqual(['run with nothing to change, 3 members', 'add a member'])
 })
 
 it('makes no headline of a benchmark without three members', () => {
@@ -131,7 +130,7 @@ describe('the performance page', () => {
     expect(text).toContain('a multiple of that of `v1.2.3`')
     expect(text).toContain('| Operation | 3 members | 5 members |\n')
     expect(text).toContain('| run with nothing to change | 1.10 (0.90-1.30) | 0.50 (0.50-0.50) |\n')
-    expect(text).toContain('found no regression')
+    expect(text).toContain('found no regression in 2 cases.')
   })
 
   it('lists a regression that is not in the table', () => {
@@ -139,8 +138,22 @@ describe('the performance page', () => {
     expect(
       withPerformance(page, { ...result, against: 'v1.2.3', measured: [...measured, delayed] }),
     ).toContain(
-      'found 1 regression:\n\n- run with nothing to change, 3 members, round trip 100 ms: 1.30 (1.29-1.31)\n\n',
+      'found 1 regression in 3 cases:\n\n- run with nothing to change, 3 members, round trip 100 ms: 1.30 (1.29-1.31)\n\n',
     )
+  })
+
+  it('lists the cases that ran too few rounds', () => {
+    const compared = { ...result, against: 'v1.2.3', measured }
+    expect(withPerformance(page, compared)).toContain(
+      'too few rounds to check 1 other case:\n\n- roll with a big database: 0.50\n',
+    )
+    expect(withPerformance(page, { ...compared, database: [] })).not.toContain('too few rounds')
+  })
+
+  it('makes no claim about regressions from a short run', () => {
+    const text = withPerformance(page, { ...result, against: 'v1.2.3' })
+    expect(text).toContain('too few rounds to detect a regression')
+    expect(text).not.toContain('The benchmark found')
   })
 
   it('makes no claim about regressions without another release', () => {

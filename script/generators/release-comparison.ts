@@ -1,6 +1,6 @@
-import { ratios, spread } from '../../bench/figures.js'
+import { type Comparison, comparisons, hasRegressed } from '../../bench/comparisons.js'
+import { MIN_ROUNDS, ratios, spread } from '../../bench/figures.js'
 import { CASES, type Result } from '../../bench/result.js'
-import { comparisons, regressions } from '../../bench/tables.js'
 import { count } from '../../src/text.js'
 import { table } from './between.js'
 
@@ -11,7 +11,7 @@ export const releaseComparison = (result: Result): string =>
     : [
         `The table shows each duration as a multiple of that of \`${result.against}\`, measured in the same rounds.`,
         ratioTable(result),
-        regressionList(result),
+        ...findings(comparisons(result)),
       ].join('\n\n')
 
 const ratioTable = ({ measured }: Result): string => {
@@ -27,11 +27,19 @@ const ratioTable = ({ measured }: Result): string => {
   )
 }
 
-const regressionList = (result: Result): string => {
-  const slower = regressions(result)
-  if (slower.length === 0) return 'The benchmark found no regression.'
-  const items = comparisons(result)
-    .filter(({ title }) => slower.includes(title))
-    .map(({ title, ours, against }) => `- ${title}: ${spread(ratios(ours, against), 2)}`)
-  return [`The benchmark found ${count(slower.length, 'regression')}:`, '', ...items].join('\n')
+const findings = (cases: readonly Comparison[]): readonly string[] => {
+  const unchecked = cases.filter(({ ours, against }) => ratios(ours, against).length < MIN_ROUNDS)
+  const checked = cases.length - unchecked.length
+  if (checked === 0) return ['The benchmark ran too few rounds to detect a regression.']
+  const slower = cases.filter(hasRegressed)
+  const found = `The benchmark found ${slower.length === 0 ? 'no regression' : count(slower.length, 'regression')} in ${count(checked, 'case')}`
+  return [
+    ...(slower.length === 0 ? [`${found}.`] : [`${found}:`, ratioList(slower)]),
+    ...(unchecked.length === 0
+      ? []
+      : [`It ran too few rounds to check ${count(unchecked.length, 'other case')}:`, ratioList(unchecked)]),
+  ]
 }
+
+const ratioList = (cases: readonly Comparison[]): string =>
+  cases.map(({ title, ours, against }) => `- ${title}: ${spread(ratios(ours, against), 2)}`).join('\n')
