@@ -157,7 +157,7 @@ step('an upgrade needs the digest of its own plan, and restarts the leader last'
   if (elections <= 1 && leader >= 0) expect(starts[leader]).toBe(Math.max(...starts))
 })
 
-step('certificates are renewed without a restart', async () => {
+longStep('certificates are renewed without a restart', async () => {
   await expectNoSecretIn(lab, cluster.published)
   const before = await pids()
   cluster.edit({ 'certificate-sans': 'etcd.example.com' })
@@ -181,7 +181,7 @@ step('a flag that etcd refuses is reverted on the first member, and reaches no o
   await expectNothingLeft()
 })
 
-step('a roll whose runner is killed is completed by the next run', async () => {
+longStep('a roll whose runner is killed is completed by the next run', async () => {
   const flag = '--snapshot-count=20000'
   const haveFlag = async () => (await commandLines()).filter((line) => line.includes(flag)).length
   cluster.edit({ 'etcd-args': flag })
@@ -199,7 +199,7 @@ step('a roll whose runner is killed is completed by the next run', async () => {
   await expectNothingLeft()
 })
 
-step('a member whose data is wiped is replaced, once its host reaches the others', async () => {
+longStep('a member whose data is wiped is replaced, once its host reaches the others', async () => {
   const [first, second, third] = await memberIds()
   await lab.on(3, `${WIPE}; ip route add blackhole ${cluster.addresses[1]}`)
   const refused = await cluster.go('plan')

@@ -7,9 +7,9 @@ import { unitRequiresWal } from '../../src/etcd/unit/unit.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { IS_LONG_RUN } from '../long.js'
-import { actsOf, findingsOf } from './acts.js'
-import { anyWorld, nearlyBlankWorld } from './any-world.js'
-import * as w from './world.js'
+import { actsOf, findingsOf } from '../plan/acts.js'
+import { anyWorld, nearlyBlankWorld } from '../plan/any-world.js'
+import * as w from '../plan/world.js'
 
 const planOf = (observed: Observed) => makePlan(w.desired, observed, { now: w.now })
 

@@ -5,9 +5,9 @@ import { planRun } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { PLAN_KINDS } from '../../src/plan/plan.js'
 import { IS_LONG_RUN } from '../long.js'
-import { changed, cluster, down, running, service, unit } from './change/worlds.js'
-import { digestFor } from './digest.fixture.js'
-import * as w from './world.js'
+import { changed, cluster, down, running, service, unit } from '../plan/change/worlds.js'
+import { digestFor } from '../plan/digest.fixture.js'
+import * as w from '../plan/world.js'
 
 const [one, two, three] = w.names as [string, string, string]
 const marked = w.but(w.runningHost, { bootstrapMarker: w.marker })
