@@ -20,7 +20,7 @@ export const ratios = (values: readonly number[], others: readonly number[]): re
   })
 
 /** The chance that an equally fast bundle loses this many rounds in a row is 1 in 32. */
-export const MIN_ROUNDS = 5
+const MIN_ROUNDS = 5
 
 /** Reports a difference only if every round shows it. */
 export const verdict = (

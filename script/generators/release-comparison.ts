@@ -1,5 +1,5 @@
 import { type Comparison, comparisons, hasRegressed } from '../../bench/comparisons.js'
-import { MIN_ROUNDS, ratios, spread } from '../../bench/figures.js'
+import { ratios, spread, verdict } from '../../bench/figures.js'
 import { CASES, type Result } from '../../bench/result.js'
 import { count } from '../../src/text.js'
 import { table } from './between.js'
@@ -28,7 +28,7 @@ const ratioTable = ({ measured }: Result): string => {
 }
 
 const findings = (cases: readonly Comparison[]): readonly string[] => {
-  const unchecked = cases.filter(({ ours, against }) => ratios(ours, against).length < MIN_ROUNDS)
+  const unchecked = cases.filter(({ ours, against }) => verdict(ratios(ours, against)) === 'too few rounds')
   const checked = cases.length - unchecked.length
   if (checked === 0) return ['The benchmark ran too few rounds to detect a regression.']
   const slower = cases.filter(hasRegressed)
