@@ -6,6 +6,7 @@ import type { RunResult } from '../../../lab/runner.js'
 import { adopt, type Adopted } from '../support/adopted.js'
 import { blankHosts, e2eLab, newestIn, VERSION } from '../support/lab.js'
 import { passed } from '../support/shape.js'
+import { pids } from './members.js'
 import {
   approving,
   changingNothing,
@@ -29,12 +30,10 @@ let cluster: Adopted
 let eventsPids: readonly string[]
 const published: string[] = []
 
-const pids = (service = 'etcd') => onAll(lab, `systemctl show -P MainPID ${service}`)
-
 beforeAll(async () => {
   lab = await e2eLab(HOSTS.length)
   cluster = await adopt(lab, 'kubespray', HOSTS)
-  eventsPids = await pids('etcd-events')
+  eventsPids = await pids(lab, 'etcd-events')
 })
 afterAll(() => blankHosts(lab, HOSTS))
 
@@ -50,7 +49,7 @@ const change = async (more: Texts): Promise<void> => {
   const result = await cluster.underWrites(() => succeed('deploy', more))
   passed(result)
   expect(result.outputs).toMatchObject({ changed: 'true', 'cluster-id': cluster.clusterId })
-  expect(await pids('etcd-events')).toEqual(eventsPids)
+  expect(await pids(lab, 'etcd-events')).toEqual(eventsPids)
 }
 
 const versions = async (): Promise<readonly string[]> => {
@@ -88,13 +87,14 @@ step("a newer release comes by a drop-in, and kubespray's files stay", async () 
   expect(await versions()).toEqual(thrice(VERSION))
   expect(await onAll(lab, 'ls /etc/systemd/system/etcd.service.d')).toEqual(thrice('zz-etcd-deploy.conf'))
   await cluster.expectFilesUnchanged()
+  await expectNoSecretIn(lab, published, [])
 })
 
 longStep('certificates are renewed in place and without a restart, and the other files stay', async () => {
   const ownPair = /^(\d): .*\/member-node\1(-key)?\.pem\b/
   const otherFiles = async () => (await cluster.fingerprint()).split('\n').filter((one) => !ownPair.test(one))
   const state = () =>
-    Promise.all([pids(), otherFiles(), onAll(lab, 'stat -c "%n %a %U:%G" /etc/ssl/etcd/ssl/*')])
+    Promise.all([pids(lab), otherFiles(), onAll(lab, 'stat -c "%n %a %U:%G" /etc/ssl/etcd/ssl/*')])
   const [before, old] = await Promise.all([state(), served()])
   await change({ 'certificate-sans': NEW_NAME })
   for (const [index, { subject, subjectAltName = '' }] of (await served()).entries()) {

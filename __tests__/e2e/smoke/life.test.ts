@@ -4,29 +4,24 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
-import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
-import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { OPERATION_WORDS } from '../../../src/cluster/operations.js'
 import { diagnosisOf, lastingCausesIn } from '../support/diagnosis.js'
 import { fill } from '../support/fill.js'
-import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
-import { disturbed, killing } from '../support/kill-at.js'
+import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { base64 } from '../support/member-gateway.js'
 import { turnsIn } from '../support/readable-log.js'
 import { failed } from '../support/refusal.js'
 import { BOOT_ID } from '../support/restarting.js'
 import { FROM } from '../support/roll-faults.js'
-import { LEFT } from '../support/roll-kill.js'
-import { passed, shownLog } from '../support/shape.js'
-import { initCluster, type OwnCluster, release, type Status } from './own-cluster.js'
+import { passed } from '../support/shape.js'
+import { commandLines, expectNothingLeft, expectThreeVoters, memberIds, pids, WIPE } from './members.js'
+import { BASE_INPUTS, initCluster, type OwnCluster, release, type Status } from './own-cluster.js'
 import { approving, changingNothing, expectNoSecretIn, HOSTS, onAll, succeeded, thrice } from './runs.js'
-import { servedCertificates } from './served.js'
 import { inLongRuns, story } from './story.js'
 
 const MIB = 1 << 20
-const WIPE = 'systemctl stop etcd; rm -r /var/lib/etcd/member'
 
 let lab: Lab
 let folder: string
@@ -43,29 +38,17 @@ afterAll(() => rm(folder, { recursive: true, force: true }))
 
 const hex = (decimal: string): string => BigInt(decimal).toString(16)
 const clusterId = async (): Promise<string> => hex((await cluster.statuses())[0]!.header.cluster_id)
-const memberIds = async () => (await cluster.statuses()).map(({ header }) => header.member_id)
 const versions = async () => (await cluster.statuses()).map(({ version }) => version)
-const pids = () => onAll(lab, 'systemctl show -P MainPID etcd')
-const commandLines = () => onAll(lab, "tr '\\0' ' ' </proc/$(systemctl show -P MainPID etcd)/cmdline")
 const put = (key: string, value: string) =>
   cluster.ask(1, '/v3/kv/put', { key: base64(key), value: base64(value) })
 const valuesOnAll = async (prefix: string) =>
   (await cluster.keysOnAll(prefix)).map((has) => [...has.values()].map(({ value }) => value))
 
-const expectThreeVoters = async (): Promise<void> => {
-  type List = { members: { name: string; isLearner?: true }[] }
-  const { members } = await cluster.ask<List>(1, '/v3/cluster/member/list')
-  expect(members.map(({ name, isLearner }) => isLearner ?? name).sort()).toEqual(HOSTS.map(cluster.name))
-}
-const expectNothingLeft = () => expect.poll(() => onAll(lab, LEFT), { timeout: 60_000 }).toEqual(thrice(''))
-
 const step = story()
 const longStep = inLongRuns(step)
 
 step('init writes a workflow and a CA for blank hosts', async () => {
-  // The helpers in support/ look for programs and keys in these directories.
-  const places = { 'bin-dir': '/opt/kube/bin', 'ca-dir': '/etc/kubernetes/ssl' }
-  const given = { ...release(lab, FROM), ...places, 'certificate-key': 'ecdsa-p256' }
+  const given = { ...release(lab, FROM), ...BASE_INPUTS }
   cluster = await changingNothing(lab, () => initCluster(lab, folder, given))
   lab = cluster.lab
   expect(cluster.inputs()).toMatchObject(given)
@@ -78,11 +61,11 @@ step('deploy bootstraps three members as planned', async () => {
   passed(result)
   expect(result.outputs).toMatchObject({ changed: 'true', version: FROM, 'cluster-id': await clusterId() })
   expect(await versions()).toEqual(thrice(FROM))
-  await expectThreeVoters()
+  await expectThreeVoters(cluster)
   const service = 'systemctl is-enabled etcd; ps -o user= -C etcd; stat -c %a /var/lib/etcd'
   expect(await onAll(lab, service)).toEqual(thrice('enabled\netcd\n700'))
   expect(await onAll(lab, 'find /etc/kubernetes/ssl -name "*key*" -perm /o=r')).toEqual(thrice(''))
-  for (const line of await commandLines())
+  for (const line of await commandLines(lab))
     expect(line).toMatch(/ --client-cert-auth[ =][^]*--peer-client-cert-auth[ =]/)
 })
 
@@ -95,7 +78,7 @@ step('health tells what the members say', async () => {
   const { outputs } = await cluster.underWrites(() => cluster.look('health'))
   expect(outputs).toMatchObject({ healthy: 'true', version: FROM, 'cluster-id': await clusterId() })
   expect(JSON.parse(outputs['endpoints']!)).toMatchObject(
-    (await memberIds()).map((id, index) => ({
+    (await memberIds(cluster)).map((id, index) => ({
       name: cluster.name(index + 1),
       memberId: hex(id),
       healthy: true,
@@ -148,77 +131,13 @@ step('an upgrade needs the digest of its own plan, and restarts the leader last'
     thrice(expect.stringMatching(/^stopped at .* healthy again at .*; longest write gap \d/)),
   )
   expect(await versions()).toEqual(thrice(VERSION))
-  await expectNothingLeft()
+  await expectNothingLeft(lab)
 
   // On a busy machine members may elect another leader by themselves, and then the order tells nothing.
   const elections = Number((await cluster.statuses())[0]!.raftTerm) - Number(before[0]!.raftTerm)
   const leader = before.findIndex(({ header, leader }) => header.member_id === leader)
   const starts = (await onAll(lab, 'systemctl show -P ExecMainStartTimestampMonotonic etcd')).map(Number)
   if (elections <= 1 && leader >= 0) expect(starts[leader]).toBe(Math.max(...starts))
-})
-
-longStep('certificates are renewed without a restart', async () => {
-  await expectNoSecretIn(lab, cluster.published)
-  const before = await pids()
-  cluster.edit({ 'certificate-sans': 'etcd.example.com' })
-  passed(await cluster.underWrites(() => cluster.go('deploy')))
-  for (const { subjectAltName } of await servedCertificates(cluster.addresses, cluster.client))
-    expect(subjectAltName).toContain('DNS:etcd.example.com')
-  expect(await pids()).toEqual(before)
-})
-
-step('a flag that etcd refuses is reverted on the first member, and reaches no other', async () => {
-  const units = () => onAll(lab, 'systemctl cat etcd')
-  const [pidsBefore, unitsBefore] = await Promise.all([pids(), units()])
-  const result = failed(await cluster.underWrites(() => cluster.go('deploy', FAILS_AT_START)))
-  const restarted = (await pids()).flatMap((pid, at) => (pid === pidsBefore[at] ? [] : cluster.name(at + 1)))
-  expect(restarted, shownLog(result)).toHaveLength(1)
-  expect(reportOf(result).roll).toMatchObject({ rolled: [], reverted: restarted[0] })
-  expect(turnsIn(result)[0]?.said).toMatch(
-    /^stopped at .* not seen healthy, rolled back at .* seen healthy at /,
-  )
-  expect(await units()).toEqual(unitsBefore)
-  await expectNothingLeft()
-})
-
-longStep('a roll whose runner is killed is completed by the next run', async () => {
-  const flag = '--snapshot-count=20000'
-  const haveFlag = async () => (await commandLines()).filter((line) => line.includes(flag)).length
-  cluster.edit({ 'etcd-args': flag })
-  await cluster.underWrites(async () => {
-    // The second member has its new unit then, and the timer that would revert it is set.
-    const point = { command: 'restart etcd', turn: 2, act: killing({ fate: 'drop' }) }
-    const gates = await openGates(lab, HOSTS)
-    const options = { ...cluster.options, post: false }
-    const killed = await disturbed(gates, cluster.inputs(), point, options).finally(() => gates.close())
-    cluster.published.push(killed.log)
-    expect([killed.signal, await haveFlag()], shownLog(killed)).toEqual(['SIGKILL', 1])
-    passed(await cluster.go('deploy'))
-  })
-  expect(await haveFlag()).toBe(HOSTS.length)
-  await expectNothingLeft()
-})
-
-longStep('a member whose data is wiped is replaced, once its host reaches the others', async () => {
-  const [first, second, third] = await memberIds()
-  await lab.on(3, `${WIPE}; ip route add blackhole ${cluster.addresses[1]}`)
-  const refused = await cluster.go('plan')
-  expect(findingsOf(refused)).toContainEqual(finding('peer-unreachable', cluster.name(3), cluster.name(2)))
-  await lab.on(3, 'ip route flush type blackhole')
-  passed(await cluster.underWrites(() => cluster.go('deploy'), [1, 2]))
-  expect(await memberIds()).toEqual([first, second, expect.not.stringMatching(`^${third}$`)])
-  await expectThreeVoters()
-})
-
-step('a stopped cluster is unhealthy, and deploy starts it', async () => {
-  const before = await memberIds()
-  // A leader would wait for seconds to hand over to a member that is stopping too.
-  await onAll(lab, 'systemctl kill -s KILL etcd; systemctl stop etcd')
-  const health = failed(await changingNothing(lab, () => cluster.go('health')))
-  expect(kindsOf(health)).toContain('down')
-  passed(await cluster.go('deploy'))
-  expect(await memberIds()).toEqual(before)
-  await cluster.expectNoWriteLost()
 })
 
 step('defrag gives unused space back', async () => {
@@ -241,10 +160,10 @@ step('defrag gives unused space back', async () => {
 })
 
 step('restart gives every member a new process', async () => {
-  const before = await pids()
+  const before = await pids(lab)
   const plan = await cluster.look('plan-restart')
   passed(await cluster.underWrites(() => cluster.go('restart', approving(plan))))
-  expect((await pids()).filter((pid) => before.includes(pid))).toEqual([])
+  expect((await pids(lab)).filter((pid) => before.includes(pid))).toEqual([])
 })
 
 step('reboot takes the one host that needs it', async () => {
@@ -253,21 +172,21 @@ step('reboot takes the one host that needs it', async () => {
   const plan = await cluster.look('plan-reboot')
   passed(await cluster.underWrites(() => cluster.go('reboot', approving(plan))))
   expect((await onAll(lab, BOOT_ID)).map((id, at) => id !== before[at])).toEqual([false, true, false])
-  await expectNothingLeft()
+  await expectNothingLeft(lab)
 })
 
 step('restore-keys brings a deleted key back, and leaves a newer value', async () => {
   await cluster.ask(1, '/v3/kv/deleterange', { key: base64('shop/deleted') })
   await put('shop/edited', 'newer')
   const asked = { 'restore-from': backup.name, 'restore-keys': 'shop/' }
-  const before = await pids()
+  const before = await pids(lab)
   await cluster.underWrites(async () => {
     const plan = await cluster.look('plan-restore-keys', asked)
     expect(await valuesOnAll('shop/')).toEqual(thrice(['newer']))
     passed(await cluster.go('restore-keys', { ...asked, ...approving(plan) }))
   })
   expect(await valuesOnAll('shop/')).toEqual(thrice(['deleted later', 'newer']))
-  expect(await pids()).toEqual(before)
+  expect(await pids(lab)).toEqual(before)
 })
 
 step('restore makes a new cluster with the data of the snapshot', async () => {
@@ -294,7 +213,7 @@ longStep('a lost quorum is refused, until force-new-cluster names the member tha
   expect(findingsOf(refused)).toContainEqual(finding('option-force-new-cluster', cluster.name(1), confirm))
   passed(await cluster.go('deploy', { 'force-new-cluster': cluster.name(1), confirm }))
   expect(await clusterId()).toBe(confirm)
-  await expectThreeVoters()
+  await expectThreeVoters(cluster)
   await cluster.expectNoWriteLost()
 })
 

@@ -23,6 +23,13 @@ const PATIENCE = { answerMs: 20_000, calm: 2 }
 /** Where `attend` has its clients write. */
 const WRITTEN = 'writers/'
 
+/** The directories in which support/ looks for programs and keys, and a key type that is quick to generate. */
+export const BASE_INPUTS: Texts = {
+  'bin-dir': '/opt/kube/bin',
+  'ca-dir': '/etc/kubernetes/ssl',
+  'certificate-key': 'ecdsa-p256',
+}
+
 /** The inputs that choose a release from the lab's mirror. */
 export const release = ({ mirror }: Lab, version: string): Texts => ({
   version,
