@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { folderOf, ROWS, SHARDS, shardsFor } from '../../script/lib/shards.js'
 import { projectFiles } from '../docs/pages.js'
@@ -22,6 +22,13 @@ describe('the shards', () => {
     const sources = projectFiles().filter((file) => /^src\/.*\.(ts|sh)$/.test(file))
     expect(sources.length).toBeGreaterThan(300)
     expect(sources.filter((file) => shardsFor([file]).every((shard) => shard === 'slow'))).toEqual([])
+  })
+
+  it.each(SHARDS)('include %s when a smoke test module that it imports changes', (shard) => {
+    const imported = projectFiles()
+      .filter((file) => file.startsWith(folderOf(shard)))
+      .flatMap((file) => readFileSync(pathOf(file), 'utf8').match(/smoke\/[\w-]+(?=\.js')/g) ?? [])
+    expect(imported.filter((name) => !shardsFor([`__tests__/e2e/${name}.ts`]).includes(shard))).toEqual([])
   })
 
   it.each([

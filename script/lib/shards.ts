@@ -57,7 +57,10 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^lab\/(kinds\/|lib\/virtual)/, ['kinds']],
   [/^lab\/kinds\/power/, ['power']],
   [/^(lab|script)\/demo/, ['lab']],
-  [/^__tests__\/e2e\/smoke\/(own-cluster|runs|story)\.ts/, ['hosts', 'kinds']],
+  [
+    /^__tests__\/e2e\/smoke\/(own-cluster|runs|served|story)\.ts/,
+    ['adopted', 'hosts', 'kinds', 'power', 'tls-health'],
+  ],
 
   // Pages and examples whose commands are run on hosts.
   [/^(README\.md|docs\/secrets\.md|docs\/examples\/|__tests__\/(docs|workflows)\/)/, ['bootstrap']],
