@@ -243,6 +243,6 @@ export default tseslint.config(
   ...Object.keys(MODULES).map((module) => rulesOf(module)),
   ...PLANNER_LAYERS.map(rulesOfLayer),
   prettier,
-  // Prettier wraps code, but not comments.
+  // The formatter wraps code, but not comments.
   { files: ['src/**/*.ts'], rules: { 'max-len': ['error', { code: 1000, comments: 110 }] } },
 )

@@ -52,7 +52,8 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly problems?: ReadonlyMap<string, Problem> | undefined
   /** The parts of a `what` that also contains the state and a list, as released reports have it. */
   readonly whatInParts?:
-    { readonly what: string; readonly state: string; readonly items: readonly string[] } | undefined
+    | { readonly what: string; readonly state: string; readonly items: readonly string[] }
+    | undefined
   readonly cause?: unknown
 }
 

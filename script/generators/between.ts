@@ -6,7 +6,7 @@ export const between = (page: string, name: string, made: string, content: strin
   const [start, end] = [`<!-- ${name}: ${made} -->`, `<!-- /${name} -->`]
   const [from, to] = [page.indexOf(start), page.indexOf(end)]
   if (from < 0 || to < from) throw new Error(`there is no ${start} ... ${end} in the page`)
-  // Prettier would pad every cell to the width of the longest one.
+  // The formatter would pad every cell to the width of the longest one.
   const ignored = `<!-- prettier-ignore-start -->\n\n${content}\n\n<!-- prettier-ignore-end -->`
   return `${page.slice(0, from + start.length)}\n\n${ignored}\n\n${page.slice(to)}`
 }

@@ -98,7 +98,8 @@ export interface Fault {
 
 /** The result of a parser: a value, or the errors in the text. */
 export type Parsed<T> =
-  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly faults: readonly Fault[] }
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly faults: readonly Fault[] }
 
 export type Parser<T> = (text: string) => Parsed<T>
 

@@ -72,7 +72,8 @@ export interface ServiceShown {
 export interface RunResults {
   /** The rating of `systemd-analyze security` for each member that got a new layout. */
   readonly exposure?:
-    readonly { readonly member: string; readonly before: string; readonly after: string }[] | undefined
+    | readonly { readonly member: string; readonly before: string; readonly after: string }[]
+    | undefined
   /** Something was written or restarted on a host. */
   readonly changed: boolean
   /** The status of each responding member before any change; absent if none was queried. */

@@ -11,7 +11,8 @@ export const explainCertificateLogin = ({
   certificates,
   keyless,
 }: Pick<LoginAttempt, 'user' | 'certificates' | 'keyless'>):
-  { readonly tried: string; readonly next: string } | undefined => {
+  | { readonly tried: string; readonly next: string }
+  | undefined => {
   if (keyless) {
     return {
       tried: `the ssh-agent does not have the key of ssh-certificate (${describeCertificate(keyless)})`,

@@ -53,7 +53,13 @@ export type PrivateKeyCheck =
   | { readonly ok: false; readonly kind: PrivateKeyProblem; readonly problem: string; readonly next: string }
 
 export type PrivateKeyProblem =
-  'empty' | 'no-key' | 'several' | 'public' | 'needs-passphrase' | 'wrong-passphrase' | 'unsupported'
+  | 'empty'
+  | 'no-key'
+  | 'several'
+  | 'public'
+  | 'needs-passphrase'
+  | 'wrong-passphrase'
+  | 'unsupported'
 
 /**
  * Reads a private key (OpenSSH, PEM, PKCS#8 or PuTTY 2), or returns why it cannot be used. Ignores public

@@ -71,7 +71,16 @@ export interface ListenerFact {
  */
 export interface EnvironmentRow {
   readonly kind:
-    'manager' | 'passed' | 'unit' | 'file' | 'process' | 'reset' | 'unset' | 'start' | 'missing' | 'specifier'
+    | 'manager'
+    | 'passed'
+    | 'unit'
+    | 'file'
+    | 'process'
+    | 'reset'
+    | 'unset'
+    | 'start'
+    | 'missing'
+    | 'specifier'
   /** Absent for `manager`, `process` and `specifier`. */
   readonly file?: string
   /** The line number, from 1. */

@@ -2,7 +2,8 @@ import type { NextStep } from '../../failure.js'
 
 /** The result of a question to etcd: its answer, or the reason why there is none. */
 export type Answer<T> =
-  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly reason: string }
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly reason: string }
 
 /** A row of `endpoint health`. */
 export interface HealthEntry {

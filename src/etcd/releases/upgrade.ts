@@ -149,7 +149,8 @@ const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 
 
 /** The effect of v2 data on an upgrade from 3.5 to 3.6: a refusal with advice, or notes for the plan. */
 export type V2Check =
-  { readonly refusal: string; readonly next: string } | { readonly notes: readonly string[] }
+  | { readonly refusal: string; readonly next: string }
+  | { readonly notes: readonly string[] }
 
 /**
  * Checks whether a member has v2 data in its v2 store, and not only in its WAL. A new raft snapshot does not

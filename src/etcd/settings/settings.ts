@@ -38,7 +38,8 @@ export interface Settings {
   readonly known: readonly EtcdFlag[]
   /** The file that replaces flags and variables, if any. `source` also tells which variable names it. */
   readonly configFile:
-    { readonly path: string; readonly source: string; readonly isRead: boolean } | undefined
+    | { readonly path: string; readonly source: string; readonly isRead: boolean }
+    | undefined
   readonly get: (name: string) => Setting
   /** Returns the value of a setting; empty for a default and if it is unknown. */
   readonly value: (name: string) => string

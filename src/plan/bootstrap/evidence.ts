@@ -36,7 +36,14 @@ import { keptDirectories } from '../unset-inputs/kept-inputs.js'
 export interface Evidence {
   readonly member: string
   readonly kind:
-    'bare' | 'marked' | 'started' | 'other-bootstrap' | 'member' | 'lost' | 'unlinked' | 'foreign'
+    | 'bare'
+    | 'marked'
+    | 'started'
+    | 'other-bootstrap'
+    | 'member'
+    | 'lost'
+    | 'unlinked'
+    | 'foreign'
   /** A clause that follows the member's name. */
   readonly clause: string
   /** Advice in one clause; absent if it depends on the other hosts. */

@@ -21,7 +21,9 @@ export interface SnapshotToOpen extends Pick<ScratchRequest, 'bump' | 'skipHash'
   readonly path: string
   /** The member's own binaries, those in a directory, or a release that is sent for a `uname -m`. */
   readonly programs:
-    'installed' | { readonly folder: string } | { readonly machine: string; readonly version: string }
+    | 'installed'
+    | { readonly folder: string }
+    | { readonly machine: string; readonly version: string }
 }
 
 /** An upload slower than this many bytes a second counts as stalled. */
