@@ -4838,12 +4838,12 @@ const hostOfMemberNamed = ({ hosts }, name) => hosts.find(({ member }) => member
 const cleanupSiteOf = (context, name) => context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site;
 /**
  * Returns the site with the data directory that its member uses now. If a move of data is planned, the site's
- * own directory is still empty.
+ * own directory is still empty. A host without data joins with the site's directory, whichever one its old
+ * unit names.
  */
 const withDataInUse = ({ observed }, site) => {
-    const dataDir = site.discovery
-        ? undefined
-        : (0,current_member/* currentMemberOn */.Pv)((0,state_hosts/* hostOf */.w)(observed, { name: site.member }))?.dataDir;
+    const current = site.discovery ? undefined : (0,current_member/* currentMemberOn */.Pv)((0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
+    const dataDir = current?.holdsData ? current.dataDir : undefined;
     return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site;
 };
 /**
@@ -14306,4 +14306,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1879e133c03fcc82b3934e6f6cbd95f5641eb6081fcce5fedfaf977a61e01fc8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5e03c71fa4008680d850a832e32ef46f2dc357916d5fff8755775951aad793d4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1057,4 +1057,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1879e133c03fcc82b3934e6f6cbd95f5641eb6081fcce5fedfaf977a61e01fc8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5e03c71fa4008680d850a832e32ef46f2dc357916d5fff8755775951aad793d4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3725,7 +3725,7 @@ const retryWithOtherInputs = (change) => ({ ...retryAfter(change), nextRun: null
 const runOf = (operation, inputs) => ({
     set: { operation, ...inputs },
 });
-const stepIn = ({ next, nextRun, fixFirst, }) => next === undefined ? undefined : { next, nextRun, fixFirst };
+const stepIn = ({ next, nextRun, fixFirst }) => next === undefined ? undefined : { next, nextRun, fixFirst };
 /** Joins steps, each once. The first step that has a run, or rules one out, decides the command. */
 const joinSteps = (steps) => ({
     next: [...new Set(steps.map(({ next }) => next))].join('; '),

@@ -89,11 +89,7 @@ export const runOf = (operation: string, inputs?: AdvisedRun['set']): AdvisedRun
   set: { operation, ...inputs },
 })
 
-export const stepIn = ({
-  next,
-  nextRun,
-  fixFirst,
-}: Partial<NextStep> | FailureFacts): NextStep | undefined =>
+export const stepIn = ({ next, nextRun, fixFirst }: Partial<NextStep> | FailureFacts): NextStep | undefined =>
   next === undefined ? undefined : { next, nextRun, fixFirst }
 
 /** Joins steps, each once. The first step that has a run, or rules one out, decides the command. */

@@ -258,12 +258,12 @@ const cleanupSiteOf = (context: ApplyContext, name: string): Site =>
 
 /**
  * Returns the site with the data directory that its member uses now. If a move of data is planned, the site's
- * own directory is still empty.
+ * own directory is still empty. A host without data joins with the site's directory, whichever one its old
+ * unit names.
  */
 const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
-  const dataDir = site.discovery
-    ? undefined
-    : currentMemberOn(hostOf(observed, { name: site.member }))?.dataDir
+  const current = site.discovery ? undefined : currentMemberOn(hostOf(observed, { name: site.member }))
+  const dataDir = current?.holdsData ? current.dataDir : undefined
   return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site
 }
 
