@@ -146,4 +146,20 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     expect(result.log).toContain('has saved a raft snapshot')
     expect((await cluster.go(VERSION, inputs)).outputs).toMatchObject({ 'plan-kind': 'none' })
   })
+
+  test('are read from the new data directory of a former member that joins again', async () => {
+    expect(await cluster.lab.on(3, 'systemctl cat etcd')).toMatch(/--data-dir=\/var\/lib\/etcd\s/)
+    const inputs = {
+      ...hosts(1, 2, 3),
+      'client-port': '2479',
+      'data-dir': '/var/lib/etcd-moved',
+      'move-data': 'true',
+      'allow-downtime': 'true',
+    }
+    passed(await cluster.go(VERSION, { ...inputs, ...hosts(1, 2) }))
+    const result = await cluster.go(VERSION, inputs)
+    passed(result)
+    expect(result.log).toContain('has saved a raft snapshot')
+    expect((await cluster.go(VERSION, inputs)).outputs).toMatchObject({ 'plan-kind': 'none' })
+  })
 })
