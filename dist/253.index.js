@@ -15932,4 +15932,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5e03c71fa4008680d850a832e32ef46f2dc357916d5fff8755775951aad793d4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '543b385373cb1b66bc22c1bbe4224e70125f65c00c12e27ce007ab985f5580aa') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -6424,8 +6424,8 @@ var change = __webpack_require__(58699);
 var state_adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
-// EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts
-var obstacles = __webpack_require__(97921);
+// EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
+var obstacles = __webpack_require__(54724);
 ;// CONCATENATED MODULE: ./src/plan/new-layout/unlike-members.ts
 
 
@@ -6582,7 +6582,7 @@ const layoutMoveOf = (target, observed, member, now) => {
         tools: [],
         renew: [],
         findings: [
-            ...(0,obstacles/* memberObstacles */.HK)(target, host, destination),
+            ...(0,obstacles/* memberObstacles */.HK)(target, observed, host, destination),
             ...(0,checks/* checkHost */.RC)({ desired: target, observed, host: { ...destination, userExists: true }, works }),
             ...(0,environment/* environmentFindings */.c9)(target, member, (0,old_unit/* withoutOldUnit */.oO)(host, target.layout)),
         ],
@@ -10932,37 +10932,119 @@ const joiningFlags = (present, joining) => joining.map((_, turn) => {
 
 /***/ }),
 
-/***/ 97921:
+/***/ 54724:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   HK: function() { return /* binding */ memberObstacles; },
-/* harmony export */   rr: function() { return /* binding */ clusterObstacles; },
-/* harmony export */   vu: function() { return /* binding */ hasOtherCa; },
-/* harmony export */   xA: function() { return /* binding */ keepsTlsFiles; }
-/* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16905);
-/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(99543);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-/* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(45612);
-/* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(54374);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
-/* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68763);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(98872);
-/* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(28903);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(78332);
-/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(13817);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  rr: function() { return /* binding */ clusterObstacles; },
+  vu: function() { return /* binding */ hasOtherCa; },
+  xA: function() { return /* binding */ keepsTlsFiles; },
+  HK: function() { return /* binding */ memberObstacles; }
+});
+
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/settings/tls.ts
+var tls = __webpack_require__(16887);
+// EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
+var foreign_start = __webpack_require__(55640);
+// EXTERNAL MODULE: ./src/pki/trust.ts
+var trust = __webpack_require__(69818);
+// EXTERNAL MODULE: ./src/plan/checks/authentication.ts
+var authentication = __webpack_require__(16905);
+// EXTERNAL MODULE: ./src/plan/differences/pending-edits.ts
+var pending_edits = __webpack_require__(99543);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
+var outdated_list = __webpack_require__(45612);
+// EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
+var neighbours = __webpack_require__(54374);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/state/added-tls.ts
+var added_tls = __webpack_require__(38451);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/current-member.ts
+var current_member = __webpack_require__(68763);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+// EXTERNAL MODULE: ./src/plan/state/old-unit.ts
+var old_unit = __webpack_require__(28903);
+// EXTERNAL MODULE: ./src/plan/state/present-members.ts
+var present_members = __webpack_require__(78332);
+// EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
+var dependents = __webpack_require__(13817);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+;// CONCATENATED MODULE: ./src/plan/new-layout/remedies.ts
+/** Advises how to split a new layout and another change into separate runs. */
+
+
+
+
+/** Returns the name of the service that the members run in; undefined if only some were renamed. */
+const currentServiceName = ({ layout }, { hosts }) => {
+    const names = hosts
+        .filter((host) => (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData)
+        .map(({ adopted }) => (adopted?.layout ?? layout).serviceName);
+    return new Set(names).size === 1 ? names[0] : undefined;
+};
+/**
+ * Advises a deploy that keeps the layout. A given `service-name` is set to the current name instead of being
+ * left out, because it also selects the cluster: without it, the run could change another one on these hosts.
+ */
+const layoutLastRemedy = (desired, observed) => {
+    const name = (0,cluster_desired/* isGiven */.qR)(desired, 'service-name') ? currentServiceName(desired, observed) : undefined;
+    const inputs = name
+        ? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
+        : 'without layout, bin-dir, ca-dir, service-user and service-name';
+    return {
+        next: `first deploy ${inputs}, then change these in another run`,
+        advice: {
+            set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': name ?? '' },
+            isFirst: true,
+        },
+    };
+};
+const FINISH_FIRST = 'some members have the new service-name already: first finish that';
+/**
+ * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
+ * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
+ * name, because a run without `service-name` would not find them all. It also comes before new URLs for
+ * another tool's members, which can get them only in this action's layout.
+ */
+const layoutRemedies = (desired, observed) => {
+    const { statuses = [] } = observed.cluster ?? {};
+    const serving = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
+    const isRenamed = (member) => [undefined, desired.layout.serviceName].includes((0,hosts/* hostOf */.w)(observed, member).adopted?.layout.serviceName);
+    if (serving.every(isRenamed) || !serving.some(isRenamed)) {
+        const areTheirs = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
+        const next = 'first deploy with the earlier ones, then change them in another run';
+        const layoutLast = layoutLastRemedy(desired, observed);
+        return { members: layoutLast, urls: areTheirs ? { next, advice: plan/* OLD_URLS_FIRST */.e0 } : layoutLast };
+    }
+    return {
+        members: {
+            next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
+            advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
+        },
+        urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: plan/* OLD_URLS_FIRST */.e0 },
+    };
+};
+
+;// CONCATENATED MODULE: ./src/plan/new-layout/obstacles.ts
 /** Finds what keeps a member from getting a new layout. */
 
 
@@ -10986,67 +11068,37 @@ const joiningFlags = (present, joining) => joining.map((_, turn) => {
 
 
 
-const SEPARATELY = {
-    next: 'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run',
-    advice: {
-        set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': '' },
-        isFirst: true,
-    },
-};
-const FINISH_FIRST = 'some members have the new service-name already: first finish that';
-/**
- * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
- * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
- * name, because a run without `service-name` would not find them all. It also comes before new URLs for
- * another tool's members, which can get them only in this action's layout.
- */
-const layoutRemedies = (desired, observed) => {
-    const { statuses = [] } = observed.cluster ?? {};
-    const serving = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .stayingAndLeavingMembers */ .KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
-    const isRenamed = (member) => [undefined, desired.layout.serviceName].includes((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member).adopted?.layout.serviceName);
-    if (serving.every(isRenamed) || !serving.some(isRenamed)) {
-        const areTheirs = observed.hosts.some((host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_12__/* .managerOf */ .dM)(host) === 'other-tool');
-        const next = 'first deploy with the earlier ones, then change them in another run';
-        return { members: SEPARATELY, urls: areTheirs ? { next, advice: _plan_js__WEBPACK_IMPORTED_MODULE_9__/* .OLD_URLS_FIRST */ .e0 } : SEPARATELY };
-    }
-    return {
-        members: {
-            next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
-            advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
-        },
-        urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: _plan_js__WEBPACK_IMPORTED_MODULE_9__/* .OLD_URLS_FIRST */ .e0 },
-    };
-};
 const clusterObstacles = (desired, observed) => {
     const { members } = desired;
     const { members: listed = [], statuses = [] } = observed.cluster ?? {};
     const remedies = layoutRemedies(desired, observed);
+    const layoutLast = layoutLastRemedy(desired, observed);
     const hasLearner = listed.some(({ isLearner }) => isLearner);
     const whole = [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_members_outdated_list_js__WEBPACK_IMPORTED_MODULE_7__/* .membersWithOutdatedList */ .Y)(observed).length > 0, {
+        ...(0,findings/* when */.z)((0,outdated_list/* membersWithOutdatedList */.Y)(observed).length > 0, {
             kind: 'layout-with-old-members',
             problem: 'its members do not agree on the member list',
-            ...SEPARATELY,
+            ...layoutLast,
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(listed.length > members.length, {
+        ...(0,findings/* when */.z)(listed.length > members.length, {
             kind: 'layout-with-members',
             problem: 'it has members that are not in hosts, or are marked to leave',
             ...remedies.members,
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(hasLearner, {
+        ...(0,findings/* when */.z)(hasLearner, {
             kind: 'layout-with-learner',
             problem: 'one of its members is still a learner',
-            ...SEPARATELY,
+            ...layoutLast,
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(new Set(statuses.map(({ version }) => version)).size > 1, {
+        ...(0,findings/* when */.z)(new Set(statuses.map(({ version }) => version)).size > 1, {
             kind: 'layout-with-releases',
             problem: 'its members run different releases',
-            ...SEPARATELY,
+            ...layoutLast,
         }),
     ];
     const findingsAbout = (some) => [
-        ...some.flatMap((member) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), membershipObstacles(desired, member, observed, remedies))),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)(_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .ABOUT_CLUSTER */ .Dw, whole),
+        ...some.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), membershipObstacles(desired, member, observed, remedies))),
+        ...(0,findings/* withSubject */.t)(plan/* ABOUT_CLUSTER */.Dw, whole),
     ];
     // Once the other obstacles are gone, `tls` gives these members their requested URLs before the layout.
     const others = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)));
@@ -11055,73 +11107,73 @@ const clusterObstacles = (desired, observed) => {
 const lacksOnlyTls = ({ tls }, { cluster }, { name, peerUrl, clientUrl }) => tls === 'only' &&
     cluster?.statuses?.some(({ member }) => member === name) === true &&
     cluster.members.some((row) => row.name === name &&
-        (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .hasPeerAddress */ .l0)(row, peerUrl) &&
-        row.clientUrls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .withScheme */ .GV)(url, 'https') === clientUrl) &&
-        !((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .hasPeerUrl */ .Wc)(row, peerUrl) && row.clientUrls.includes(clientUrl)));
+        (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl) &&
+        row.clientUrls.some((url) => (0,cluster_member/* withScheme */.GV)(url, 'https') === clientUrl) &&
+        !((0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl) && row.clientUrls.includes(clientUrl)));
 const lacksCaFile = ({ adopted: { layout } }) => [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('');
-const membershipObstacles = ({ tls }, member, observed, remedies) => {
+const membershipObstacles = (desired, member, observed, remedies) => {
     const { cluster } = observed;
-    const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_19__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    const row = cluster && (0,member_list/* listedAt */.PL)(cluster, member.peerUrl);
     if (!cluster?.statuses?.some((status) => status.member === member.name)) {
-        const remedy = row ? SEPARATELY : remedies.members;
+        const remedy = row ? layoutLastRemedy(desired, observed) : remedies.members;
         return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...remedy }];
     }
     const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {};
-    const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj));
+    const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(cluster_member/* isPlainUrl */.Aj));
     const advice = { set: { layout: '' } };
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
+    const host = (0,hosts/* hostOf */.w)(observed, member);
     // A port with plain HTTP gets a CA from `tls`.
-    if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host) && (isPlain ? (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .servesWithAutoTls */ .d1)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .startFlagsOf */ .VP)(host)) : lacksCaFile(host))) {
+    if ((0,adopted/* isAdopted */.YP)(host) && (isPlain ? (0,tls/* servesWithAutoTls */.d1)((0,added_tls/* startFlagsOf */.VP)(host)) : lacksCaFile(host))) {
         const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both";
         return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }];
     }
-    if (isPlain && tls !== 'only') {
+    if (isPlain && desired.tls !== 'only') {
         const problem = "advertises plain HTTP, and this action's layout has only TLS";
         const next = 'leave layout out until every client uses TLS, which tls: both lets them change to; then set it together with tls: only';
         return [{ kind: 'layout-with-plain-http', problem, next, advice }];
     }
     const [peerUrl = ''] = peerUrls;
-    const peer = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_20__/* .peerAddressOf */ .uN)({ peerUrl });
+    const peer = (0,addresses/* peerAddressOf */.uN)({ peerUrl });
     const differsOnlyForPeers = row === undefined &&
         clientUrls.includes(member.clientUrl) &&
-        (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .hasPeerUrl */ .Wc)({ peerUrls }, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_20__/* .withAddress */ .pX)(member.peerUrl, peer));
+        (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, (0,addresses/* withAddress */.pX)(member.peerUrl, peer));
     if (differsOnlyForPeers && member.peer === undefined) {
         const problem = `has the peer URL ${peerUrl}, and a new layout changes no address`;
         const next = `write peer=${peer} in its line of hosts; a later deploy can give it another`;
         return [{ kind: 'layout-with-urls', problem, next }];
     }
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
+    return (0,findings/* when */.z)(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
         kind: 'layout-with-urls',
         problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
         ...remedies.urls,
         next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${remedies.urls.next}`,
     });
 };
-const keepsTlsFiles = ({ layout }, { files }) => Object.entries((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout)).every(([role, path]) => files[role]?.path === path);
+const keepsTlsFiles = ({ layout }, { files }) => Object.entries((0,places/* tlsFilePaths */.kT)(layout)).every(([role, path]) => files[role]?.path === path);
 /**
  * Checks whether the host has a CA file with other CAs than `ca-cert`. In a new `ca-dir`, that file is
  * somebody else's, such as that of Kubernetes.
  */
-const hasOtherCa = ({ certificates }, { files }) => files.ca !== undefined && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .sameCaBundle */ .L6)(files.ca.text, certificates.caPem);
+const hasOtherCa = ({ certificates }, { files }) => files.ca !== undefined && !(0,trust/* sameCaBundle */.L6)(files.ca.text, certificates.caPem);
 /**
  * Reports what keeps one member from getting the new layout: what it would lose, and the names, files or
  * ports of others that it would clash with. `destination` has the facts of its new places.
  */
-const memberObstacles = (target, host, destination) => [
-    ...trustObstacles(target, host, destination),
+const memberObstacles = (target, observed, host, destination) => [
+    ...trustObstacles(target, observed, host, destination),
     ...dataObstacles(target, host),
-    ...(0,_other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_8__/* .sharedPlaceFindings */ .dA)(target, host, 'any'),
-    ...((0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_12__/* .managerOf */ .dM)(host) === 'etcd-deploy'
+    ...(0,neighbours/* sharedPlaceFindings */.dA)(target, host, 'any'),
+    ...((0,current_member/* managerOf */.dM)(host) === 'etcd-deploy'
         ? renameObstacles(target, host, destination)
         : [
             ...takeOverObstacles(target, host),
-            ...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_6__/* .pendingEditFindings */ .c2)(host),
+            ...(0,pending_edits/* pendingEditFindings */.c2)(host),
             ...flagObstacles(target, host),
             ...listenerObstacles(host),
             ...gatewayObstacles(target, host),
         ]),
     ...dependentObstacles(target, host),
-    ...destination.listeners.flatMap(({ port, pid, command }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsPorts */ .iV)(target.etcd).includes(port) && pid !== host.service.mainPid, {
+    ...destination.listeners.flatMap(({ port, pid, command }) => (0,findings/* when */.z)((0,flags/* metricsPorts */.iV)(target.etcd).includes(port) && pid !== host.service.mainPid, {
         kind: 'metrics-port-in-use',
         problem: `port ${port} is taken by ${command || 'a process'} (pid ${pid})`,
         next: 'give that process another port: etcd serves its metrics on this one',
@@ -11131,7 +11183,7 @@ const memberObstacles = (target, host, destination) => [
  * Reports a member with passwords that would get `--client-cert-auth` with the new layout. Its JSON gateway
  * would then reject every client whose certificate has a CN. That flag in `etcd-args` is the consent.
  */
-const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(etcdUser !== undefined && (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__/* .ignoresCertificateNames */ .py)(host) && !(0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .namesUsersByCertificate */ .DY)(etcd.args), {
+const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,findings/* when */.z)(etcdUser !== undefined && (0,authentication/* ignoresCertificateNames */.py)(host) && !(0,tls/* namesUsersByCertificate */.DY)(etcd.args), {
     kind: 'layout-locks-clients-out',
     problem: 'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
     next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and add --client-cert-auth=true to etcd-args',
@@ -11140,32 +11192,32 @@ const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,_findings_js__WEBPACK_
 /** Dependent units would stop with the old service, and could not start again without it. */
 const dependentObstacles = ({ layout }, { adopted, service }) => {
     const { serviceName: former } = adopted.layout;
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(former !== layout.serviceName && service.dependents !== undefined, {
+    return (0,findings/* when */.z)(former !== layout.serviceName && service.dependents !== undefined, {
         kind: 'dependent-of-former-service',
-        problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_21__/* .listUnits */ .EN)(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
+        problem: `${(0,dependents/* listUnits */.EN)(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
         next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run systemctl daemon-reload`,
     });
 };
-const trustObstacles = (target, host, destination) => {
+const trustObstacles = (target, observed, host, destination) => {
     const { layout, certificates } = target;
     const { caDir } = host.adopted.layout;
-    const { serverCertificate, serverKey } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
+    const { serverCertificate, serverKey } = (0,places/* tlsFilePaths */.kT)(layout);
     const overwrites = Object.values(host.files).some((file) => file?.path === serverCertificate || file?.path === serverKey);
     const trusted = [host.files.ca?.text ?? '', host.adopted.peerCaPem];
-    const trustsCaCert = trusted.every((pem) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .sameCaBundle */ .L6)(pem, certificates.caPem));
-    const isOurs = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_12__/* .managerOf */ .dM)(host) === 'etcd-deploy';
+    const trustsCaCert = trusted.every((pem) => (0,trust/* sameCaBundle */.L6)(pem, certificates.caPem));
+    const isOurs = (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy';
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!trustsCaCert && !lacksCaFile(host), {
+        ...(0,findings/* when */.z)(!trustsCaCert && !lacksCaFile(host), {
             kind: 'layout-with-other-ca',
             problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
             ...(isOurs
-                ? SEPARATELY
+                ? layoutLastRemedy(target, observed)
                 : {
                     next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
-                    ...((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .fitsOwnLayout */ .N)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
+                    ...((0,adopted/* fitsOwnLayout */.N)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
                 }),
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {
+        ...(0,findings/* when */.z)(!keepsTlsFiles(target, host) && (overwrites || hasOtherCa(target, destination)), {
             kind: 'ca-dir-in-use',
             problem: `${layout.caDir} holds TLS files that would be overwritten`,
             ...(isOurs
@@ -11181,12 +11233,12 @@ const dataObstacles = ({ layout }, { adopted: { layout: now }, exposed = [] }) =
     // A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
     const open = exposed.find(({ of }) => of === 'data' || (of === 'wal' && now.walDir === layout.walDir));
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(now.dataDir !== layout.dataDir || now.walDir !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout), {
+        ...(0,findings/* when */.z)(now.dataDir !== layout.dataDir || now.walDir !== (0,places/* walFolder */.F9)(layout), {
             kind: 'layout-with-directories',
             problem: `keeps its data or log in another directory than the other members (${[now.dataDir, now.walDir].join(' ').trim()})`,
             next: "this action's layout has the same directories on all hosts: move them first, or keep the present layout",
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(open !== undefined && now.serviceUser !== layout.serviceUser, {
+        ...(0,findings/* when */.z)(open !== undefined && now.serviceUser !== layout.serviceUser, {
             kind: 'data-owner-unsafe',
             problem: `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
             next: `set service-user to ${now.serviceUser}, and to change it, first move the data below directories of root`,
@@ -11198,18 +11250,18 @@ const renameObstacles = ({ layout }, { adopted, hiddenUnit }, { service }) => {
     if (adopted.layout.serviceName === layout.serviceName)
         return [];
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(service.loadState !== 'not-found', {
+        ...(0,findings/* when */.z)(service.loadState !== 'not-found', {
             kind: 'service-name-in-use',
             problem: `already has a unit ${layout.serviceName}.service`,
             next: 'choose another service-name',
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(hiddenUnit !== undefined, {
+        ...(0,findings/* when */.z)(hiddenUnit !== undefined, {
             kind: 'unit-would-come-back',
             problem: `its unit hides ${hiddenUnit}, which would come back and could start another etcd on its data`,
             next: `set service-name to ${adopted.layout.serviceName}`,
             advice: { set: { 'service-name': adopted.layout.serviceName } },
         }),
-        ...(0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__/* .localDropIns */ .Bp)(adopted).map(({ path }) => ({
+        ...(0,old_unit/* localDropIns */.Bp)(adopted).map(({ path }) => ({
             kind: 'drop-in-left-behind',
             problem: `${path} would no longer apply to it`,
             next: `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
@@ -11219,7 +11271,7 @@ const renameObstacles = ({ layout }, { adopted, hiddenUnit }, { service }) => {
 /** Reports a new name for another tool's service, whose unit would stay and could start on the same data. */
 const takeOverObstacles = ({ layout }, { adopted }) => {
     const { serviceName } = adopted.layout;
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(serviceName !== layout.serviceName, {
+    return (0,findings/* when */.z)(serviceName !== layout.serviceName, {
         kind: 'layout-with-other-name',
         problem: `runs in ${serviceName}.service of another tool, which this action's unit must replace first`,
         next: `first deploy with service-name: ${serviceName}, then change the name in another run`,
@@ -11230,21 +11282,21 @@ const takeOverObstacles = ({ layout }, { adopted }) => {
  * Reports settings of another tool's member that cannot be copied into our unit: possible secrets and, with
  * `hardening`, a log file. Those that `etcd-args` replaces are skipped.
  */
-const flagObstacles = ({ etcd }, host) => (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_14__/* .flagsToInherit */ .es)(host)
+const flagObstacles = ({ etcd }, host) => (0,present_members/* flagsToInherit */.es)(host)
     .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
     .flatMap(({ name, value, source }) => [
-    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_14__/* .maybeSecret */ .dn)({ name, value }), {
+    ...(0,findings/* when */.z)((0,present_members/* maybeSecret */.dn)({ name, value }), {
         kind: 'setting-not-copied',
         problem: `${source} sets ${name}, which may be secret, and every user of the host can read a unit`,
         next: `set --${name} in etcd-args`,
     }),
-    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''), {
+    ...(0,findings/* when */.z)(etcd.hardening && /^log-outputs?$/.test(name) && /(?:^|,)\//.test(value ?? ''), {
         kind: 'log-file-in-sandbox',
         problem: `${source} makes it log to a file, which the sandbox does not allow`,
         next: `set --${name}=stderr in etcd-args, or hardening to false`,
     }),
 ]);
-const listenerObstacles = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .startOf */ .GH)(host)).all.flatMap(({ name, value, source }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(name === 'listen-client-http-urls' && value !== '', {
+const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0,adopted/* startOf */.GH)(host)).all.flatMap(({ name, value, source }) => (0,findings/* when */.z)(name === 'listen-client-http-urls' && value !== '', {
     kind: 'listener-not-kept',
     problem: `${source} sets ${name}, which this action's unit does not support`,
     next: 'point its clients at the client port and remove that setting, or keep the present layout',
@@ -15507,8 +15559,8 @@ var facts = __webpack_require__(38001);
 var observe = __webpack_require__(8174);
 // EXTERNAL MODULE: ./src/plan/locate/search.ts
 var locate_search = __webpack_require__(29292);
-// EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts
-var obstacles = __webpack_require__(97921);
+// EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
+var obstacles = __webpack_require__(54724);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var neighbours = __webpack_require__(54374);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
@@ -15840,4 +15892,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5e03c71fa4008680d850a832e32ef46f2dc357916d5fff8755775951aad793d4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '543b385373cb1b66bc22c1bbe4224e70125f65c00c12e27ce007ab985f5580aa') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -179,6 +179,23 @@ it.each(OBSTACLES)('refuses %s', (kind, made) => {
   expect([...new Set(findingsOf(planFor(made)).map((finding) => finding.kind))]).toEqual([kind])
 })
 
+it.each(['events', 'renamed'])(
+  'with service-name: %s, advises a run that selects the same cluster',
+  (serviceName) => {
+    const plan = planFor({
+      versions: [RUNS, RUNS, '3.5.16'],
+      adopted: { layout: { ...w.desired.layout, serviceName: 'events', serviceUser: 'root' } },
+      inputs: {
+        layout: { ...w.desired.layout, serviceName },
+        leftOut: KEPT_INPUTS.filter((input) => input !== 'service-name'),
+      },
+    })
+    expect(findingsOf(plan)).toMatchObject([
+      { kind: 'layout-with-releases', advice: { set: { layout: '', 'service-name': 'events' } } },
+    ])
+  },
+)
+
 it('judges the directories that get another owner, and not those to which the data moves after that', () => {
   const made: Case = {
     flags: '--wal-dir /srv/log/wal',
@@ -255,7 +272,7 @@ describe('members that have our unit', () => {
     const certificates = { ...renamed.certificates, caPem: w.otherCa.certPem }
     const observed = withMembers(w.members, w.members.map(hasOldName))
     expect(adviceOn({ ...renamed, certificates }, observed)).toMatchObject([
-      { set: { 'service-name': '' }, isFirst: true },
+      { set: { 'service-name': 'etcd' }, isFirst: true },
     ])
   })
 
@@ -282,7 +299,7 @@ describe('members that have our unit', () => {
   it('get another member before a new name, unless some have that name already', () => {
     const adviceIfFirst = (first: HostObserved) =>
       adviceOn(renamed, withMembers([one, two], [first, hasOldName(two), w.bareHost(three)]))
-    expect(adviceIfFirst(hasOldName(one))).toMatchObject([{ set: { 'service-name': '' } }])
+    expect(adviceIfFirst(hasOldName(one))).toMatchObject([{ set: { 'service-name': 'etcd' } }])
     expect(adviceIfFirst(hasNewName(one))).toEqual([{ onlyHosts: [one.address, two.address], isFirst: true }])
   })
 })

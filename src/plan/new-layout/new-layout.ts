@@ -157,7 +157,7 @@ const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: 
     tools: [],
     renew: [],
     findings: [
-      ...memberObstacles(target, host, destination),
+      ...memberObstacles(target, observed, host, destination),
       ...checkHost({ desired: target, observed, host: { ...destination, userExists: true }, works }),
       ...environmentFindings(target, member, withoutOldUnit(host, target.layout)),
     ],

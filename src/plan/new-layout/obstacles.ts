@@ -1,6 +1,6 @@
 /** Finds what keeps a member from getting a new layout. */
 import { peerAddressOf, withAddress } from '../../cluster/addresses.js'
-import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import type { Desired } from '../../cluster/desired.js'
 import { hasPeerAddress, withScheme, hasPeerUrl, isPlainUrl, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -14,7 +14,7 @@ import { pendingEditFindings } from '../differences/pending-edits.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { membersWithOutdatedList } from '../members/outdated-list.js'
 import { sharedPlaceFindings } from '../other-etcds/neighbours.js'
-import { ABOUT_CLUSTER, aboutMembers, type Finding, OLD_URLS_FIRST, type RunRemedy } from '../plan.js'
+import { ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 import { startFlagsOf } from '../state/added-tls.js'
 import { fitsOwnLayout, type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
 import { managerOf } from '../state/current-member.js'
@@ -23,54 +23,19 @@ import { listedAt } from '../state/member-list.js'
 import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, maybeSecret } from '../state/present-members.js'
 import { listUnits } from '../warnings/dependents.js'
-
-const SEPARATELY: RunRemedy = {
-  next: 'first deploy without layout, bin-dir, ca-dir, service-user and service-name, then change these in another run',
-  advice: {
-    set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': '' },
-    isFirst: true,
-  },
-}
-
-const FINISH_FIRST = 'some members have the new service-name already: first finish that'
-
-/**
- * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
- * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
- * name, because a run without `service-name` would not find them all. It also comes before new URLs for
- * another tool's members, which can get them only in this action's layout.
- */
-const layoutRemedies = (desired: Desired, observed: Observed): Record<'members' | 'urls', RunRemedy> => {
-  const { statuses = [] } = observed.cluster ?? {}
-  const serving = stayingAndLeavingMembers(desired).filter(({ name }) =>
-    statuses.some(({ member }) => member === name),
-  )
-  const isRenamed = (member: Member): boolean =>
-    [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
-  if (serving.every(isRenamed) || !serving.some(isRenamed)) {
-    const areTheirs = observed.hosts.some((host) => managerOf(host) === 'other-tool')
-    const next = 'first deploy with the earlier ones, then change them in another run'
-    return { members: SEPARATELY, urls: areTheirs ? { next, advice: OLD_URLS_FIRST } : SEPARATELY }
-  }
-  return {
-    members: {
-      next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
-      advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
-    },
-    urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: OLD_URLS_FIRST },
-  }
-}
+import { layoutLastRemedy, layoutRemedies } from './remedies.js'
 
 export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { members } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
   const remedies = layoutRemedies(desired, observed)
+  const layoutLast = layoutLastRemedy(desired, observed)
   const hasLearner = listed.some(({ isLearner }) => isLearner)
   const whole = [
     ...when(membersWithOutdatedList(observed).length > 0, {
       kind: 'layout-with-old-members',
       problem: 'its members do not agree on the member list',
-      ...SEPARATELY,
+      ...layoutLast,
     }),
     ...when(listed.length > members.length, {
       kind: 'layout-with-members',
@@ -80,12 +45,12 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
     ...when(hasLearner, {
       kind: 'layout-with-learner',
       problem: 'one of its members is still a learner',
-      ...SEPARATELY,
+      ...layoutLast,
     }),
     ...when(new Set(statuses.map(({ version }) => version)).size > 1, {
       kind: 'layout-with-releases',
       problem: 'its members run different releases',
-      ...SEPARATELY,
+      ...layoutLast,
     }),
   ]
   const findingsAbout = (some: readonly Member[]): readonly Finding[] => [
@@ -118,7 +83,7 @@ const lacksCaFile = ({ adopted: { layout } }: AdoptedMember): boolean =>
   [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('')
 
 const membershipObstacles = (
-  { tls }: Desired,
+  desired: Desired,
   member: Member,
   observed: Observed,
   remedies: ReturnType<typeof layoutRemedies>,
@@ -126,7 +91,7 @@ const membershipObstacles = (
   const { cluster } = observed
   const row = cluster && listedAt(cluster, member.peerUrl)
   if (!cluster?.statuses?.some((status) => status.member === member.name)) {
-    const remedy = row ? SEPARATELY : remedies.members
+    const remedy = row ? layoutLastRemedy(desired, observed) : remedies.members
     return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...remedy }]
   }
   const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {}
@@ -138,7 +103,7 @@ const membershipObstacles = (
     const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both"
     return [{ kind: 'layout-without-ca', problem, next: 'leave layout out', advice }]
   }
-  if (isPlain && tls !== 'only') {
+  if (isPlain && desired.tls !== 'only') {
     const problem = "advertises plain HTTP, and this action's layout has only TLS"
     const next =
       'leave layout out until every client uses TLS, which tls: both lets them change to; then set it together with tls: only'
@@ -181,10 +146,11 @@ export const hasOtherCa = ({ certificates }: Desired, { files }: HostObserved): 
  */
 export const memberObstacles = (
   target: Desired,
+  observed: Observed,
   host: AdoptedMember,
   destination: HostObserved,
 ): readonly HostFinding[] => [
-  ...trustObstacles(target, host, destination),
+  ...trustObstacles(target, observed, host, destination),
   ...dataObstacles(target, host),
   ...sharedPlaceFindings(target, host, 'any'),
   ...(managerOf(host) === 'etcd-deploy'
@@ -234,6 +200,7 @@ const dependentObstacles = (
 
 const trustObstacles = (
   target: Desired,
+  observed: Observed,
   host: AdoptedMember,
   destination: HostObserved,
 ): readonly HostFinding[] => {
@@ -251,7 +218,7 @@ const trustObstacles = (
       kind: 'layout-with-other-ca',
       problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
       ...(isOurs
-        ? SEPARATELY
+        ? layoutLastRemedy(target, observed)
         : {
             next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
             ...(fitsOwnLayout(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),

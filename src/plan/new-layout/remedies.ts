@@ -1,0 +1,66 @@
+/** Advises how to split a new layout and another change into separate runs. */
+import { type Desired, isGiven, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { OLD_URLS_FIRST, type RunRemedy } from '../plan.js'
+import { currentMemberOn, managerOf } from '../state/current-member.js'
+import { hostOf } from '../state/hosts.js'
+
+/** Returns the name of the service that the members run in; undefined if only some were renamed. */
+const currentServiceName = ({ layout }: Desired, { hosts }: Observed): string | undefined => {
+  const names = hosts
+    .filter((host) => currentMemberOn(host)?.holdsData)
+    .map(({ adopted }) => (adopted?.layout ?? layout).serviceName)
+  return new Set(names).size === 1 ? names[0] : undefined
+}
+
+/**
+ * Advises a deploy that keeps the layout. A given `service-name` is set to the current name instead of being
+ * left out, because it also selects the cluster: without it, the run could change another one on these hosts.
+ */
+export const layoutLastRemedy = (desired: Desired, observed: Observed): RunRemedy => {
+  const name = isGiven(desired, 'service-name') ? currentServiceName(desired, observed) : undefined
+  const inputs = name
+    ? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
+    : 'without layout, bin-dir, ca-dir, service-user and service-name'
+  return {
+    next: `first deploy ${inputs}, then change these in another run`,
+    advice: {
+      set: { layout: '', 'bin-dir': '', 'ca-dir': '', 'service-user': '', 'service-name': name ?? '' },
+      isFirst: true,
+    },
+  }
+}
+
+const FINISH_FIRST = 'some members have the new service-name already: first finish that'
+
+/**
+ * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
+ * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
+ * name, because a run without `service-name` would not find them all. It also comes before new URLs for
+ * another tool's members, which can get them only in this action's layout.
+ */
+export const layoutRemedies = (
+  desired: Desired,
+  observed: Observed,
+): Record<'members' | 'urls', RunRemedy> => {
+  const { statuses = [] } = observed.cluster ?? {}
+  const serving = stayingAndLeavingMembers(desired).filter(({ name }) =>
+    statuses.some(({ member }) => member === name),
+  )
+  const isRenamed = (member: Member): boolean =>
+    [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
+  if (serving.every(isRenamed) || !serving.some(isRenamed)) {
+    const areTheirs = observed.hosts.some((host) => managerOf(host) === 'other-tool')
+    const next = 'first deploy with the earlier ones, then change them in another run'
+    const layoutLast = layoutLastRemedy(desired, observed)
+    return { members: layoutLast, urls: areTheirs ? { next, advice: OLD_URLS_FIRST } : layoutLast }
+  }
+  return {
+    members: {
+      next: `${FINISH_FIRST}, with only the present members in hosts and without leave`,
+      advice: { onlyHosts: serving.map(({ address }) => address), isFirst: true },
+    },
+    urls: { next: `${FINISH_FIRST}, with the earlier addresses and ports`, advice: OLD_URLS_FIRST },
+  }
+}
