@@ -2181,6 +2181,8 @@ var host_release = __webpack_require__(87790);
 var service = __webpack_require__(39609);
 // EXTERNAL MODULE: ./src/plan/changes.ts
 var changes = __webpack_require__(51766);
+// EXTERNAL MODULE: ./src/plan/other-etcds/retired-units.ts
+var retired_units = __webpack_require__(95747);
 // EXTERNAL MODULE: ./src/plan/state/bootstrap-marker.ts
 var bootstrap_marker = __webpack_require__(88738);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
@@ -2590,6 +2592,7 @@ const timeoutFailure = ({ member, site }, names, timeoutMs) => new src_failure/*
 
 
 
+
 /**
  * Enables and starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
  * server/etcdmain/etcd.go). Throws Failure. The lowest peer URL starts first, the others once it listens.
@@ -2703,6 +2706,7 @@ const prepareHosts = async (items, context) => {
         // The unit is written after the disk check: the next run skips the check on a host that has its files.
         const unit = async () => {
             await diskIsFast?.();
+            await perform(host, 'remove-old-unit');
             await perform(host, 'write-unit');
         };
         const activate = async () => {
@@ -2738,6 +2742,12 @@ const PREPARATIONS = {
         const paths = await (0,data/* retireRemovedMember */.aM)(site, { id: changes/* UNKNOWN_MEMBER_ID */._, at: startedAt });
         for (const path of paths)
             say(`${member.name}: the files of its failed start are kept in ${path}`);
+    },
+    'remove-old-unit': async ({ observed, say }, { member, site }) => {
+        for (const unit of (0,retired_units/* replacedUnits */.M)(site.layout, member, (0,state_hosts/* hostOf */.w)(observed, member))) {
+            const hidden = await (0,files/* removeRetiredUnit */.g7)(site, unit);
+            say(`${member.name}: ${hidden ? `kept ${unit}, because it hides ${hidden}` : `removed ${unit}`}`);
+        }
     },
     'place-certificates': withDurationLogged('install certificates', async ({ desired, materials }, { member, site }) => {
         const { serviceUser } = site.layout;
@@ -14306,4 +14316,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '543b385373cb1b66bc22c1bbe4224e70125f65c00c12e27ce007ab985f5580aa') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6cdbcf1bba32a1a46aea1d50dd5f1f589fcee48f832ede2c63cd742d5bfa4cf0') throw new Error('etcd-deploy was updated during this run; run it again');

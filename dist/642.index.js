@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '543b385373cb1b66bc22c1bbe4224e70125f65c00c12e27ce007ab985f5580aa') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6cdbcf1bba32a1a46aea1d50dd5f1f589fcee48f832ede2c63cd742d5bfa4cf0') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -4,6 +4,7 @@ import {
   downgradeNotePath,
   STATE_DIR,
   bootstrapMarkerPath,
+  UNIT_DIR,
   unitPath,
   overridePaths,
 } from '../cluster/places.js'
@@ -222,6 +223,21 @@ export const readPublicFile = async (session: HostSession, path: string): Promis
     timeoutMs: 15_000,
   })
   return code === 0 ? stdout : ''
+}
+
+/**
+ * Removes the unit file of a former member. If it hides another unit, keeps it and returns the path of that
+ * one. Throws Failure.
+ */
+export const removeRetiredUnit = async (site: Site, unit: string): Promise<string | undefined> => {
+  const path = `${UNIT_DIR}/${unit}`
+  const { stdout } = await runScript(site, {
+    label: `remove ${path}`,
+    script: sh['remove-retired-unit'],
+    args: [path],
+    timeoutMs: 60_000,
+  })
+  return stdout.trim() || undefined
 }
 
 const OLD_UNIT_KEPT = 'the old unit is untouched'

@@ -22,6 +22,7 @@ export type Preparation =
   | 'clear-failed-start'
   | 'install-release'
   | 'place-certificates'
+  | 'remove-old-unit'
   | 'write-unit'
 
 /** A new key and certificate for a member, without a restart. */

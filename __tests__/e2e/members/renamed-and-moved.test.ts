@@ -17,3 +17,39 @@ test('actionable advice: a new service-name with a new port is refused, and the 
   passed(await cluster.go(VERSION, both))
   expect(await cluster.lab.on(1, 'systemctl cat other')).toMatch(/--listen-peer-urls=\S+:2580 /)
 }, 300_000)
+
+const RENAMED = { 'service-name': 'other', 'peer-port': '2480' }
+
+/** Returns a cluster that got a new service name and peer port after the second of its two hosts had left. */
+const renamedAfterLeave = async () => {
+  const cluster = await clusterAtWork(2, VERSION, { 'allow-downtime': 'true', 'allow-even-members': 'true' })
+  onTestFinished(() => cluster.leave())
+  const [first = '', second = ''] = cluster.lab.hosts.map(({ address }) => address)
+  passed(await cluster.go(VERSION, { hosts: `${first}\n${second} leave` }))
+  passed(await cluster.go(VERSION, { hosts: first, 'service-name': 'other' }))
+  passed(await cluster.go(VERSION, { hosts: first, ...RENAMED }))
+  return cluster
+}
+
+test('a host that rejoins after a rename loses its old unit, so later runs see one cluster', async () => {
+  const cluster = await renamedAfterLeave()
+  passed(await cluster.go(VERSION, RENAMED))
+  expect(await cluster.lab.on(2, 'systemctl show -p LoadState etcd')).toBe('LoadState=not-found\n')
+
+  passed(await cluster.go(VERSION, { operation: 'health' }))
+  passed(await cluster.go(VERSION, { ...RENAMED, 'service-name': 'etcd', 'service-user': 'other' }))
+}, 400_000)
+
+test("an old unit that hides a package's unit stays when its host rejoins", async () => {
+  const cluster = await renamedAfterLeave()
+  const hidden = '/usr/local/lib/systemd/system/etcd.service'
+  await cluster.lab.on(
+    2,
+    `printf '[Service]\\nExecStart=/usr/bin/etcd\\n' | install -D -m 644 /dev/stdin ${hidden}`,
+  )
+  onTestFinished(async () => void (await cluster.lab.on(2, `rm ${hidden}`)))
+  const joined = await cluster.go(VERSION, RENAMED)
+  passed(joined)
+  expect(joined.log).toContain(hidden)
+  expect(await cluster.lab.on(2, 'systemctl show -p FragmentPath etcd')).toContain('=/etc/systemd/')
+}, 400_000)

@@ -5,6 +5,7 @@ import { retireRemovedMember } from '../../host/data.js'
 import {
   removeBootstrapMarker,
   putUnit,
+  removeRetiredUnit,
   ensureDirectories,
   putFiles,
   writeBootstrapMarker,
@@ -13,6 +14,7 @@ import {
 import { activateRelease } from '../../host/release.js'
 import { enableAndStart } from '../../host/service.js'
 import { UNKNOWN_MEMBER_ID } from '../../plan/changes.js'
+import { replacedUnits } from '../../plan/other-etcds/retired-units.js'
 import type { StageItems, Preparation } from '../../plan/stage.js'
 import { bootstrapMarker } from '../../plan/state/bootstrap-marker.js'
 import { hostOf } from '../../plan/state/hosts.js'
@@ -175,6 +177,7 @@ export const prepareHosts = async (
     // The unit is written after the disk check: the next run skips the check on a host that has its files.
     const unit = async (): Promise<void> => {
       await diskIsFast?.()
+      await perform(host, 'remove-old-unit')
       await perform(host, 'write-unit')
     }
     const activate = async (): Promise<void> => {
@@ -227,6 +230,13 @@ const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Act
   'clear-failed-start': async ({ startedAt, say }, { member, site }) => {
     const paths = await retireRemovedMember(site, { id: UNKNOWN_MEMBER_ID, at: startedAt })
     for (const path of paths) say(`${member.name}: the files of its failed start are kept in ${path}`)
+  },
+
+  'remove-old-unit': async ({ observed, say }, { member, site }) => {
+    for (const unit of replacedUnits(site.layout, member, hostOf(observed, member))) {
+      const hidden = await removeRetiredUnit(site, unit)
+      say(`${member.name}: ${hidden ? `kept ${unit}, because it hides ${hidden}` : `removed ${unit}`}`)
+    }
   },
 
   'place-certificates': withDurationLogged(

@@ -1,6 +1,7 @@
 import type { Layout } from '../../cluster/desired.js'
 import { bootstrapMarkerPath } from '../../cluster/places.js'
 import { when } from '../findings.js'
+import { replacedUnits } from '../other-etcds/retired-units.js'
 import type { Aspect } from '../plan.js'
 import type { StageItems, Preparation } from '../stage.js'
 import type { FirstStartHost } from './planned-work.js'
@@ -49,6 +50,7 @@ export const PREPARATION_WORDS: { readonly [K in Preparation]: string } = {
   'clear-failed-start': 'rename the files of a failed start on',
   'install-release': 'install release on',
   'place-certificates': 'install certificates on',
+  'remove-old-unit': 'remove an old unit from',
   'write-unit': 'write unit on',
 }
 
@@ -94,6 +96,13 @@ const failedStartCleanup = ({
     ? []
     : [{ member: member.name, act: 'clear-failed-start', reason: `they are damaged (${damaged})` }]
 
+const oldUnitCleanup = (layout: Layout, { member, host }: FirstStartHost): readonly Prepared[] =>
+  replacedUnits(layout, member, host).map((unit) => ({
+    member: member.name,
+    act: 'remove-old-unit',
+    reason: `${unit} of a former member is disabled and has no data`,
+  }))
+
 /**
  * Returns the plan's items that prepare a host to start its member, in order: a missing user, the directories
  * if any file follows, `notes`, and the release, certificates and unit that are needed.
@@ -103,9 +112,11 @@ export const preparations = (
   host: FirstStartHost,
   notes: readonly Prepared[] = [],
 ): readonly Prepared[] => {
-  const files = (['install-release', 'place-certificates', 'write-unit'] as const).flatMap((act) =>
-    preparationItem(host, act),
-  )
+  const files = [
+    ...preparationItem(host, 'install-release'),
+    ...preparationItem(host, 'place-certificates'),
+    ...preparationItem(host, 'write-unit').flatMap((write) => [...oldUnitCleanup(layout, host), write]),
+  ]
   const member = host.member.name
   const directories: Prepared = { member, act: 'make-directories', reason: directoriesReason(layout) }
   return [...preparationItem(host, 'create-user'), ...when(files.length > 0, directories), ...notes, ...files]

@@ -1,0 +1,17 @@
+# Removes the unit of a former member, and reloads systemd. If it hides a package's unit, which could then start
+# another etcd, keeps it and prints the path of that unit.
+# Arguments: PATH.
+
+set -e
+. lib/private-way.sh
+. lib/durable.sh
+
+for root in /run /usr/local/lib /usr/lib /lib; do
+  hidden=$root/systemd/system/${1##*/}
+  [ ! -f "$hidden" ] || { printf '%s\n' "$hidden"; exit 0; }
+done
+guard "${1%/*}/"
+durable_remove "$1"
+systemctl daemon-reload
+# systemd keeps listing a failed unit without its file.
+systemctl reset-failed -- "${1##*/}" 2>/dev/null || true
