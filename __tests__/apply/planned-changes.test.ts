@@ -49,6 +49,7 @@ const WRITES = [
   'removeBootstrapMarker',
   'removeDowngradeNote',
   'removeOldFolder',
+  'removeRetiredUnit',
   'removeTemporary',
   'removeUsersNote',
   'restartService',
