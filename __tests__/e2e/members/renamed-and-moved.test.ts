@@ -18,6 +18,19 @@ test('actionable advice: a new service-name with a new port is refused, and the 
   expect(await cluster.lab.on(1, 'systemctl cat other')).toMatch(/--listen-peer-urls=\S+:2580 /)
 }, 300_000)
 
+test('actionable advice: a renamed service gets a new bin-dir and a new port in two runs', async () => {
+  const cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
+  onTestFinished(() => cluster.leave())
+  passed(await cluster.go(VERSION, { 'service-name': 'other' }))
+  const both = { 'service-name': 'other', 'bin-dir': '/opt/other/bin', 'client-port': '2479' }
+  const refusal = await cluster.go(VERSION, both)
+  const advice = reportOf(refusal).failed?.advice?.[0]
+  expect(advice, refusal.outputs['failure']).toMatchObject({ isFirst: true })
+  passed(await cluster.go(VERSION, { ...both, ...advice?.set }))
+  passed(await cluster.go(VERSION, both))
+  expect(await cluster.lab.on(1, 'systemctl cat other')).toMatch(/ExecStart=\/opt\/other\/bin\/etcd .*:2479/s)
+}, 300_000)
+
 const RENAMED = { 'service-name': 'other', 'peer-port': '2480' }
 
 /** Returns a cluster that got a new service name and peer port after the second of its two hosts had left. */
