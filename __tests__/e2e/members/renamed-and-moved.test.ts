@@ -53,6 +53,25 @@ test('a host that rejoins after a rename loses its old unit, so later runs see o
   passed(await cluster.go(VERSION, { ...RENAMED, 'service-name': 'etcd', 'service-user': 'other' }))
 }, 400_000)
 
+test('a restore onto a host that left before a rename removes its old unit', async () => {
+  const cluster = await renamedAfterLeave()
+  const hosts = cluster.lab.hosts[0]!.address
+  const backup = await cluster.go(VERSION, { ...RENAMED, hosts, operation: 'backup' })
+  expect(backup.exitCode, backup.outputs['failure']).toBe(0)
+  const restore = { 'restore-from': backup.outputs['snapshot']!, confirm: backup.outputs['cluster-id']! }
+  passed(await cluster.go(VERSION, { ...RENAMED, ...restore, operation: 'restore' }))
+  expect(await cluster.lab.on(2, 'systemctl show -p LoadState etcd')).toBe('LoadState=not-found\n')
+  passed(await cluster.go(VERSION, { operation: 'health' }))
+}, 400_000)
+
+test('a new cluster on a host that left another one removes the old unit', async () => {
+  const cluster = await renamedAfterLeave()
+  const hosts = cluster.lab.hosts[1]!.address
+  passed(await cluster.go(VERSION, { ...RENAMED, hosts }))
+  expect(await cluster.lab.on(2, 'systemctl show -p LoadState etcd')).toBe('LoadState=not-found\n')
+  passed(await cluster.go(VERSION, { hosts, operation: 'health' }))
+}, 400_000)
+
 test("an old unit that hides a package's unit stays when its host rejoins", async () => {
   const cluster = await renamedAfterLeave()
   const hidden = '/usr/local/lib/systemd/system/etcd.service'
