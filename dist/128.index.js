@@ -24,4 +24,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6cdbcf1bba32a1a46aea1d50dd5f1f589fcee48f832ede2c63cd742d5bfa4cf0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '189361c7948b43de2a825b514d1ef093e8f1b52b34107521db8a1471070a3cfc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -81,7 +81,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 95674:
+/***/ 34453:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -10558,7 +10558,39 @@ var guards = __webpack_require__(38491);
 var identity = __webpack_require__(46754);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
+;// CONCATENATED MODULE: ./src/plan/state/outdated-rows.ts
+/**
+ * Matches the member list in a database or snapshot with hosts that have lost their data. Such a list may
+ * have a member at a former peer URL and without its name, because etcd 3.5.1 to 3.5.19 never updates a
+ * member's row (etcd issue 19557), and later patches keep it.
+ */
+
+
+const peerAddressesOf = ({ peerUrls }) => peerUrls.map((peerUrl) => (0,cluster_member/* canonicalAddress */.Z5)((0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl })));
+/** `knownMembers` puts the ID or the peer address in place of a missing name. */
+const isNameless = (row) => ['', row.id, ...peerAddressesOf(row)].includes(row.name);
+/**
+ * Checks whether `row`, one of `rows`, is the member that ran on a host. An address counts only if no other
+ * row could be that host's member, because a second member on the host might still have its data.
+ */
+const ranOn = ({ member, confirmsName, addresses }, row, rows) => {
+    if (confirmsName && row.name === member.name)
+        return true;
+    const own = [member.address, (0,cluster_addresses/* peerAddressOf */.uN)(member), ...addresses].map(cluster_member/* canonicalAddress */.Z5);
+    const isAtHost = (one) => peerAddressesOf(one).some((at) => own.includes(at));
+    const isRival = (other) => other.id !== row.id && (other.name === member.name || isAtHost(other));
+    return isNameless(row) && isAtHost(row) && !rows.some(isRival);
+};
+/** Checks whether `gone-members` has the name or the ID of a row. */
+const isGone = (gone, { id, name }) => gone.includes(name) || gone.includes(id);
+/** Advises `gone-members` for a row. The ID replaces a name that is in `hosts`, which that input refuses. */
+const goneMembersAdvice = (listed, { id, name }) => {
+    const entry = listed.some((member) => member.name === name) ? id || name : name || id;
+    return `if its host is permanently lost, or is already in hosts with a new address, add ${entry} to gone-members`;
+};
+
 ;// CONCATENATED MODULE: ./src/plan/data/destroy.ts
+
 
 
 
@@ -10640,7 +10672,7 @@ const planDestroy = (desired, found) => {
     const findings = [
         ...(clusterId === '' ? [] : (0,identity/* confirmFindings */.N0)(confirm, clusterId)),
         ...found.flatMap((one) => destroyFindings(one, clusterId)),
-        ...unlistedMemberFindings(desired, found),
+        ...unlistedMemberFindings(desired, found, clusterId),
     ];
     if (findings.length > 0)
         return (0,blocked/* blocked */.Z5)(CANNOT_DESTROY, { findings });
@@ -10722,7 +10754,7 @@ const sharedDataFindings = (one) => {
  * Reports members of the cluster that are neither in `hosts` nor in `gone-members`. Destroying only the
  * others could cost them their quorum.
  */
-const unlistedMemberFindings = ({ members, destroy }, found) => {
+const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
     const urls = [
         ...members.map(({ peerUrl }) => peerUrl),
         ...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -10731,15 +10763,22 @@ const unlistedMemberFindings = ({ members, destroy }, found) => {
     // The list of a stopped member may be out of date.
     const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0);
     const rows = (running.length > 0 ? running : found).flatMap((one) => one.members);
+    const emptied = found
+        .filter(({ data }) => data.length === 0)
+        .map(({ member, notedClusterId, addresses }) => ({
+        member: members.find(({ name }) => name === member),
+        confirmsName: notedClusterId === clusterId,
+        addresses,
+    }));
     return [...new Map(rows.map((row) => [row.id, row])).values()]
         .filter(({ id }) => !found.some(({ memberId }) => memberId === id))
         .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes((0,cluster_member/* urlHostname */.ry)(url))))
-        .filter(({ id, name }) => !destroy?.gone.some((gone) => gone === name || gone === id))
+        .filter((row) => !isGone(destroy?.gone ?? [], row) && !emptied.some((host) => ranOn(host, row, rows)))
         .map((row) => ({
         kind: 'destroy-unlisted',
         about: { kind: 'listed', row },
         problem: 'is a member, but is not in hosts',
-        next: `add it to hosts or, if its host is permanently lost, add ${row.name || row.id} to gone-members`,
+        next: `add it to hosts; ${goneMembersAdvice(members, row)}`,
     }));
 };
 const dependentWarnings = ({ member, home, wantedBy }) => wantedBy.map((unit) => `${member}: ${(0,src_text/* visibleLine */.P8)(unit)} wants ${home.serviceName}.service, and will not be able to start it`);
@@ -13549,6 +13588,73 @@ const leaseWarnings = (clients, { leases }) => [
     ...(0,plan_findings/* when */.z)(leases === undefined && clients.leased.length > 0, `keys with a lease, such as old locks and leader keys, become valid again: ${listLeasedPrefixes(clients)}; set restore-leases to revoke to leave them out, or to keep if they are wanted`),
 ];
 
+;// CONCATENATED MODULE: ./src/plan/restore/outsiders.ts
+/** Finds the old members that a restore cannot stop, because their hosts are not in `hosts`. */
+
+
+
+
+
+
+
+
+
+/** Checks whether a member has a peer URL in `hosts`, or its data is on one of those hosts. */
+const isOnHosts = ({ desired, observed }, row) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)) ||
+    observed.hosts.some(({ dataOf }) => dataOf?.memberId === row.id);
+const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
+    const { hasMemberData, service, destroyed, addresses = [] } = (0,state_hosts/* hostOf */.w)(observed, member);
+    if (hasMemberData)
+        return [];
+    const { name, settings } = (0,read_unit/* inputsFromUnit */.Ae)(service.unit?.text ?? destroyed?.unitText ?? '');
+    const confirmsName = name === member.name;
+    // After a move, a unit keeps its first peer URL, unless the member has `listen=` or `peer=`.
+    const firstUrls = confirmsName ? settings.urls('initial-advertise-peer-urls') : [];
+    const former = firstUrls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
+    return { member, confirmsName, addresses: [...addresses, ...former] };
+});
+/**
+ * Returns the old members that are not at a listed host. If no host has a member list, the snapshot's list is
+ * used, provided that one of its members was on these hosts.
+ */
+const oldMembersNotInHosts = (situation, inSnapshot) => {
+    const { cluster, offlineData = [] } = situation.observed;
+    const recorded = (0,old_cluster/* begunRestore */.y0)(situation)?.members ?? {};
+    const known = [
+        ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
+        ...(0,old_cluster/* recordedMembersWithHosts */.hJ)(situation, recorded)
+            .filter(({ host }) => host === undefined)
+            .map(({ name, peerUrl }) => ({ id: '', name, peerUrls: [peerUrl], clientUrls: [], isLearner: false })),
+    ];
+    const isUnknown = known.length === 0 && Object.keys(recorded).length === 0;
+    const rows = isUnknown && inSnapshot.some((row) => isOnHosts(situation, row)) ? inSnapshot : known;
+    const elsewhere = rows.filter((row) => !isOnHosts(situation, row));
+    const emptied = hostsWithoutData(situation);
+    return [...new Map(elsewhere.map((row) => [row.peerUrls.join(), row])).values()].map((row) => ({
+        ...row,
+        ranOnHosts: emptied.some((host) => ranOn(host, row, rows)),
+    }));
+};
+/**
+ * Reports old members that could go on serving the old data beside the restored cluster. One that does not
+ * answer passes if it is in `gone-members`, or last ran on a listed host.
+ */
+const outsiderFindings = ({ desired, asked }, found) => found
+    .filter((row) => row.answers || !(isGone(asked.gone, row) || row.ranOnHosts))
+    .map((row) => {
+    const about = (0,plan/* aboutMembers */.zp)(row.name || row.id);
+    const problem = `is an old member at ${(0,src_text/* visibleLine */.P8)(row.peerUrls.join(', '))} whose host is not listed in hosts`;
+    const next = 'add its host to hosts, marked leave if it is not to be a member';
+    return row.answers
+        ? { kind: 'unlisted-member-answers', about, problem: `${problem}, and something answers there`, next }
+        : {
+            kind: 'member-may-return',
+            about,
+            problem: `${problem}, and it could come back with the old data`,
+            next: `${next}; ${goneMembersAdvice((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired), row)}`,
+        };
+});
+
 // EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
 ;// CONCATENATED MODULE: ./src/plan/restore/peer-names.ts
@@ -13645,7 +13751,7 @@ const planRestore = (situation, proven, now) => {
     const { snapshot, contents } = proven;
     const hosts = planRestoredHosts(situation, now);
     const refusal = refusalOfRestore([
-        ...(0,old_cluster/* outsiderFindings */.Sc)(situation, proven.outsiders),
+        ...outsiderFindings(situation, proven.outsiders),
         ...snapshotQuotaFindings(hosts, contents),
         ...emptySnapshotFindings(situation, proven),
         ...lockedOutFindings(situation, contents.access, proven.loginRefusal),
@@ -13748,8 +13854,8 @@ const inputNotes = (situation, hosts) => {
 };
 const restoreWarnings = (situation, proven) => {
     const { snapshot, contents } = proven;
-    const { members, release } = situation.desired;
-    const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)));
+    const { release } = situation.desired;
+    const isClone = !contents.members.some((row) => isOnHosts(situation, row));
     const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData);
     return [
         ...[describeLossToEmptySnapshot(situation, proven) ?? []].flat(),
@@ -13963,8 +14069,8 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy)
     const bump = (0,restore_record/* revisionBump */.wv)({ revision: '0', oldRevision: '' });
     return withScratchMember(run, copy.session, { path: copy.path, programs, bump, skipHash: !snapshot.hasHash }, async (scratch) => {
         const { contents } = scratch;
-        const probes = (0,old_cluster/* oldMembersNotInHosts */.SI)(situation, contents.members).map(async (row) => ({
-            name: row.name || row.id,
+        const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
+            ...row,
             answers: (await (0,offline_data/* idIfReachable */.Q)(copy.session, row)).length > 0,
         }));
         const { login } = copy.session;
@@ -14316,4 +14422,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6cdbcf1bba32a1a46aea1d50dd5f1f589fcee48f832ede2c63cd742d5bfa4cf0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '189361c7948b43de2a825b514d1ef093e8f1b52b34107521db8a1471070a3cfc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -12566,8 +12566,6 @@ const cancelPreflightFindings = (desired, observed, name) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Hz: function() { return /* binding */ committedRestore; },
 /* harmony export */   Rk: function() { return /* binding */ oldClusterId; },
-/* harmony export */   SI: function() { return /* binding */ oldMembersNotInHosts; },
-/* harmony export */   Sc: function() { return /* binding */ outsiderFindings; },
 /* harmony export */   XN: function() { return /* binding */ identityFindings; },
 /* harmony export */   Zf: function() { return /* binding */ repeatedRestore; },
 /* harmony export */   hJ: function() { return /* binding */ recordedMembersWithHosts; },
@@ -12578,17 +12576,15 @@ const cancelPreflightFindings = (desired, observed, name) => {
 /* harmony export */   y0: function() { return /* binding */ begunRestore; },
 /* harmony export */   y1: function() { return /* binding */ asksForSameRestore; }
 /* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1907);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1907);
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39876);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
 /** Decides what a restore would replace, whether it may, and how far an earlier one got. */
-
 
 
 
@@ -12650,7 +12646,7 @@ const oldClusterId = (situation) => situation.observed.cluster?.clusterId ?? hos
  */
 const oldRevision = (situation, snapshot) => {
     const { cluster, offlineData = [], hosts } = situation.observed;
-    const bringsBack = hostsWithMember(situation).length === 0 || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_3__/* .firstDestroyedMember */ .O)(hosts)?.clusterId === snapshot?.clusterId;
+    const bringsBack = hostsWithMember(situation).length === 0 || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__/* .firstDestroyedMember */ .O)(hosts)?.clusterId === snapshot?.clusterId;
     return (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .highestKnownRevision */ .XM)([
         ...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
         // An earlier restore has raised the revision, even if its data is lost by now.
@@ -12665,7 +12661,7 @@ const identityFindings = (situation) => {
     if (strangers.length > 0) {
         return strangers.map((holder) => ({
             kind: 'several-clusters',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(holder.member),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(holder.member),
             problem: `holds data of cluster ${holder.id}, and other hosts of cluster ${id}`,
             next: 'list only the hosts of one cluster in hosts',
         }));
@@ -12675,7 +12671,7 @@ const identityFindings = (situation) => {
         return [
             {
                 kind: 'confirm-missing',
-                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)('confirm'),
+                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutInput */ .qj)('confirm'),
                 problem: `is not set, but the hosts hold data of ${id ? `cluster ${id}` : 'a cluster whose ID is unreadable'}`,
                 next: `to replace that data, set confirm to ${id || 'the ID that the cluster had, or to 1 if it is unknown'}; for a clone, use hosts without data`,
             },
@@ -12685,8 +12681,8 @@ const identityFindings = (situation) => {
         .filter(([, given]) => given !== '' && id !== '' && given !== id)
         .map(([input, given]) => ({
         kind: input === 'confirm' ? 'confirm-mismatch' : 'unexpected-cluster',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)(input),
-        ...((0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_3__/* .isRestoredFrom */ .$)(situation.observed.hosts, id, given)
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutInput */ .qj)(input),
+        ...((0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__/* .isRestoredFrom */ .$)(situation.observed.hosts, id, given)
             ? {
                 problem: `is set to cluster ${given}, which an earlier restore has replaced with cluster ${id}`,
                 next: `to restore again, which loses all writes since then, set ${input} to ${id}`,
@@ -12702,9 +12698,9 @@ const continuedIdentityFindings = ({ desired }, { clusterId, oldClusterId: oldId
     const expected = desired.health.expectClusterId;
     // On blank hosts the input only selected the snapshot, and earlier releases did not record it.
     const oldIds = oldId === '' ? [snapshot.clusterId, expectClusterId ?? expected] : [oldId];
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!['', clusterId, ...oldIds].includes(expected), {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(!['', clusterId, ...oldIds].includes(expected), {
         kind: 'unexpected-cluster',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)('expect-cluster-id'),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutInput */ .qj)('expect-cluster-id'),
         problem: `is set to cluster ${expected}, but the restore on these hosts creates cluster ${clusterId}${oldId && ` in place of ${oldId}`}`,
         next: 'check hosts and expect-cluster-id',
     });
@@ -12714,56 +12710,17 @@ const continuedIdentityFindings = ({ desired }, { clusterId, oldClusterId: oldId
  * since, so the address in `hosts` counts too, unless that host is another member of the record.
  */
 const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.entries(recorded).map(([name, peerUrl]) => {
-    const isRecordedAddress = (address) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canonicalAddress */ .Z5)(address) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canonicalAddress */ .Z5)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)({ peerUrl }));
-    const found = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).find((member) => {
+    const isRecordedAddress = (address) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5)(address) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)({ peerUrl }));
+    const found = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).find((member) => {
         const isOtherMember = member.name !== name && Object.hasOwn(recorded, member.name);
-        const isListedThere = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member), ...(isOtherMember ? [] : [member.address])].some(isRecordedAddress);
+        const isListedThere = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member), ...(isOtherMember ? [] : [member.address])].some(isRecordedAddress);
         // A name needs more: a host that leaves may have had it. Such a host is restoring without new data.
-        const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member);
+        const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
         const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress);
         return isListedThere || (member.name === name && confirmsName);
     });
-    return { name, peerUrl, host: found && (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, found) };
+    return { name, peerUrl, host: found && (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, found) };
 });
-/**
- * Returns the old members that this run cannot stop, because their hosts are not listed. If no host has a
- * member list, the snapshot's list is used, provided that one of its members was on these hosts.
- */
-const oldMembersNotInHosts = (situation, inSnapshot) => {
-    const { cluster, offlineData = [], hosts } = situation.observed;
-    const isOnHosts = (row) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(situation.desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .hasPeerAddress */ .l0)(row, peerUrl)) ||
-        hosts.some(({ dataOf }) => dataOf?.memberId === row.id);
-    const recorded = begunRestore(situation)?.members ?? {};
-    const known = [
-        ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
-        ...recordedMembersWithHosts(situation, recorded)
-            .filter(({ host }) => host === undefined)
-            .map(({ name, peerUrl }) => ({ id: '', name, peerUrls: [peerUrl], clientUrls: [], isLearner: false })),
-    ];
-    const isUnknown = known.length === 0 && Object.keys(recorded).length === 0;
-    const rows = isUnknown && inSnapshot.some(isOnHosts) ? inSnapshot : known;
-    return [...new Map(rows.filter((row) => !isOnHosts(row)).map((row) => [row.peerUrls.join(), row])).values()];
-};
-/**
- * Checks whether a listed host has no data, but its present or destroyed unit is for the member `name`. Names
- * are compared because a snapshot of etcd 3.5 may list a member's former address.
- */
-const ranOnHosts = ({ observed }, name) => observed.hosts.some(({ member, hasMemberData, service, destroyed }) => member === name &&
-    !hasMemberData &&
-    (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)(service.unit?.text ?? destroyed?.unitText ?? '').name === name);
-/**
- * Reports old members whose hosts are not in `hosts`, and that could go on serving the old data beside the
- * restored cluster. One that does not answer passes if `gone-members` names it, or it last ran on a listed
- * host.
- */
-const outsiderFindings = (situation, found) => found
-    .filter(({ name, answers }) => answers || !(situation.asked.gone.includes(name) || ranOnHosts(situation, name)))
-    .map(({ name, answers }) => ({
-    kind: answers ? 'unlisted-member-answers' : 'member-may-return',
-    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(name),
-    problem: `is an old member whose host is not listed in hosts, and ${answers ? 'something answers at its peer address' : 'it could come back with the old data'}`,
-    next: `add its host to hosts, marked leave if it is not to be a member${answers ? '' : '; if it is permanently lost, list it in gone-members'}`,
-}));
 
 
 /***/ }),
@@ -15892,4 +15849,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6cdbcf1bba32a1a46aea1d50dd5f1f589fcee48f832ede2c63cd742d5bfa4cf0') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '189361c7948b43de2a825b514d1ef093e8f1b52b34107521db8a1471070a3cfc') throw new Error('etcd-deploy was updated during this run; run it again');

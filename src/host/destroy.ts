@@ -91,6 +91,7 @@ export const inspectServiceAndData = async (session: HostSession, home: MemberHo
     data: texts('data'),
     setAside: texts('aside'),
     fixed: texts('fixed'),
+    addresses: texts('address'),
     notedClusterId: texts('note').flatMap((note) => clusterIdInNote(note) || [])[0] ?? '',
     logHead: Buffer.from(coded('log')[0] ?? '', 'base64'),
     pages: lines.filter((line) => /^\d/.test(line)),

@@ -31,6 +31,12 @@ const DESTROYED: Change = {
   setAside: ['/d/member.removed-c1-1'],
 }
 
+/** The member list of etcd 3.5.16 after the first member has moved. */
+const movedAs = (name: string): Change => ({
+  members: [{ ...rows[0]!, name, peerUrls: ['https://192.0.2.7:2380'] }, ...rows.slice(1)],
+})
+const LOST: Change = { isActive: false, data: [], clusterId: '', memberId: '', members: [] }
+
 /** Plans for three running members of cluster c1, with changes to all and to the first one. */
 const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyAsked> = {}): Plan =>
   planDestroy(
@@ -53,6 +59,7 @@ const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyAsked>
       memberId: id,
       notedClusterId: '',
       members: rows,
+      addresses: [],
       ...all,
       ...(index === 0 && first),
     })),
@@ -83,6 +90,13 @@ describe('the plan of destroy', () => {
       0,
     ],
     ['a member in gone-members', plan(FOURTH, {}, { gone: ['fourth'] }), 3],
+    ['a moved member that was destroyed', plan(movedAs(rows[0]!.name), { ...DESTROYED, memberId: '' }), 2],
+    [
+      'a moved member whose host has its former address',
+      plan(movedAs(''), { ...LOST, addresses: ['192.0.2.7'] }),
+      3,
+    ],
+    ['a moved member whose ID is in gone-members', plan(movedAs(rows[0]!.name), LOST, { gone: ['a0'] }), 3],
     ['the outdated list of a stopped member', plan({}, { ...FOURTH, isActive: false }), 3],
   ])('for %s', (_, made, hosts) =>
     expect(made.kind === 'ready' && made.stages.map(({ items }) => items.length)).toEqual(
@@ -98,10 +112,15 @@ describe('the plan of destroy', () => {
     ['destroy-fixed-data', plan({}, { fixed: ['/d/member'] })],
     ['change-unconfirmed', plan({}, { isMoving: true })],
     ['destroy-unlisted', plan(FOURTH)],
+    ['destroy-unlisted', plan(movedAs(''), LOST)],
+    ['destroy-unlisted', plan(movedAs(rows[0]!.name), LOST)],
     ['destroy-shared-data', plan({}, { sharers: [{ owner: 'main.service', isInUse: true }] })],
     ['destroy-shared-data', plan({}, { unit: '', sharers: [{ owner: 'main.service', isInUse: false }] })],
   ] as const
   it.each(REFUSED)('is refused as %s (%#)', (kind, made) => expect(findingsIn(made)[0]?.kind).toBe(kind))
+
+  it('advises the ID for gone-members if the name is in hosts', () =>
+    expect(findingsIn(plan(movedAs(rows[0]!.name), LOST))[0]?.next).toContain('add a0 to gone-members'))
 
   it.each([
     [[], { dataDir: '/srv/default.etcd', logDir: '' }],

@@ -7,11 +7,10 @@ import {
   committedRestore,
   identityFindings,
   oldRevision,
-  outsiderFindings,
-  oldMembersNotInHosts,
   repeatedRestore,
   type RestoreSituation,
 } from '../../../src/plan/restore/old-cluster.js'
+import { outsiderFindings } from '../../../src/plan/restore/outsiders.js'
 import {
   stateBeforeRestore,
   planRestore,
@@ -36,6 +35,13 @@ import {
   shared,
   snapshot,
 } from './scenes.js'
+
+const outsider = (name: string, answers: boolean) => ({
+  ...w.cluster.members[0]!,
+  name,
+  answers,
+  ranOnHosts: false,
+})
 
 describe('the revision of a restore', () => {
   it.each([
@@ -161,38 +167,6 @@ describe('the plan of a restore', () => {
       ]
     `)
   })
-
-  it("minds the snapshot's members only if a blank host was one of them", () => {
-    const blank = situation({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
-    expect(oldMembersNotInHosts(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
-    expect(oldMembersNotInHosts(blank, w.cluster.members.slice(1))).toEqual([])
-    const beforeTls = w.cluster.members.map((row) => ({
-      ...row,
-      peerUrls: [row.peerUrls[0]!.replace('https', 'http')],
-    }))
-    expect(oldMembersNotInHosts(blank, beforeTls).map(({ name }) => name)).toEqual(w.names.slice(1))
-  })
-
-  it('finds the members of a begun restore on their hosts, whatever their peer URLs are to be', () => {
-    const members = w.members.map((one) => ({ ...one, peerUrl: one.peerUrl.replace('10.0.0.', '10.9.0.') }))
-    const unlisted = (listed: typeof members) =>
-      oldMembersNotInHosts(interrupted(['begun'], { desired: { members: listed } }), []).map(
-        ({ name }) => name,
-      )
-    expect(unlisted(members)).toEqual([])
-    expect(unlisted(members.slice(0, 2))).toEqual(w.names.slice(2))
-  })
-
-  it('knows a member that the snapshot lists elsewhere by its unit, unless something answers there', () => {
-    const kindsWith = (changes: Parameters<typeof situation>[0], answers = false) =>
-      outsiderFindings(situation(changes), [{ name: w.names[0]!, answers }]).map(({ kind }) => kind)
-    const unitText = w.runningHost(w.members[0]!).service.unit!.text
-    const destroyed = { serviceName: 'etcd', clusterId: OLD_ID, dataDir: '', unitText }
-    expect(kindsWith({ first: { hasMemberData: false } })).toEqual([])
-    expect(kindsWith({ all: w.bareHost, first: { destroyed } })).toEqual([])
-    expect(kindsWith({ all: w.bareHost })).toEqual(['member-may-return'])
-    expect(kindsWith({ first: { hasMemberData: false } }, true)).toEqual(['unlisted-member-answers'])
-  })
 })
 
 describe('a restore that ran before', () => {
@@ -263,12 +237,12 @@ describe('a restore is refused', () => {
       'several-clusters',
       identityFindings(situation({ first: { dataOf: { clusterId: 'beef', memberId: '1' } } })),
     ],
-    ['member-may-return', outsiderFindings(situation(), [{ name: 'a', answers: false }])],
+    ['member-may-return', outsiderFindings(situation(), [outsider('a', false)])],
     [
       'unlisted-member-answers',
       outsiderFindings({ ...situation(), asked: { ...situation().asked, gone: ['a', 'b'] } }, [
-        { name: 'a', answers: true },
-        { name: 'b', answers: false },
+        outsider('a', true),
+        outsider('b', false),
       ]),
     ],
     ['snapshot-too-new', releaseFindings('3.4.40', { minor: '3.5' })],

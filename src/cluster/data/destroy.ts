@@ -44,6 +44,8 @@ export interface HomeState {
   readonly notedClusterId: string
   /** The member list in its database; empty if that is missing or unreadable. */
   readonly members: readonly MemberListed[]
+  /** The IP addresses of its host. They are read only if it has no data. */
+  readonly addresses: readonly string[]
 }
 
 /** A member that was found on its host. */

@@ -16,6 +16,7 @@ import { confirmFindings } from '../guards/identity.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
+import { goneMembersAdvice, isGone, ranOn } from '../state/outdated-rows.js'
 import { dependentEffects } from '../warnings/dependents.js'
 
 export const CANNOT_DESTROY = 'the cluster cannot be destroyed'
@@ -101,7 +102,7 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
   const findings = [
     ...(clusterId === '' ? [] : confirmFindings(confirm, clusterId)),
     ...found.flatMap((one) => destroyFindings(one, clusterId)),
-    ...unlistedMemberFindings(desired, found),
+    ...unlistedMemberFindings(desired, found, clusterId),
   ]
   if (findings.length > 0) return blocked(CANNOT_DESTROY, { findings })
   const isDeleted = (path: string): boolean =>
@@ -201,6 +202,7 @@ const sharedDataFindings = (one: MemberToDestroy): readonly HostFinding[] => {
 const unlistedMemberFindings = (
   { members, destroy }: Desired,
   found: readonly MemberToDestroy[],
+  clusterId: string,
 ): readonly Finding[] => {
   const urls = [
     ...members.map(({ peerUrl }) => peerUrl),
@@ -210,15 +212,22 @@ const unlistedMemberFindings = (
   // The list of a stopped member may be out of date.
   const running = found.filter(({ isActive, members: rows }) => isActive && rows.length > 0)
   const rows = (running.length > 0 ? running : found).flatMap((one) => one.members)
+  const emptied = found
+    .filter(({ data }) => data.length === 0)
+    .map(({ member, notedClusterId, addresses }) => ({
+      member: members.find(({ name }) => name === member)!,
+      confirmsName: notedClusterId === clusterId,
+      addresses,
+    }))
   return [...new Map(rows.map((row) => [row.id, row])).values()]
     .filter(({ id }) => !found.some(({ memberId }) => memberId === id))
     .filter(({ peerUrls }) => !peerUrls.some((url) => hostnames.includes(urlHostname(url))))
-    .filter(({ id, name }) => !destroy?.gone.some((gone) => gone === name || gone === id))
+    .filter((row) => !isGone(destroy?.gone ?? [], row) && !emptied.some((host) => ranOn(host, row, rows)))
     .map((row) => ({
       kind: 'destroy-unlisted' as const,
       about: { kind: 'listed', row },
       problem: 'is a member, but is not in hosts',
-      next: `add it to hosts or, if its host is permanently lost, add ${row.name || row.id} to gone-members`,
+      next: `add it to hosts; ${goneMembersAdvice(members, row)}`,
     }))
 }
 

@@ -10,11 +10,9 @@ import {
 } from '../../cluster/data/restore-record.js'
 import type { ChosenSnapshot, RestoreAsked } from '../../cluster/data/snapshots.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
-import { canonicalAddress, hasPeerAddress } from '../../cluster/member.js'
+import { canonicalAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { MemberListed } from '../../cluster/status/answers.js'
-import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type Finding } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
@@ -207,67 +205,3 @@ export const recordedMembersWithHosts = (
     })
     return { name, peerUrl, host: found && hostOf(observed, found) }
   })
-
-/**
- * Returns the old members that this run cannot stop, because their hosts are not listed. If no host has a
- * member list, the snapshot's list is used, provided that one of its members was on these hosts.
- */
-export const oldMembersNotInHosts = (
-  situation: RestoreSituation,
-  inSnapshot: readonly MemberListed[],
-): readonly MemberListed[] => {
-  const { cluster, offlineData = [], hosts } = situation.observed
-  const isOnHosts = (row: MemberListed): boolean =>
-    stayingAndLeavingMembers(situation.desired).some(({ peerUrl }) => hasPeerAddress(row, peerUrl)) ||
-    hosts.some(({ dataOf }) => dataOf?.memberId === row.id)
-  const recorded = begunRestore(situation)?.members ?? {}
-  const known = [
-    ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
-    ...recordedMembersWithHosts(situation, recorded)
-      .filter(({ host }) => host === undefined)
-      .map(({ name, peerUrl }) => ({ id: '', name, peerUrls: [peerUrl], clientUrls: [], isLearner: false })),
-  ]
-  const isUnknown = known.length === 0 && Object.keys(recorded).length === 0
-  const rows = isUnknown && inSnapshot.some(isOnHosts) ? inSnapshot : known
-  return [...new Map(rows.filter((row) => !isOnHosts(row)).map((row) => [row.peerUrls.join(), row])).values()]
-}
-
-/** An old member whose host is not listed. */
-export interface Outsider {
-  /** Its ID, if it has no name. */
-  readonly name: string
-  /** Something accepts connections at its peer URL. */
-  readonly answers: boolean
-}
-
-/**
- * Checks whether a listed host has no data, but its present or destroyed unit is for the member `name`. Names
- * are compared because a snapshot of etcd 3.5 may list a member's former address.
- */
-const ranOnHosts = ({ observed }: RestoreSituation, name: string): boolean =>
-  observed.hosts.some(
-    ({ member, hasMemberData, service, destroyed }) =>
-      member === name &&
-      !hasMemberData &&
-      inputsFromUnit(service.unit?.text ?? destroyed?.unitText ?? '').name === name,
-  )
-
-/**
- * Reports old members whose hosts are not in `hosts`, and that could go on serving the old data beside the
- * restored cluster. One that does not answer passes if `gone-members` names it, or it last ran on a listed
- * host.
- */
-export const outsiderFindings = (
-  situation: RestoreSituation,
-  found: readonly Outsider[],
-): readonly Finding[] =>
-  found
-    .filter(
-      ({ name, answers }) => answers || !(situation.asked.gone.includes(name) || ranOnHosts(situation, name)),
-    )
-    .map(({ name, answers }) => ({
-      kind: answers ? 'unlisted-member-answers' : 'member-may-return',
-      about: aboutMembers(name),
-      problem: `is an old member whose host is not listed in hosts, and ${answers ? 'something answers at its peer address' : 'it could come back with the old data'}`,
-      next: `add its host to hosts, marked leave if it is not to be a member${answers ? '' : '; if it is permanently lost, list it in gone-members'}`,
-    }))

@@ -5,7 +5,6 @@ import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import { describeCluster, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Clients } from '../../cluster/keys/clients.js'
 import type { SnapshotContents } from '../../cluster/keys/keys.js'
-import { hasPeerAddress } from '../../cluster/member.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import type { AuthenticationRefusal } from '../../cluster/status/answers.js'
 import { isDowngrade } from '../../cluster/version.js'
@@ -49,11 +48,10 @@ import {
   hostsWithMember,
   oldClusterId,
   oldRevision,
-  type Outsider,
-  outsiderFindings,
   restoreRecordOn,
   type RestoreSituation,
 } from './old-cluster.js'
+import { isOnHosts, type Outsider, outsiderFindings } from './outsiders.js'
 import { withNamesAdmitted } from './peer-names.js'
 
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
@@ -270,8 +268,8 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
 
 const restoreWarnings = (situation: RestoreSituation, proven: VerifiedSnapshot): readonly string[] => {
   const { snapshot, contents } = proven
-  const { members, release } = situation.desired
-  const isClone = !contents.members.some((row) => members.some(({ peerUrl }) => hasPeerAddress(row, peerUrl)))
+  const { release } = situation.desired
+  const isClone = !contents.members.some((row) => isOnHosts(situation, row))
   const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
   return [
     ...[describeLossToEmptySnapshot(situation, proven) ?? []].flat(),

@@ -13,7 +13,8 @@ import { idIfReachable } from '../../observe/offline-data.js'
 import { checkAuthority } from '../../pki/authority.js'
 import { issueForRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { createCa } from '../../pki/new-ca.js'
-import { oldMembersNotInHosts, type RestoreSituation } from '../../plan/restore/old-cluster.js'
+import type { RestoreSituation } from '../../plan/restore/old-cluster.js'
+import { oldMembersNotInHosts } from '../../plan/restore/outsiders.js'
 import { planRestoredHosts, type VerifiedSnapshot } from '../../plan/restore/restore.js'
 import { needsRelease } from '../../plan/stages/bootstrap.js'
 import { hostOf } from '../../plan/state/hosts.js'
@@ -59,7 +60,7 @@ export const testSnapshotBeforeRestore = async (
     async (scratch) => {
       const { contents } = scratch
       const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
-        name: row.name || row.id,
+        ...row,
         answers: (await idIfReachable(copy.session, row)).length > 0,
       }))
       const { login } = copy.session

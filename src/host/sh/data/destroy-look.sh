@@ -32,4 +32,7 @@ for folder in "$data/member" ${log:+"$log"}; do
 done
 for file in "${log:-$data/member/wal}"/*.wal; do :; done
 [ ! -f "$file" ] || head -c 160 -- "$file" | row log
+if [ ! -e "$data/member" ]; then
+  . facts/addresses.sh
+fi
 database_pages "$data/member/snap/db"

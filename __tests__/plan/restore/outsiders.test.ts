@@ -1,0 +1,118 @@
+import { describe, expect, it } from 'vitest'
+import type { MemberListed } from '../../../src/cluster/status/answers.js'
+import { oldMembersNotInHosts, outsiderFindings } from '../../../src/plan/restore/outsiders.js'
+import { planRestore } from '../../../src/plan/restore/restore.js'
+import * as w from '../world.js'
+import { type Changes, contents, interrupted, OLD_ID, proven, situation } from './scenes.js'
+
+describe('the old members outside hosts', () => {
+  it("minds the snapshot's members only if a blank host was one of them", () => {
+    const blank = situation({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
+    expect(oldMembersNotInHosts(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
+    expect(oldMembersNotInHosts(blank, w.cluster.members.slice(1))).toEqual([])
+    const beforeTls = w.cluster.members.map((row) => ({
+      ...row,
+      peerUrls: [row.peerUrls[0]!.replace('https', 'http')],
+    }))
+    expect(oldMembersNotInHosts(blank, beforeTls).map(({ name }) => name)).toEqual(w.names.slice(1))
+  })
+
+  it('finds the members of a begun restore on their hosts, whatever their peer URLs are to be', () => {
+    const members = w.members.map((one) => ({ ...one, peerUrl: one.peerUrl.replace('10.0.0.', '10.9.0.') }))
+    const unlisted = (listed: typeof members) =>
+      oldMembersNotInHosts(interrupted(['begun'], { desired: { members: listed } }), []).map(
+        ({ name }) => name,
+      )
+    expect(unlisted(members)).toEqual([])
+    expect(unlisted(members.slice(0, 2))).toEqual(w.names.slice(2))
+  })
+})
+
+describe('a member that the snapshot lists at a former address', () => {
+  const FORMER = '192.0.2.7'
+  const [first, ...others] = w.cluster.members
+  const named = { ...first!, id: 'f1', peerUrls: [`https://${FORMER}:2380`] }
+  const nameless = { ...named, name: '' }
+  const LOST: Changes = { all: w.but(w.runningHost, { hasMemberData: false }) }
+  const WITH_ADDRESS: Changes = { ...LOST, first: { addresses: [FORMER] } }
+
+  const findingsFor = (
+    rows: readonly MemberListed[],
+    changes: Changes,
+    { answers = false, gone = [] as string[] } = {},
+  ) => {
+    const { observed, asked, ...rest } = situation(changes)
+    const seen = { ...rest, asked: { ...asked, gone }, observed: { ...observed, cluster: undefined } }
+    const found = oldMembersNotInHosts(seen, [...rows, ...others])
+    return outsiderFindings(
+      seen,
+      found.map((row) => ({ ...row, answers })),
+    )
+  }
+
+  const unitText = w.runningHost(w.members[0]!).service.unit!.text
+  const destroyed = { serviceName: 'etcd', clusterId: OLD_ID, dataDir: '', unitText }
+  const keepingUrl = (text: string): Changes => ({
+    all: w.bareHost,
+    first: {
+      destroyed: {
+        ...destroyed,
+        unitText: text.replace(/(?<=initial-advertise-peer-urls=)\S+/, named.peerUrls[0]!),
+      },
+    },
+  })
+  const atPort = (port: number) => [`https://${w.members[0]!.address}:${port}`]
+
+  it.each([
+    ['the name in its unit', named, LOST],
+    ['the name in its destroyed unit', named, { all: w.bareHost, first: { destroyed } }],
+    ['the first peer URL in its unit', nameless, keepingUrl(unitText)],
+    ['an address of its host', nameless, WITH_ADDRESS],
+    ['an address of its host, which is its fallback name', { ...named, name: FORMER }, WITH_ADDRESS],
+    ['its address, after a change of peer-port', { ...nameless, peerUrls: atPort(2390) }, LOST],
+    [
+      'another spelling of an IPv6 address',
+      { ...nameless, peerUrls: ['https://[fd00:0::7]:2380'] },
+      { ...LOST, first: { addresses: ['fd00::7'] } },
+    ],
+  ])('is recognized by %s, unless something answers there', (_, row, changes) => {
+    expect(findingsFor([row], changes)).toEqual([])
+    expect(findingsFor([row], changes, { answers: true })).toMatchObject([
+      { kind: 'unlisted-member-answers' },
+    ])
+  })
+
+  it.each([
+    ['no host has its address', [nameless], LOST],
+    [
+      'the unit with its URL has another name',
+      [nameless],
+      keepingUrl(unitText.replace('--name=', '--name=x')),
+    ],
+    ['a blank host has its name', [named], { all: w.bareHost }],
+    ['it has a name of its own', [{ ...named, name: 'second' }], WITH_ADDRESS],
+    ['the host has another member by address', [nameless, first!], WITH_ADDRESS],
+    [
+      'the host has another member by name',
+      [nameless, { ...first!, peerUrls: ['https://192.0.2.8:2380'] }],
+      WITH_ADDRESS,
+    ],
+    ['the host has other data', [nameless], { ...LOST, first: { addresses: [FORMER], hasMemberData: true } }],
+  ])('is refused if %s, and passes with the advised gone-members', (_, rows, changes) => {
+    const findings = findingsFor(rows, changes)
+    expect(findings).toMatchObject([{ kind: 'member-may-return', problem: expect.stringContaining(FORMER) }])
+    const advised = /add (\S+) to gone-members/.exec(findings[0]!.next)![1]!
+    expect(w.names).not.toContain(advised)
+    expect(findingsFor(rows, changes, { gone: [advised] })).toEqual([])
+  })
+
+  it('does not make the snapshot a clone if its host still has its data', () => {
+    const warningsWith = (id: string) => {
+      const members = [{ ...named, id }]
+      const plan = planRestore(situation(), { ...proven, contents: { ...contents, members } }, w.now)
+      return plan.kind === 'ready' ? plan.warnings?.join() : expect.unreachable(plan.summary)
+    }
+    expect(warningsWith('a1')).not.toContain('comes from other hosts')
+    expect(warningsWith('f1')).toContain('comes from other hosts')
+  })
+})

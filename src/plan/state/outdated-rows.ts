@@ -1,0 +1,50 @@
+/**
+ * Matches the member list in a database or snapshot with hosts that have lost their data. Such a list may
+ * have a member at a former peer URL and without its name, because etcd 3.5.1 to 3.5.19 never updates a
+ * member's row (etcd issue 19557), and later patches keep it.
+ */
+import { peerAddressOf } from '../../cluster/addresses.js'
+import { canonicalAddress, type Member } from '../../cluster/member.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+
+/** A listed host without the WAL that would show the ID of its member. */
+export interface HostWithoutData {
+  readonly member: Member
+  /** A unit or a record on the host confirms that the member of that name ran there. */
+  readonly confirmsName: boolean
+  /** The addresses that the host has, or is known to have had. */
+  readonly addresses: readonly string[]
+}
+
+const peerAddressesOf = ({ peerUrls }: MemberListed): readonly string[] =>
+  peerUrls.map((peerUrl) => canonicalAddress(peerAddressOf({ peerUrl })))
+
+/** `knownMembers` puts the ID or the peer address in place of a missing name. */
+const isNameless = (row: MemberListed): boolean => ['', row.id, ...peerAddressesOf(row)].includes(row.name)
+
+/**
+ * Checks whether `row`, one of `rows`, is the member that ran on a host. An address counts only if no other
+ * row could be that host's member, because a second member on the host might still have its data.
+ */
+export const ranOn = (
+  { member, confirmsName, addresses }: HostWithoutData,
+  row: MemberListed,
+  rows: readonly MemberListed[],
+): boolean => {
+  if (confirmsName && row.name === member.name) return true
+  const own = [member.address, peerAddressOf(member), ...addresses].map(canonicalAddress)
+  const isAtHost = (one: MemberListed): boolean => peerAddressesOf(one).some((at) => own.includes(at))
+  const isRival = (other: MemberListed): boolean =>
+    other.id !== row.id && (other.name === member.name || isAtHost(other))
+  return isNameless(row) && isAtHost(row) && !rows.some(isRival)
+}
+
+/** Checks whether `gone-members` has the name or the ID of a row. */
+export const isGone = (gone: readonly string[], { id, name }: MemberListed): boolean =>
+  gone.includes(name) || gone.includes(id)
+
+/** Advises `gone-members` for a row. The ID replaces a name that is in `hosts`, which that input refuses. */
+export const goneMembersAdvice = (listed: readonly Member[], { id, name }: MemberListed): string => {
+  const entry = listed.some((member) => member.name === name) ? id || name : name || id
+  return `if its host is permanently lost, or is already in hosts with a new address, add ${entry} to gone-members`
+}
