@@ -54,15 +54,19 @@ systemctl daemon-reload && systemctl start ${DEPENDENT}`,
 export const removeDependent = (lab: Lab, host: number): Promise<unknown> =>
   lab.on(host, `[ ! -f ${DEPENDENT_FILE} ] || { systemctl stop ${DEPENDENT}; rm ${DEPENDENT_FILE}; }`)
 
-/** Kills a running member, and deletes its data and its log, wherever it has them. */
-export const loseData = (lab: Lab, host: number, service: string): Promise<unknown> =>
+/**
+ * Kills a running member, and deletes its data and its log, wherever it has them. Its unit is looked up,
+ * because an interrupted run may have renamed it on only some hosts.
+ */
+export const loseData = (lab: Lab, host: number): Promise<unknown> =>
   lab.on(
     host,
     `set -e
-files=$(readlink /proc/$(systemctl show -P MainPID ${service})/fd/* || :)
+unit=$(ps -o unit= -p "$(pgrep -x -P 1 etcd)")
+files=$(readlink /proc/$(systemctl show -P MainPID $unit)/fd/* || :)
 folders=$(echo "$files" | sed -n 's|/snap/db$||p; s|/[^/]*\\.wal$||p')
 [ -n "$folders" ]
-systemctl kill -s KILL ${service}
-systemctl stop ${service}
+systemctl kill -s KILL $unit
+systemctl stop $unit
 rm -rf $folders`,
   )
