@@ -55,14 +55,15 @@ export const removeDependent = (lab: Lab, host: number): Promise<unknown> =>
   lab.on(host, `[ ! -f ${DEPENDENT_FILE} ] || { systemctl stop ${DEPENDENT}; rm ${DEPENDENT_FILE}; }`)
 
 /**
- * Kills a running member, and deletes its data and its log, wherever it has them. Its unit is looked up,
- * because an interrupted run may have renamed it on only some hosts.
+ * Kills a running member, and deletes its data and its log, wherever it has them. If `service` is not
+ * active, the unit is looked up, because an interrupted run may have renamed it on only some hosts.
  */
-export const loseData = (lab: Lab, host: number): Promise<unknown> =>
+export const loseData = (lab: Lab, host: number, service: string): Promise<unknown> =>
   lab.on(
     host,
     `set -e
-unit=$(ps -o unit= -p "$(pgrep -x -P 1 etcd)")
+unit=${service}
+systemctl is-active --quiet $unit || unit=$(ps -o unit= -p "$(pgrep -x -P 1 etcd)")
 files=$(readlink /proc/$(systemctl show -P MainPID $unit)/fd/* || :)
 folders=$(echo "$files" | sed -n 's|/snap/db$||p; s|/[^/]*\\.wal$||p')
 [ -n "$folders" ]

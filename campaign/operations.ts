@@ -101,7 +101,7 @@ const restartJob = async (
 }
 
 const loseDataOf = (cluster: Cluster, hosts: readonly number[]) =>
-  Promise.all(hosts.map((host) => loseData(cluster.lab, host)))
+  Promise.all(hosts.map((host) => loseData(cluster.lab, host, cluster.service)))
 
 const hasThree = ({ wanted }: Cluster): boolean => wanted.members.length >= 3
 
