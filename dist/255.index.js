@@ -10576,17 +10576,22 @@ const isNameless = (row) => ['', row.id, ...peerAddressesOf(row)].includes(row.n
 const ranOn = ({ member, confirmsName, addresses }, row, rows) => {
     if (confirmsName && row.name === member.name)
         return true;
-    const own = [member.address, (0,cluster_addresses/* peerAddressOf */.uN)(member), ...addresses].map(cluster_member/* canonicalAddress */.Z5);
+    const own = [...(0,cluster_addresses/* allAddressesOf */.dG)(member), (0,cluster_addresses/* peerAddressOf */.uN)(member), ...addresses].map(cluster_member/* canonicalAddress */.Z5);
     const isAtHost = (one) => peerAddressesOf(one).some((at) => own.includes(at));
     const isRival = (other) => other.id !== row.id && (other.name === member.name || isAtHost(other));
     return isNameless(row) && isAtHost(row) && !rows.some(isRival);
 };
 /** Checks whether `gone-members` has the name or the ID of a row. */
 const isGone = (gone, { id, name }) => gone.includes(name) || gone.includes(id);
-/** Advises `gone-members` for a row. The ID replaces a name that is in `hosts`, which that input refuses. */
+/**
+ * Advises `gone-members` for a row. That input refuses a name that is in `hosts`, so the ID replaces such a
+ * name. The record of an interrupted restore has no IDs, so there the listed member needs a new name.
+ */
 const goneMembersAdvice = (listed, { id, name }) => {
-    const entry = listed.some((member) => member.name === name) ? id || name : name || id;
-    return `if its host is permanently lost, or is already in hosts with a new address, add ${entry} to gone-members`;
+    const isNameTaken = listed.some((member) => member.name === name);
+    const rename = isNameTaken && id === '' ? `give ${name} a new name= in hosts and ` : '';
+    const entry = isNameTaken ? id || name : name || id;
+    return `if its host is permanently lost, or is already in hosts with a new address, ${rename}add ${entry} to gone-members`;
 };
 
 ;// CONCATENATED MODULE: ./src/plan/data/destroy.ts
@@ -10755,6 +10760,7 @@ const sharedDataFindings = (one) => {
  * others could cost them their quorum.
  */
 const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
+    // Unlike `ranOn`, these URLs also match a named row, and a host whose data has no readable ID.
     const urls = [
         ...members.map(({ peerUrl }) => peerUrl),
         ...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -14422,4 +14428,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '189361c7948b43de2a825b514d1ef093e8f1b52b34107521db8a1471070a3cfc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '106283245f1b1bf3f27b2f5e137f16acbd613bb7f70f98dca7adbcb1d7e0a624') throw new Error('etcd-deploy was updated during this run; run it again');

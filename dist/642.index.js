@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '189361c7948b43de2a825b514d1ef093e8f1b52b34107521db8a1471070a3cfc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '106283245f1b1bf3f27b2f5e137f16acbd613bb7f70f98dca7adbcb1d7e0a624') throw new Error('etcd-deploy was updated during this run; run it again');

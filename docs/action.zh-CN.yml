@@ -227,7 +227,7 @@ inputs:
     会说明哪个成员的数据最新。集群仍有多数派时不起作用。必须同时设置 `confirm`。
   confirm: 主机上现有集群的 ID，见各种计划和 `health` 的输出。`force-new-cluster` 和 `destroy` 必须设置；任一主机有数据时，`restore` 也必须设置。
   gone-members: >-
-    与 `force-new-cluster`、`restore` 或 `destroy` 一起使用：主机已永久丢失、并且不在 `hosts` 中的成员的名称。这样的成员如果带着数据重新上线，可能会使旧集群与新集群同时运行。
+    与 `force-new-cluster`、`restore` 或 `destroy` 一起使用：主机已永久丢失、并且不在 `hosts` 中的成员的名称。`restore` 和 `destroy` 也接受成员 ID。这样的成员如果带着数据重新上线，可能会使旧集群与新集群同时运行。
 
   # 结果
   summary: '`false`：不在作业摘要（job summary）中添加页面。日志、输出和 JSON 报告不受影响。'

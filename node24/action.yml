@@ -466,8 +466,8 @@ inputs:
   gone-members:
     description: >-
       Names of members whose hosts are permanently lost and not listed in `hosts`, for `force-new-cluster`, `restore`
-      and `destroy`. Make sure that these hosts never return with their data, because they could revive the old cluster
-      alongside the new one.
+      and `destroy`. `restore` and `destroy` also accept member IDs. Make sure that these hosts never return with their
+      data, because they could revive the old cluster alongside the new one.
 
   # Results
   summary:

@@ -421,8 +421,8 @@ spec:
       default: ""
     gone-members:
       description: Names of members whose hosts are permanently lost and not listed in `hosts`, for `force-new-cluster`,
-        `restore` and `destroy`. Make sure that these hosts never return with their data, because they could revive the
-        old cluster alongside the new one.
+        `restore` and `destroy`. `restore` and `destroy` also accept member IDs. Make sure that these hosts never return
+        with their data, because they could revive the old cluster alongside the new one.
       default: ""
     summary:
       description: "Adds a page to the job summary. This input does not affect the log, the outputs or the JSON report.

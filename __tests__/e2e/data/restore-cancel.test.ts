@@ -1,15 +1,11 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { openGates } from '../../../lab/gate.js'
-import type { Lab } from '../../../lab/lab.js'
-import type { StartOptions } from '../../../lab/runner.js'
 import { adopt } from '../support/adopted.js'
 import { finding, findingsOf, kindsOf } from '../support/findings.js'
-import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { keysOn, processes, putKeys } from '../support/lost-disks.js'
 import { hasCommit, olderAction } from '../support/older-action.js'
 import { failed } from '../support/refusal.js'
-import { type Restorable, restorable } from '../support/restoring.js'
+import { killRun, type Restorable, restorable } from '../support/restoring.js'
 import { passed, shownLog } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
@@ -18,19 +14,6 @@ type Texts = Readonly<Record<string, string>>
 const CANCEL = { 'cancel-restore': 'true' }
 const LONG = { tags: ['long'] }
 const ALL_ASIDE = ['start the new member without clients', 1] as const
-
-/** Kills a run before the `turn`-th command of that name. */
-const killRun = async (
-  { lab, hosts, options }: { lab: Lab; hosts: readonly number[]; options?: StartOptions },
-  inputs: Texts,
-  [command, turn]: readonly [string, number],
-): Promise<void> => {
-  const gates = await openGates(lab, hosts)
-  const point = { command, turn, act: killing({ fate: 'drop' }) }
-  const ended = await disturbed(gates, inputs, point, { ...options, post: false })
-  await gates.close()
-  expect(ended.signal, shownLog(ended)).toBe('SIGKILL')
-}
 
 describe('an interrupted restore', () => {
   let cluster: Restorable

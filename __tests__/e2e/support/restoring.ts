@@ -1,12 +1,14 @@
 /** Support for tests of `restore`. */
 import { expect } from 'vitest'
-import { mirrorDigests } from '../../../lab/lab.js'
-import type { RunResult } from '../../../lab/runner.js'
+import { openGates } from '../../../lab/gate.js'
+import { type Lab, mirrorDigests } from '../../../lab/lab.js'
+import type { RunResult, StartOptions } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from './cluster-at-work.js'
+import { disturbed, killing } from './kill-at.js'
 import { VERSION } from './lab.js'
 import { putKeys } from './lost-disks.js'
 import { etcdctl } from './roll-faults.js'
-import { passed } from './shape.js'
+import { passed, shownLog } from './shape.js'
 import { readBack, startWriter } from './writers.js'
 
 type Texts = Readonly<Record<string, string>>
@@ -81,4 +83,17 @@ export const restorable = async (version = VERSION, always: Texts = {}) => {
       expect(acknowledged.filter(({ key }) => stored.has(key))).toEqual(acknowledged.slice(leap))
     },
   }
+}
+
+/** Kills a run before the `turn`-th command of that name. */
+export const killRun = async (
+  { lab, hosts, options }: { lab: Lab; hosts: readonly number[]; options?: StartOptions },
+  inputs: Texts,
+  [command, turn]: readonly [string, number],
+): Promise<void> => {
+  const gates = await openGates(lab, hosts)
+  const point = { command, turn, act: killing({ fate: 'drop' }) }
+  const ended = await disturbed(gates, inputs, point, { ...options, post: false })
+  await gates.close()
+  expect(ended.signal, shownLog(ended)).toBe('SIGKILL')
 }

@@ -26,6 +26,22 @@ describe('the old members outside hosts', () => {
     expect(unlisted(members)).toEqual([])
     expect(unlisted(members.slice(0, 2))).toEqual(w.names.slice(2))
   })
+
+  it('advises another name for a new host that has the name of a member of a begun restore', () => {
+    const lost = w.members[2]!
+    const findingsWith = (name: string, gone: readonly string[]) => {
+      const replacement = { ...lost, name, address: '192.0.2.7', peerUrl: 'https://192.0.2.7:2380' }
+      const begun = interrupted(['begun'], { desired: { members: [...w.members.slice(0, 2), replacement] } })
+      const hosts = [...begun.observed.hosts.slice(0, 2), w.bareHost(replacement)]
+      const seen = { ...begun, asked: { ...begun.asked, gone }, observed: { ...begun.observed, hosts } }
+      const silent = oldMembersNotInHosts(seen, []).map((row) => ({ ...row, answers: false }))
+      return outsiderFindings(seen, silent)
+    }
+    expect(findingsWith(lost.name, [])[0]?.next).toContain(
+      `give ${lost.name} a new name= in hosts and add ${lost.name} to gone-members`,
+    )
+    expect(findingsWith('replacement', [lost.name])).toEqual([])
+  })
 })
 
 describe('a member that the snapshot lists at a former address', () => {
@@ -69,6 +85,11 @@ describe('a member that the snapshot lists at a former address', () => {
     ['the first peer URL in its unit', nameless, keepingUrl(unitText)],
     ['an address of its host', nameless, WITH_ADDRESS],
     ['an address of its host, which is its fallback name', { ...named, name: FORMER }, WITH_ADDRESS],
+    [
+      'its listen= address',
+      nameless,
+      { ...LOST, desired: { members: [{ ...w.members[0]!, listen: [FORMER] }, ...w.members.slice(1)] } },
+    ],
     ['its address, after a change of peer-port', { ...nameless, peerUrls: atPort(2390) }, LOST],
     [
       'another spelling of an IPv6 address',

@@ -204,6 +204,7 @@ const unlistedMemberFindings = (
   found: readonly MemberToDestroy[],
   clusterId: string,
 ): readonly Finding[] => {
+  // Unlike `ranOn`, these URLs also match a named row, and a host whose data has no readable ID.
   const urls = [
     ...members.map(({ peerUrl }) => peerUrl),
     ...found.flatMap(({ home }) => home.peerUrls.split(',')),

@@ -3,7 +3,7 @@
  * have a member at a former peer URL and without its name, because etcd 3.5.1 to 3.5.19 never updates a
  * member's row (etcd issue 19557), and later patches keep it.
  */
-import { peerAddressOf } from '../../cluster/addresses.js'
+import { allAddressesOf, peerAddressOf } from '../../cluster/addresses.js'
 import { canonicalAddress, type Member } from '../../cluster/member.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 
@@ -32,7 +32,7 @@ export const ranOn = (
   rows: readonly MemberListed[],
 ): boolean => {
   if (confirmsName && row.name === member.name) return true
-  const own = [member.address, peerAddressOf(member), ...addresses].map(canonicalAddress)
+  const own = [...allAddressesOf(member), peerAddressOf(member), ...addresses].map(canonicalAddress)
   const isAtHost = (one: MemberListed): boolean => peerAddressesOf(one).some((at) => own.includes(at))
   const isRival = (other: MemberListed): boolean =>
     other.id !== row.id && (other.name === member.name || isAtHost(other))
@@ -43,8 +43,13 @@ export const ranOn = (
 export const isGone = (gone: readonly string[], { id, name }: MemberListed): boolean =>
   gone.includes(name) || gone.includes(id)
 
-/** Advises `gone-members` for a row. The ID replaces a name that is in `hosts`, which that input refuses. */
+/**
+ * Advises `gone-members` for a row. That input refuses a name that is in `hosts`, so the ID replaces such a
+ * name. The record of an interrupted restore has no IDs, so there the listed member needs a new name.
+ */
 export const goneMembersAdvice = (listed: readonly Member[], { id, name }: MemberListed): string => {
-  const entry = listed.some((member) => member.name === name) ? id || name : name || id
-  return `if its host is permanently lost, or is already in hosts with a new address, add ${entry} to gone-members`
+  const isNameTaken = listed.some((member) => member.name === name)
+  const rename = isNameTaken && id === '' ? `give ${name} a new name= in hosts and ` : ''
+  const entry = isNameTaken ? id || name : name || id
+  return `if its host is permanently lost, or is already in hosts with a new address, ${rename}add ${entry} to gone-members`
 }
