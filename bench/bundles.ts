@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { type RunResult, start } from '../lab/runner.js'
 
@@ -36,6 +37,13 @@ export const bundlesOf = (against: string | undefined): Bundles => {
       return { ...result, peakMib }
     },
   }
+}
+
+/** Identifies the files of a `dist` directory, which need not be committed. */
+export const digestOfBundle = (dist: string): string => {
+  const hash = createHash('sha256')
+  for (const name of readdirSync(dist).sort()) hash.update(name).update(readFileSync(resolve(dist, name)))
+  return hash.digest('hex')
 }
 
 /** Returns the peak resident size of a process so far, or 0 once it has ended. */

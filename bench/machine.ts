@@ -5,9 +5,11 @@ import { join } from 'node:path'
 import { median } from './figures.js'
 import type { Result } from './result.js'
 
+export const processorModel = (): string => cpus()[0]?.model.trim() ?? process.arch
+
 /** Describes this machine, with the disk that holds `folder`. `load` is its load average before the run. */
 export const describeMachine = (folder: string, load: number): Result['machine'] => ({
-  processor: cpus()[0]?.model.trim() ?? process.arch,
+  processor: processorModel(),
   disk: describeDisk(folder),
   cores: availableParallelism(),
   memoryGib: Math.round(totalmem() / 2 ** 30),
@@ -15,18 +17,29 @@ export const describeMachine = (folder: string, load: number): Result['machine']
   node: process.version.slice(1),
 })
 
-/** Returns a function that gives the percentage of the wanted processor time that was stolen since now. */
-export const watchStolenTime = (): (() => number) => {
+/** Processor time that this machine used, and that the hypervisor gave to others instead. */
+export interface Ticks {
+  readonly used: number
+  readonly stolen: number
+}
+
+/** Returns a function that gives the ticks since now. */
+export const watchTicks = (): (() => Ticks) => {
   const before = processorTimes()
   return () => {
     const { used, stolen } = processorTimes()
-    const [usedSince, stolenSince] = [used - before.used, stolen - before.stolen]
-    return Math.round((100 * stolenSince) / Math.max(1, usedSince + stolenSince))
+    return { used: used - before.used, stolen: stolen - before.stolen }
   }
 }
 
+/** Returns the percentage of the wanted processor time that was stolen in these periods. */
+export const stolenPercent = (periods: readonly Ticks[]): number => {
+  const total = (kind: keyof Ticks): number => periods.reduce((sum, ticks) => sum + ticks[kind], 0)
+  return Math.round((100 * total('stolen')) / Math.max(1, total('used') + total('stolen')))
+}
+
 /** Reads the ticks of all processors since boot (proc(5), /proc/stat). */
-const processorTimes = (): { used: number; stolen: number } => {
+const processorTimes = (): Ticks => {
   const fields = readFileSync('/proc/stat', 'utf8').split(/\s+/, 9).map(Number)
   const [, user = 0, nice = 0, system = 0, , , irq = 0, softirq = 0, stolen = 0] = fields
   return { used: user + nice + system + irq + softirq, stolen }

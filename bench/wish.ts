@@ -23,17 +23,19 @@ export interface Wish {
   readonly against: string | undefined
   /** What was found goes into docs/. */
   readonly write: boolean
+  /** Reuses the parts that the previous run finished. */
+  readonly resume: boolean
 }
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/**
- * Reads `--long` and `--write`, and BENCH_* variables, which win. Throws where an argument or a number is
- * none.
- */
+const FLAGS = ['--long', '--write', '--resume']
+
+/** Reads the flags, and the BENCH_* variables that override them. Throws on an invalid flag or number. */
 export const readWish = (args: readonly string[], env: Environment): Wish => {
-  const unknown = args.filter((arg) => arg !== '--long' && arg !== '--write')
-  if (unknown.length > 0) throw new Error(`usage: script/bench [--long] [--write]; not ${unknown.join(' ')}`)
+  const unknown = args.filter((arg) => !FLAGS.includes(arg))
+  if (unknown.length > 0)
+    throw new Error(`usage: script/bench [${FLAGS.join('] [')}]; not ${unknown.join(' ')}`)
   const long = args.includes('--long')
   if (args.includes('--write') && !long) throw new Error('--write needs --long: the page shows all of it')
   const numbers = (name: string, fallback: string): readonly number[] =>
@@ -62,5 +64,6 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
     rounds,
     against: env['BENCH_AGAINST'] || undefined,
     write: args.includes('--write'),
+    resume: args.includes('--resume'),
   }
 }

@@ -1,0 +1,90 @@
+/** Measures the operations of docs/performance.json, in parts that each start from blank hosts. */
+import type { Lab } from '../lab/lab.js'
+import { rollBigDatabase } from './big-database.js'
+import { type Bundles, bundlesOf } from './bundles.js'
+import { measureCases } from './cases.js'
+import { measureChanges } from './changes.js'
+import type { Checkpoint } from './checkpoint.js'
+import { delayed, straight } from './doors.js'
+import { floorOf } from './floor.js'
+import { measureKeys } from './keys.js'
+import { describeMachine, stolenPercent, type Ticks, watchTicks } from './machine.js'
+import { measureRestore } from './restore.js'
+import type { Measured, Result } from './result.js'
+import type { Wish } from './wish.js'
+
+export interface Setting {
+  readonly lab: Lab
+  /** The load average before this run. */
+  readonly load: number
+  readonly versions: Result['versions']
+  /** The bundle to measure in turn with ours. */
+  readonly otherDist: string | undefined
+}
+
+/** Saved with each part, so that a resumed run also reports the conditions of its earlier parts. */
+interface Observations {
+  readonly load: number
+  readonly ticks: Ticks
+  readonly posts: readonly number[]
+}
+
+const say = (text = '.'): void => void process.stderr.write(text)
+
+export const measureOperations = async (
+  wish: Wish,
+  { lab, load, versions, otherDist }: Setting,
+  checkpoint: Checkpoint,
+): Promise<Omit<Result, 'date' | 'versions' | 'rounds' | 'against'>> => {
+  const machine = describeMachine(lab.dir, load)
+  const common = { ...wish, lab, versions, version: versions[0] }
+  const observed: Observations[] = []
+  const part = async <T>(name: string, measure: (bundles: Bundles) => Promise<T>): Promise<T> => {
+    say(`${name} `)
+    const { figures, ...observations } = await checkpoint(name, async () => {
+      const [bundles, ticks] = [bundlesOf(otherDist), watchTicks()]
+      return { figures: await measure(bundles), load: machine.load, ticks: ticks(), posts: bundles.posts }
+    })
+    say('\n')
+    observed.push(observations)
+    return figures
+  }
+
+  const measured: Measured[] = []
+  for (const members of wish.cases.length > 0 ? wish.members : []) {
+    const direct = { ...common, members, doors: straight(lab, members), floor: floorOf(lab, members) }
+    const found = await part(`${members} members`, (bundles) => measureCases({ ...direct, bundles }, say))
+    measured.push(...found)
+  }
+  const changes = await part('membership changes', (bundles) => measureChanges({ ...common, bundles }, say))
+  const restores = wish.restore && {
+    restore: await part('restore', (bundles) => measureRestore({ ...common, bundles }, say)),
+    keys: await part('restore of keys', (bundles) => measureKeys({ ...common, bundles }, say)),
+  }
+  for (const rttMs of wish.rtts) {
+    const found = await part(`round trip ${rttMs} ms`, async (bundles) => {
+      const doors = await delayed(lab, 3, rttMs)
+      return measureCases({ ...common, bundles, members: 3, doors }, say).finally(() => doors.close())
+    })
+    measured.push(...found.map((one) => ({ ...one, rttMs })))
+  }
+  const database =
+    wish.databaseMb > 0
+      ? await part(`database of ${wish.databaseMb} MB`, (bundles) =>
+          rollBigDatabase({ ...common, bundles, doors: straight(lab, 3) }, say),
+        )
+      : []
+
+  return {
+    machine: {
+      ...machine,
+      load: Math.max(...observed.map((one) => one.load)),
+      stolen: stolenPercent(observed.map(({ ticks }) => ticks)),
+    },
+    measured,
+    database,
+    changes,
+    ...restores,
+    posts: observed.flatMap(({ posts }) => posts),
+  }
+}
