@@ -5,7 +5,7 @@ import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { keysOn, processes, putKeys } from '../support/lost-disks.js'
 import { hasCommit, olderAction } from '../support/older-action.js'
 import { failed } from '../support/refusal.js'
-import { killRun, type Restorable, restorable } from '../support/restoring.js'
+import { ALL_ASIDE, killRun, type Restorable, restorable } from '../support/restoring.js'
 import { passed, shownLog } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
@@ -13,7 +13,6 @@ type Texts = Readonly<Record<string, string>>
 
 const CANCEL = { 'cancel-restore': 'true' }
 const LONG = { tags: ['long'] }
-const ALL_ASIDE = ['start the new member without clients', 1] as const
 
 describe('an interrupted restore', () => {
   let cluster: Restorable

@@ -1,7 +1,5 @@
 /** @module-tag long */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
+import { afterEach, describe, expect, test } from 'vitest'
 import { finding, findingsOf } from '../support/findings.js'
 import { BEST_OF_35, newestIn, resetHosts, VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
@@ -16,12 +14,6 @@ describe('a restore', { timeout: 600_000 }, () => {
   const lines = (...hosts: readonly number[]): string => hosts.map(cluster.address).join('\n')
   const expectEmptyPlan = async (inputs: Record<string, string> = {}): Promise<void> =>
     expect((await cluster.succeed(inputs)).outputs['changed']).toBe('false')
-  const download = async (): Promise<string> => {
-    const folder = await mkdtemp(`${tmpdir()}/restore-`)
-    onTestFinished(() => rm(folder, { recursive: true }))
-    await cluster.backUp({ 'snapshot-download': folder })
-    return `${folder}/${cluster.state.snapshot}`
-  }
   const revision = async (): Promise<number> =>
     Number(/"revision":(\d+)/.exec(await cluster.ctl('get x -w json'))?.[1])
 
@@ -43,7 +35,7 @@ describe('a restore', { timeout: 600_000 }, () => {
   test('makes a clone on blank hosts, which can grow and be upgraded', async () => {
     cluster = await restorable(BEST_OF_35)
     const clone = cluster.asking({
-      'restore-from': await download(),
+      'restore-from': await cluster.download(),
       confirm: '',
       hosts: lines(4),
       version: BEST_OF_35,
@@ -61,7 +53,7 @@ describe('a restore', { timeout: 600_000 }, () => {
 
   test('changes the number of members, if the old ones leave or are gone', async () => {
     cluster = await restorable()
-    const from = { 'restore-from': await download() }
+    const from = { 'restore-from': await cluster.download() }
     await cluster.underWrites(() => cluster.succeed(cluster.asking({ ...from, hosts: lines(1, 2, 3, 4, 5) })))
     await cluster.expectRestored([1, 2, 3, 4, 5])
     await resetHosts(cluster.lab, [5])

@@ -1,14 +1,13 @@
 /** Three members, on ext4, XFS and btrfs, lose power after each operation that changes their hosts. */
 import { basename } from 'node:path'
 import { expect } from 'vitest'
-import { openGates } from '../../../lab/gate.js'
 import { run } from '../../../lab/runner.js'
 import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { HOSTS, onAll, type Texts, thrice } from '../smoke/runs.js'
 import { story } from '../smoke/story.js'
 import { reportOf } from '../support/findings.js'
-import { disturbed, killing } from '../support/kill-at.js'
 import { LATEST, missingIn, VERSION } from '../support/lab.js'
+import { ALL_ASIDE, killRun } from '../support/restoring.js'
 import { AUTHENTICATION, type PowerCluster, powerCluster } from './cluster.js'
 import { addDisks, expectDurable, usePowerLab } from './disks.js'
 
@@ -72,12 +71,8 @@ step('a backup, and its restore', async () => {
 
 step('a cancelled restore', async () => {
   const later = await cluster.write()
-  const gates = await openGates(lab(), HOSTS)
-  const point = { command: 'start the new member without clients', turn: 1, act: killing({ fate: 'drop' }) }
   const inputs = cluster.inputsFor('restore', { 'restore-from': snapshot, confirm })
-  const options = { ...cluster.options, post: false }
-  const killed = await disturbed(gates, inputs, point, options).finally(() => gates.close())
-  expect(killed.signal).toBe('SIGKILL')
+  await killRun({ lab: lab(), hosts: HOSTS, options: cluster.options }, inputs, ALL_ASIDE)
   // The gates' own files are not synced.
   await lab().command('flush', 'all')
   await cluster.go('deploy', { 'cancel-restore': 'true' })

@@ -1,10 +1,12 @@
 /** Support for tests of `restore`. */
-import { expect } from 'vitest'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { expect, onTestFinished } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import { type Lab, mirrorDigests } from '../../../lab/lab.js'
 import type { RunResult, StartOptions } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from './cluster-at-work.js'
-import { disturbed, killing } from './kill-at.js'
+import { type Disturbance, disturbed, killing } from './kill-at.js'
 import { VERSION } from './lab.js'
 import { putKeys } from './lost-disks.js'
 import { etcdctl } from './roll-faults.js'
@@ -47,6 +49,13 @@ export const restorable = async (version = VERSION, always: Texts = {}) => {
     address,
     succeed,
     backUp,
+    /** Takes a snapshot and returns the path of its copy on the runner, which is removed after the test. */
+    download: async (): Promise<string> => {
+      const directory = await mkdtemp(`${tmpdir()}/restore-`)
+      onTestFinished(() => rm(directory, { recursive: true }))
+      await backUp({ 'snapshot-download': directory })
+      return `${directory}/${state.snapshot}`
+    },
     /** Returns the inputs that restore the snapshot over the present cluster. */
     asking: (more: Texts = {}): Texts => ({
       operation: 'restore',
@@ -85,14 +94,19 @@ export const restorable = async (version = VERSION, always: Texts = {}) => {
   }
 }
 
-/** Kills a run before the `turn`-th command of that name. */
+/** The point of a restore at which every host has moved its old data aside, and no new member has started. */
+export const ALL_ASIDE = ['start the new member without clients', 1] as const
+
+/** Kills a run before the `turn`-th command of that name, which is held until `ready` resolves. */
 export const killRun = async (
   { lab, hosts, options }: { lab: Lab; hosts: readonly number[]; options?: StartOptions },
   inputs: Texts,
   [command, turn]: readonly [string, number],
+  ready = (): Promise<unknown> => Promise.resolve(),
 ): Promise<void> => {
   const gates = await openGates(lab, hosts)
-  const point = { command, turn, act: killing({ fate: 'drop' }) }
+  const kill = killing({ fate: 'drop' })
+  const point: Disturbance = { command, turn, act: (...at) => ready().then(() => kill(...at)) }
   const ended = await disturbed(gates, inputs, point, { ...options, post: false })
   await gates.close()
   expect(ended.signal, shownLog(ended)).toBe('SIGKILL')
