@@ -14,7 +14,7 @@ import { spread } from './figures.js'
 import { judgeCompared, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { lastRelease } from './last-release.js'
 import { measureLatency } from './latency.js'
-import { processorModel } from './machine.js'
+import { machineSpecs } from './machine.js'
 import { measureOperations } from './operations.js'
 import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
@@ -26,18 +26,44 @@ const KEPT = join(import.meta.dirname, '../docs/performance.json')
 const LAB = process.env['BENCH_LAB'] ?? 'bench'
 const CHECKPOINT = join(import.meta.dirname, `../.cache/bench/${LAB}.json`)
 
+/** The bundle to compare with. It has no `dist` if there is none. */
+interface OtherBundle {
+  readonly name: string
+  readonly dist?: string
+  readonly remove?: () => Promise<void>
+}
+
 const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
   const wish = readWish(process.argv.slice(2), process.env)
-  const against = wish.against ?? lastRelease(import.meta.dirname)
-  const { write, resume, ...settings } = wish
-  const bundle = digestOfBundle(dirname(BUNDLE))
-  const conditions = { ...settings, against, bundle, processor: processorModel(), node: process.version }
-  const checkpoint = openCheckpoint(CHECKPOINT, conditions, resume)
-  await checkLimits(wish, checkpoint)
-  const others = [wish.cases, wish.changes, wish.rtts].flat()
-  if (others.length === 0 && !wish.restore && wish.databaseMb === 0) return
-  const other = await otherBundle(against)
+  const hasOperations =
+    [wish.cases, wish.changes, wish.rtts].flat().length > 0 || wish.restore || wish.databaseMb > 0
+  const other = await otherBundle(hasOperations ? (wish.against ?? lastRelease(import.meta.dirname)) : 'none')
+  try {
+    const { write, resume, ...settings } = wish
+    const bundles = {
+      bundle: digestOfBundle(dirname(BUNDLE)),
+      against: other.dist && digestOfBundle(other.dist),
+    }
+    const checkpoint = openCheckpoint(CHECKPOINT, { ...settings, ...bundles, ...machineSpecs() }, resume)
+    await checkLimits(wish, checkpoint)
+    if (!hasOperations) return
+    const result = await compareOperations(wish, other, load, checkpoint)
+    if (!write) return
+    await writeFile(KEPT, `${JSON.stringify(result, null, 1)}\n`)
+    execFileSync('script/generate', { stdio: 'inherit' })
+  } finally {
+    await other.remove?.()
+  }
+}
+
+/** Measures and prints the operations. A regression against the other bundle fails the run. */
+const compareOperations = async (
+  wish: Wish,
+  { name: against, dist: otherDist }: OtherBundle,
+  load: number,
+  checkpoint: Checkpoint,
+): Promise<Result> => {
   const hosts = Math.max(
     ...wish.members,
     wish.changes.length > 0 ? 4 : 0,
@@ -46,25 +72,22 @@ const main = async (): Promise<void> => {
   const lab = await labUp(LAB, hosts)
   const toolCache = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
   process.env['E2E_TOOL_CACHE'] = toolCache
-  const setting = { lab, load, versions: VERSIONS, otherDist: other.dist }
+  const setting = { lab, load, versions: VERSIONS, otherDist }
   const figures = await measureOperations(wish, setting, checkpoint)
   await rm(toolCache, { recursive: true, force: true })
-  await other.remove?.()
 
   const result: Result = {
     date: new Date().toISOString().slice(0, 10),
     versions: VERSIONS,
     rounds: wish.rounds,
-    ...(other.dist !== undefined && { against }),
+    ...(otherDist !== undefined && { against }),
     ...figures,
   }
   print(result)
   const slower = comparisons(result).filter(hasRegressed)
   for (const { title } of slower) console.error(`slower than ${against} by more than its spread: ${title}`)
   if (slower.length > 0) process.exitCode = 1
-  if (!write) return
-  await writeFile(KEPT, `${JSON.stringify(result, null, 1)}\n`)
-  execFileSync('script/generate', { stdio: 'inherit' })
+  return result
 }
 
 /** Measures and prints the cases that have limits. One that is over its limit fails the run. */
@@ -93,18 +116,18 @@ const checkLimits = async (wish: Wish, checkpoint: Checkpoint): Promise<void> =>
   if (latency) await check('latency', async () => measureLatency(await labUp(LAB, 3), version))
 }
 
-/** Returns the folder of the bundle to compare with. Throws if `against` is neither a folder nor a commit. */
-const otherBundle = async (against: string): Promise<{ dist?: string; remove?: () => Promise<void> }> => {
-  if (against === 'none') return {}
+/** Returns the bundle to compare with. Throws if `against` is neither a folder nor a commit. */
+const otherBundle = async (against: string): Promise<OtherBundle> => {
+  if (against === 'none') return { name: against }
   console.log(`The other bundle is ${against}.`)
-  if (existsSync(join(against, 'index.js'))) return { dist: resolve(against) }
+  if (existsSync(join(against, 'index.js'))) return { name: against, dist: resolve(against) }
   if (!hasCommit(against)) {
     throw new Error(
       `${against} is neither a dist folder nor a commit: run git fetch --unshallow --tags, or set BENCH_AGAINST`,
     )
   }
   const { options, remove } = await olderAction(against)
-  return { dist: options.dist, remove }
+  return { name: against, dist: options.dist, remove }
 }
 
 const print = (result: Result): void => {

@@ -16,12 +16,17 @@ interface Saved {
 /** With `resume`, throws unless `file` holds a run under the same conditions. */
 export const openCheckpoint = (file: string, conditions: Conditions, resume: boolean): Checkpoint => {
   const parts = resume ? readParts(file, conditions) : {}
+  const save = (): void => {
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(`${file}.new`, JSON.stringify({ conditions, parts } satisfies Saved))
+    renameSync(`${file}.new`, file)
+  }
+  // Otherwise a run that is interrupted in its first part would resume from the run before it.
+  save()
   return async <T>(part: string, measure: () => Promise<T>): Promise<T> => {
     if (!Object.hasOwn(parts, part)) {
       parts[part] = await measure()
-      mkdirSync(dirname(file), { recursive: true })
-      writeFileSync(`${file}.new`, JSON.stringify({ conditions, parts } satisfies Saved))
-      renameSync(`${file}.new`, file)
+      save()
     }
     return parts[part] as T
   }

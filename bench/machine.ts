@@ -5,16 +5,19 @@ import { join } from 'node:path'
 import { median } from './figures.js'
 import type { Result } from './result.js'
 
-export const processorModel = (): string => cpus()[0]?.model.trim() ?? process.arch
+/** Returns the properties of this machine that do not vary between runs. */
+export const machineSpecs = (): Pick<Result['machine'], 'processor' | 'cores' | 'memoryGib' | 'node'> => ({
+  processor: cpus()[0]?.model.trim() ?? process.arch,
+  cores: availableParallelism(),
+  memoryGib: Math.round(totalmem() / 2 ** 30),
+  node: process.version.slice(1),
+})
 
 /** Describes this machine, with the disk that holds `folder`. `load` is its load average before the run. */
 export const describeMachine = (folder: string, load: number): Result['machine'] => ({
-  processor: processorModel(),
+  ...machineSpecs(),
   disk: describeDisk(folder),
-  cores: availableParallelism(),
-  memoryGib: Math.round(totalmem() / 2 ** 30),
   load: Math.round(load * 10) / 10,
-  node: process.version.slice(1),
 })
 
 /** Processor time that this machine used, and that the hypervisor gave to others instead. */

@@ -33,6 +33,12 @@ it('a new run replaces all parts of the previous one', async () => {
   expect(await openCheckpoint(file, CONDITIONS, true)('roll', measuring(3))).toBe(3)
 })
 
+it('a new run that finished no part does not resume from the previous one', async () => {
+  await openCheckpoint(file, CONDITIONS, false)('roll', measuring(1))
+  openCheckpoint(file, CONDITIONS, false)
+  expect(await openCheckpoint(file, CONDITIONS, true)('roll', measuring(2))).toBe(2)
+})
+
 it('refuses to resume under other conditions, and names each one', async () => {
   await openCheckpoint(file, CONDITIONS, false)('roll', measuring(1))
   expect(() => openCheckpoint(file, { bundle: 'def', members: [3] }, true)).toThrow(
