@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { clusterAtWork } from '../support/cluster-at-work.js'
 import { kindsOf } from '../support/findings.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
+import { secondAddress } from '../support/second-address.js'
 import { passed } from '../support/shape.js'
 
 const VERSION = '3.5.16'
@@ -21,7 +22,7 @@ const joinedAndMoved = async (lines: (addresses: Addresses) => readonly string[]
   onTestFinished(() => cluster.leave())
   await putKeys(cluster, 'old/', KEYS)
   const [first = '', own = ''] = cluster.lab.hosts.map(({ address }) => address)
-  const extra = own.replace(/\d+$/, (last) => String(Number(last) + 100))
+  const extra = secondAddress(own)
   await cluster.lab.on(2, `ip address replace ${extra}/24 dev eth0`)
   const inputs = { ...(await cluster.lab.inputs([1, 2], VERSION)), 'certificate-sans': `${own}\n${extra}` }
   let hosts = ''

@@ -4,6 +4,7 @@ import { finding, findingsOf } from '../support/findings.js'
 import { resetHosts } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { ALL_ASIDE, killRun, restorable } from '../support/restoring.js'
+import { secondAddress } from '../support/second-address.js'
 
 const WAIT_FOR_RECORD =
   "timeout 30 sh -c 'until [ -f /var/lib/etcd-deploy/etcd/restore ]; do sleep 0.1; done'"
@@ -46,7 +47,7 @@ const interruptedAndMoved = async (point: readonly [string, number]) => {
   const cluster = await restorable()
   onTestFinished(() => cluster.leave())
   const [moved, own] = [cluster.name(3), cluster.address(3)]
-  const former = own.replace(/\d+$/, (last) => String(Number(last) + 100))
+  const former = secondAddress(own)
   const withThird = (name: string, address = own) =>
     cluster.asking({ hosts: `${[1, 2].map(cluster.address).join('\n')}\n${address} name=${name} ssh=${own}` })
   await cluster.lab.on(3, `ip address replace ${former}/24 dev eth0`)

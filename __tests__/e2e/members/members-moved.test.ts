@@ -5,6 +5,7 @@ import { finding, findingsOf, reportOf } from '../support/findings.js'
 import { resetHosts, VERSION } from '../support/lab.js'
 import { keysOn, putKeys } from '../support/lost-disks.js'
 import { etcdctl } from '../support/roll-faults.js'
+import { secondAddress } from '../support/second-address.js'
 import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
@@ -16,7 +17,7 @@ describe('members that get other addresses', () => {
 
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
-    moved = cluster.addresses.map((address) => address.replace(/\d+$/, (last) => String(Number(last) + 100)))
+    moved = cluster.addresses.map(secondAddress)
     for (const host of cluster.hosts)
       await cluster.lab.on(host, `ip addr replace ${moved[host - 1]}/24 dev eth0`)
     await putKeys(cluster, 'old/', 20)

@@ -6,6 +6,7 @@ import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
+import { secondAddress } from '../support/second-address.js'
 import { etcdctl, passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
@@ -38,7 +39,7 @@ let current: Place
 
 const addressAt = (place: Place): string => {
   const own = cluster.addresses[0]!
-  return PLACES[place].isSecond ? own.replace(/\d+$/, (last) => String(Number(last) + 100)) : own
+  return PLACES[place].isSecond ? secondAddress(own) : own
 }
 
 /** Returns the inputs with the first member at `place`, or at `address` with the port of that place. */

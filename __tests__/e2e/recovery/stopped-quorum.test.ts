@@ -10,6 +10,7 @@ import { VERSION } from '../support/lab.js'
 import { keysOn, loseDisks, putKeys, settledDown } from '../support/lost-disks.js'
 import { failed, tracesOf } from '../support/refusal.js'
 import { etcdctl } from '../support/roll-faults.js'
+import { secondAddress } from '../support/second-address.js'
 import { passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
@@ -163,7 +164,7 @@ describe('a cluster whose hosts all have other addresses', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     const { addresses, name } = cluster
-    moved = addresses.map((of) => of.replace(/\d+$/, (last) => String(Number(last) + 100)))
+    moved = addresses.map(secondAddress)
     await putKeys(cluster, 'kept/', 20)
     const known = (await cluster.inputs(VERSION))['ssh-known-hosts'] ?? ''
     const renamed = addresses.reduce((text, of, index) => text.replaceAll(of, moved[index]!), known)

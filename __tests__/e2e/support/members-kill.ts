@@ -8,6 +8,7 @@ import { resetHosts, VERSION } from './lab.js'
 import { etcdctl } from './roll-faults.js'
 import { LEFT, notReached, type Victims } from './roll-kill.js'
 import { attend } from './roll-watch.js'
+import { secondAddress } from './second-address.js'
 import { makeToolCache } from './shape.js'
 
 /** What a run is asked for: lines of `hosts` for members by their numbers, and who is a member afterwards. */
@@ -23,9 +24,6 @@ interface Place {
   readonly lab: Lab
   readonly address: (host: number) => string
 }
-
-/** A second address on the same host. */
-const besides = (address: string): string => address.replace(/\d+$/, (last) => String(Number(last) + 100))
 
 /** As a host was before anybody deployed to it. */
 const BLANK =
@@ -64,7 +62,7 @@ const CHANGES = {
     }
   },
   'move to another address': ({ lab, address }) => {
-    const [old, other] = [address(3), besides(address(3))]
+    const [old, other] = [address(3), secondAddress(address(3))]
     let now = old
     return async () => {
       await lab.on(3, `ip addr replace ${other}/24 dev eth0`)
@@ -104,7 +102,7 @@ export const memberVictims = async (
   const inputs = async ({ lines, more }: Pick<Asked, 'lines' | 'more'>) => ({
     ...(await lab.inputs([1, 2, 3], VERSION)),
     // From the beginning: a first change that renewed certificates too would have points that no other one comes to.
-    'certificate-sans': `${address(3)}\n${besides(address(3))}`,
+    'certificate-sans': `${address(3)}\n${secondAddress(address(3))}`,
     hosts: lines.join('\n'),
     soak: '0s',
     snapshot: 'never',
