@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
+import { moveLeaderTo } from '../support/leader.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
 
@@ -10,7 +11,6 @@ test('a link with open streams is live although the metrics deny it, and one wit
   const { lab, addresses, name } = cluster
   const ask = (words: string, host = 1) => lab.on(host, `${etcdctl(lab, host)} ${words}`)
   const idOf = async (host: number) => (await ask(`member list | grep ${name(host)} | cut -d, -f1`)).trim()
-  const lead = async (host: number) => ask(`move-leader ${await idOf(host)}`, await cluster.leaderNow())
   const second = await idOf(2)
   const listSecondAt = (port: number) =>
     ask(`member update ${second} --peer-urls=https://${addresses[1]}:${port}`)
@@ -24,10 +24,10 @@ test('a link with open streams is live although the metrics deny it, and one wit
   const rule = `to ${addresses[0]} dport 2380 prohibit`
   await lab.on(2, `systemctl stop etcd && ip rule add ${rule} && systemctl start etcd`)
   onTestFinished(() => lab.on(2, `ip rule del ${rule}`).then(() => undefined))
-  await lead(1)
+  await moveLeaderTo(cluster, 1)
   await listSecondAt(2999)
   await expect.poll(metrics).toContain(`Remote="${second}"} 0`)
-  await lead(3)
+  await moveLeaderTo(cluster, 3)
   await listSecondAt(2380)
   expect(await metrics()).toContain(`Remote="${second}"} 0`)
 

@@ -2,8 +2,9 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { kindsOf, reportOf } from '../support/findings.js'
 import { e2eLab, LATEST, missingIn } from '../support/lab.js'
+import { moveLeaderTo } from '../support/leader.js'
 import { health, keysOn, putKeys } from '../support/lost-disks.js'
-import { bringBackOldMembers, leadBy, restartInTurn, votersByRaft } from './old-members.js'
+import { bringBackOldMembers, restartInTurn, votersByRaft } from './old-members.js'
 import { failed } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
 
@@ -33,7 +34,7 @@ describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with ol
 
     // Deploy does nothing else before the repair.
     await putKeys(cluster, 'kept/', 20, 2)
-    await leadBy(cluster, 1)
+    await moveLeaderTo(cluster, 1)
     const before = await cluster.starts()
     const plan = await cluster.go(VERSION, { operation: 'plan' })
     expect(plan.outputs['plan-summary']).toMatch(/uses an outdated member list$/)
@@ -51,7 +52,7 @@ describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with ol
     for (let round = 1; round <= 3; round++) {
       await restartInTurn(cluster)
       for (const host of cluster.hosts) {
-        await leadBy(cluster, host)
+        await moveLeaderTo(cluster, host)
         await putKeys(cluster, `round${round}/${host}/`, 1, host)
       }
       const voters = await votersByRaft(cluster)

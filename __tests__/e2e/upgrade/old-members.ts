@@ -56,12 +56,3 @@ export const restartInTurn = async ({ lab, hosts }: AtWork): Promise<void> => {
     await lab.on(host, `systemctl restart etcd; ${until(`${etcdctl(lab, host)} endpoint health`)}`)
   }
 }
-
-/** Gives the leadership to the member on this host. */
-export const leadBy = async (cluster: AtWork, host: number): Promise<void> => {
-  const { lab, name } = cluster
-  const leader = await cluster.leaderNow()
-  if (leader === host) return
-  const move = `${etcdctl(lab, leader)} move-leader $(${etcdctl(lab, leader)} member list | grep ${name(host)} | cut -d, -f1)`
-  await lab.on(leader, until(move))
-}
