@@ -142,4 +142,8 @@ const print = (result: Result): void => {
   console.log(`post step, after the verdict: ${spread(result.posts)} ms`)
 }
 
-await main()
+// Under tsx, the report of an uncaught error buries its message in transpiled source.
+await main().catch((error: unknown) => {
+  console.error(String(error))
+  process.exit(1)
+})
