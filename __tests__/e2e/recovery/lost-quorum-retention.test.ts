@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { succeeded } from '../smoke/runs.js'
 import { clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
 import { moveLeaderTo } from '../support/leader.js'
@@ -13,7 +12,9 @@ test('the next backup on a host deletes the snapshots that a rebuild left beyond
   const backUpFirst = async () => {
     // A backup uses the first follower.
     await moveLeaderTo(cluster, 2)
-    return succeeded(await cluster.go(VERSION, { operation: 'backup' })).outputs
+    const { exitCode, outputs } = await cluster.go(VERSION, { operation: 'backup' })
+    expect(exitCode, outputs['failure']).toBe(0)
+    return outputs
   }
 
   const before = await backUpFirst()
