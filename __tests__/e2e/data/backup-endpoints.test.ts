@@ -11,7 +11,7 @@ import { endpointInputs } from '../support/endpoints.js'
 import { finding, findingsOf, kindsOf, partsOf, reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { etcdctl } from '../support/roll-faults.js'
-import { shownLog } from '../support/shape.js'
+import { shownLog, succeeded } from '../support/shape.js'
 
 let at: AtWork
 let inputs: Record<string, string>
@@ -35,10 +35,6 @@ const backup = (more: Readonly<Record<string, string>> = {}): Promise<RunResult>
     { ...inputs, 'snapshot-download': copies, ...more },
     { env: { ...at.options.env, RUNNER_TEMP: temporary } },
   )
-const succeeded = (result: RunResult): RunResult => {
-  expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])
-  return result
-}
 const stored = (): Promise<readonly string[]> => readdir(copies).catch(() => [])
 
 /** Returns the files with a name below a folder that hold `text` now. */

@@ -3,12 +3,12 @@ import { basename } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
-import { succeeded, type Texts } from '../smoke/runs.js'
+import type { Texts } from '../smoke/runs.js'
 import { story } from '../smoke/story.js'
 import { finding, findingsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
-import { makeToolCache, passed, shownLog } from '../support/shape.js'
+import { makeToolCache, passed, shownLog, succeeded } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
 

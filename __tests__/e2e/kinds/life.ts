@@ -7,14 +7,14 @@ import type { Lab } from '../../../lab/lab.js'
 import { start } from '../../../lab/runner.js'
 import { FAILS_AT_START } from '../../../lab/start-failure.js'
 import { initCluster, type OwnCluster, release } from '../smoke/own-cluster.js'
-import { approving, HOSTS, onAll, succeeded, thrice } from '../smoke/runs.js'
+import { approving, HOSTS, onAll, thrice } from '../smoke/runs.js'
 import { story } from '../smoke/story.js'
 import { adopt } from '../support/adopted.js'
 import { reportOf } from '../support/findings.js'
 import { labOfKind, missingIn, VERSION } from '../support/lab.js'
 import { base64 } from '../support/member-gateway.js'
 import { failed } from '../support/refusal.js'
-import { passed, shownLog } from '../support/shape.js'
+import { passed, shownLog, succeeded } from '../support/shape.js'
 
 export interface Kind {
   readonly name: string

@@ -8,10 +8,11 @@ import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE } from '../../../lab/runner.js'
 import { quote } from '../../../src/ssh/shell.js'
 import { initCluster, type OwnCluster, release } from '../smoke/own-cluster.js'
-import { HOSTS, onAll, succeeded, thrice } from '../smoke/runs.js'
+import { HOSTS, onAll, thrice } from '../smoke/runs.js'
 import { story } from '../smoke/story.js'
 import { labOfKind, missingIn, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
+import { succeeded } from '../support/shape.js'
 
 const FIRST_VERSION = '3.5.16'
 /** The part of the password that no escaping would change. */

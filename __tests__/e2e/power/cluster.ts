@@ -5,9 +5,10 @@ import { promisify } from 'node:util'
 import { expect } from 'vitest'
 import { fetchBinaries, type Lab, mirrorDigests } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
-import { succeeded, type Texts } from '../smoke/runs.js'
+import type { Texts } from '../smoke/runs.js'
 import { VERSION } from '../support/lab.js'
 import { clientCertificate } from '../support/openssl.js'
+import { succeeded } from '../support/shape.js'
 import { expectDurable } from './disks.js'
 
 /** The inputs that enable authentication, with a user for the certificate of the tests. */

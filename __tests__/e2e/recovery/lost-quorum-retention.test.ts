@@ -3,7 +3,7 @@ import { clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
 import { moveLeaderTo } from '../support/leader.js'
 import { loseDisks, settledDown } from '../support/lost-disks.js'
-import { passed } from '../support/shape.js'
+import { passed, succeeded } from '../support/shape.js'
 
 test('the next backup on a host deletes the snapshots that a rebuild left beyond snapshot-keep', async () => {
   const cluster = await clusterAtWork(3, VERSION, { 'snapshot-keep': '1' })
@@ -12,9 +12,7 @@ test('the next backup on a host deletes the snapshots that a rebuild left beyond
   const backUpFirst = async () => {
     // A backup uses the first follower.
     await moveLeaderTo(cluster, 2)
-    const { exitCode, outputs } = await cluster.go(VERSION, { operation: 'backup' })
-    expect(exitCode, outputs['failure']).toBe(0)
-    return outputs
+    return succeeded(await cluster.go(VERSION, { operation: 'backup' })).outputs
   }
 
   const before = await backUpFirst()

@@ -15,10 +15,10 @@ import { turnsIn } from '../support/readable-log.js'
 import { failed } from '../support/refusal.js'
 import { BOOT_ID } from '../support/restarting.js'
 import { FROM } from '../support/roll-faults.js'
-import { passed } from '../support/shape.js'
+import { passed, succeeded } from '../support/shape.js'
 import { commandLines, expectNothingLeft, expectThreeVoters, memberIds, pids, WIPE } from './members.js'
 import { BASE_INPUTS, initCluster, type OwnCluster, release, type Status } from './own-cluster.js'
-import { approving, changingNothing, expectNoSecretIn, HOSTS, onAll, succeeded, thrice } from './runs.js'
+import { approving, changingNothing, expectNoSecretIn, HOSTS, onAll, thrice } from './runs.js'
 import { inLongRuns, story } from './story.js'
 
 const MIB = 1 << 20

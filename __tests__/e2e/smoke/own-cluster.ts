@@ -13,9 +13,9 @@ import { reportOf } from '../support/findings.js'
 import { type ClientTls, askOnce } from '../support/member-gateway.js'
 import { expectReadableLog } from '../support/readable-log.js'
 import { attend } from '../support/roll-watch.js'
-import { shownLog } from '../support/shape.js'
+import { shownLog, succeeded } from '../support/shape.js'
 import { type Acknowledged, readBack } from '../support/writers.js'
-import { changingNothing, HOSTS, publishedBy, succeeded, type Texts } from './runs.js'
+import { changingNothing, HOSTS, publishedBy, type Texts } from './runs.js'
 
 /** A member of a busy machine is slow, and not down. One that is down refuses at once. */
 const PATIENCE = { answerMs: 20_000, calm: 2 }

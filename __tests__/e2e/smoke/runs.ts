@@ -3,7 +3,6 @@ import type { Lab } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { tracesOf } from '../support/refusal.js'
 import { secretsSeen } from '../support/secrets.js'
-import { shownLog } from '../support/shape.js'
 
 export type Texts = Readonly<Record<string, string>>
 
@@ -15,12 +14,6 @@ export const thrice = <T>(value: T): readonly T[] => HOSTS.map(() => value)
 /** What a shell line prints on each host, trimmed. */
 export const onAll = (lab: Lab, line: string): Promise<readonly string[]> =>
   Promise.all(HOSTS.map(async (host) => (await lab.on(host, line)).trim()))
-
-/** Checks that a run has passed, also one that gives no verdict on health. */
-export const succeeded = (result: RunResult): RunResult => {
-  expect([result.exitCode, result.outputs['failure']], shownLog(result)).toEqual([0, ''])
-  return result
-}
 
 /** Does `work`, and checks that the files, processes and listeners of all hosts are as before. */
 export const changingNothing = async <T>(lab: Lab, work: () => Promise<T>): Promise<T> => {

@@ -22,11 +22,16 @@ export const makeToolCache = async (): Promise<{
 /** The log as a runner shows it: it does not show the commands that tell it what to hide. */
 export const shownLog = ({ log }: RunResult): string => log.replace(/^::add-mask::.*\n/gm, '')
 
-/** A run that did all it was asked; where it did not, the test says what it failed with. */
-export const passed = (result: RunResult): void => {
+/** Checks that a run succeeded, and shows its log if it did not. */
+export const succeeded = (result: RunResult): RunResult => {
   const end = { exitCode: result.exitCode, failure: result.outputs['failure'] }
   expect(end, `${end.failure}\n${shownLog(result)}`).toEqual({ exitCode: 0, failure: '' })
-  expect(result.outputs['healthy']).toBe('true')
+  return result
+}
+
+/** Checks that a run succeeded and found the cluster healthy. */
+export const passed = (result: RunResult): void => {
+  expect(succeeded(result).outputs['healthy']).toBe('true')
 }
 
 export interface Shape {

@@ -7,13 +7,13 @@ import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { fileWith, makeCa, removeFiles } from '../../pki/openssl.js'
 import { describedCluster, type OwnCluster, release } from '../smoke/own-cluster.js'
-import { approving, HOSTS, onAll, succeeded, thrice } from '../smoke/runs.js'
+import { approving, HOSTS, onAll, thrice } from '../smoke/runs.js'
 import { servedCertificates } from '../smoke/served.js'
 import { inLongRuns, story } from '../smoke/story.js'
 import { outsideClient } from '../support/cluster-at-work.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { FROM } from '../support/roll-faults.js'
-import { passed } from '../support/shape.js'
+import { passed, succeeded } from '../support/shape.js'
 
 const root = makeCa({ subject: '/CN=root' })
 const intermediate = makeCa({ subject: '/CN=one', issuer: root, days: 500 })
