@@ -10,6 +10,7 @@ import { digestOfBundle } from './bundles.js'
 import { type Checkpoint, openCheckpoint } from './checkpoint.js'
 import { comparisons, hasRegressed } from './comparisons.js'
 import { measureDiagnose } from './diagnose.js'
+import { formatError } from './errors.js'
 import { spread } from './figures.js'
 import { judgeCompared, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { lastRelease } from './last-release.js'
@@ -142,8 +143,7 @@ const print = (result: Result): void => {
   console.log(`post step, after the verdict: ${spread(result.posts)} ms`)
 }
 
-// Under tsx, the report of an uncaught error buries its message in transpiled source.
 await main().catch((error: unknown) => {
-  console.error(String(error))
+  console.error(formatError(error))
   process.exit(1)
 })
