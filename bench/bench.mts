@@ -1,3 +1,4 @@
+import '../script/lib/uncaught-errors.js'
 import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -10,7 +11,6 @@ import { digestOfBundle } from './bundles.js'
 import { type Checkpoint, openCheckpoint } from './checkpoint.js'
 import { comparisons, hasRegressed } from './comparisons.js'
 import { measureDiagnose } from './diagnose.js'
-import { formatError } from './errors.js'
 import { spread } from './figures.js'
 import { judgeCompared, measureGrowth, measureStatusOfAll } from './fleet.js'
 import { lastRelease } from './last-release.js'
@@ -143,7 +143,4 @@ const print = (result: Result): void => {
   console.log(`post step, after the verdict: ${spread(result.posts)} ms`)
 }
 
-await main().catch((error: unknown) => {
-  console.error(formatError(error))
-  process.exit(1)
-})
+await main()

@@ -1,4 +1,5 @@
 /** Runs in a host's network namespace until stdin ends. Arguments: round trip in ms, port, then the peers. */
+import '../script/lib/uncaught-errors.js'
 import { delayProxy } from './delay-proxy.js'
 
 const [rttMs, port, ...peers] = process.argv.slice(2)

@@ -1,4 +1,5 @@
 /** The program of script/campaign, which explains its options. */
+import '../script/lib/uncaught-errors.js'
 import { execFileSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'

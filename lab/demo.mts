@@ -1,4 +1,5 @@
 /** Implements script/demo, whose header documents the arguments. */
+import '../script/lib/uncaught-errors.js'
 import { spawnSync } from 'node:child_process'
 import { demoOnHosts } from './demo/on-hosts.js'
 import { demoOnLoopback } from './demo/on-loopback.js'

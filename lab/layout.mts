@@ -1,3 +1,4 @@
+import '../script/lib/uncaught-errors.js'
 import { labUp } from './lab.js'
 import { FORM_NAMES, FORMS, layOut } from './layouts/lay-out.js'
 

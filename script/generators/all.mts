@@ -1,4 +1,5 @@
 /** Writes the generated files. With `--check`, it only reports whether they are up to date. */
+import '../lib/uncaught-errors.js'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { actionJson } from './action-json.js'

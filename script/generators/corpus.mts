@@ -1,4 +1,5 @@
 /** Records the corpus of plans: takes each form of cluster through several states, and plans every request in each. */
+import '../lib/uncaught-errors.js'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'

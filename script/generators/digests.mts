@@ -1,3 +1,4 @@
+import '../lib/uncaught-errors.js'
 import { ETCD, updateTable } from './published-digests.js'
 
 /**

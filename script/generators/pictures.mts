@@ -1,3 +1,4 @@
+import '../lib/uncaught-errors.js'
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Lab, labUp } from '../../lab/lab.js'

@@ -1,3 +1,4 @@
+import '../lib/uncaught-errors.js'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

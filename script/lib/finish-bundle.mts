@@ -1,4 +1,5 @@
 /** Edits the files that ncc has written for the action, in the directory that is the argument. */
+import './uncaught-errors.js'
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

@@ -1,3 +1,4 @@
+import './uncaught-errors.js'
 import { fork } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { fileURLToPath } from 'node:url'

@@ -1,3 +1,4 @@
+import './uncaught-errors.js'
 import fc from 'fast-check'
 import { renewals, simulateRenewal } from '../../__tests__/simulation/renew.js'
 import { scenarios } from '../../__tests__/simulation/scenario.js'

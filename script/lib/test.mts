@@ -1,4 +1,5 @@
 /** Implements script/test, whose header documents the arguments. */
+import './uncaught-errors.js'
 import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
