@@ -769,4 +769,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '106283245f1b1bf3f27b2f5e137f16acbd613bb7f70f98dca7adbcb1d7e0a624') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e9a03bb947452f2410678bf384a7f57aedb69aa5a94467f77541dc81faa4b50f') throw new Error('etcd-deploy was updated during this run; run it again');
