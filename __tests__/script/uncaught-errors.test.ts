@@ -1,6 +1,6 @@
-import { execFileSync, spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
+import { projectFiles, textOf } from '../docs/pages.js'
 
 const run = (...args: string[]) =>
   spawnSync(process.execPath, ['--import', 'tsx', ...args], { encoding: 'utf8' })
@@ -27,6 +27,7 @@ test('an unhandled rejection fails the program and prints its cause', () => {
 }, 60_000)
 
 test('every development program installs the handler', () => {
-  const programs = execFileSync('git', ['ls-files', '*.mts'], { encoding: 'utf8' }).trim().split('\n')
-  expect(programs.filter((file) => !readFileSync(file, 'utf8').includes("/uncaught-errors.js'"))).toEqual([])
+  const programs = projectFiles().filter((file) => file.endsWith('.mts'))
+  expect(programs).toContain('bench/bench.mts')
+  expect(programs.filter((file) => !textOf(file).includes("/uncaught-errors.js'"))).toEqual([])
 })
