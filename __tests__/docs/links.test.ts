@@ -2,6 +2,7 @@ import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readPage, slugOf, type Page } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
+import { RELEASED_REFERENCES } from './released-references.js'
 
 /** Links of a page that lead nowhere: to a file that is not in the project, or to a heading that is not in its page. */
 const brokenLinks = (
@@ -15,6 +16,17 @@ const brokenLinks = (
     const to = target === '' ? path : posix.join(posix.dirname(path), target).replace(/\/$/, '')
     const there = files.has(to) || [...files].some((file) => file.startsWith(`${to}/`))
     return !there || (anchor !== '' && pages.get(to)?.anchors.has(anchor) !== true)
+  })
+
+/** Matches `PATH`, `PATH#ANCHOR`, `"SECTION" in PATH` and `PATH, "SECTION"`. */
+const REFERENCE =
+  /(?:"([^"\n]+)" in )?(?<![\w./])(docs\/(?:develop\/|examples\/)?[\w.-]+\.(?:md|json|yml))(?:#([\w-]+))?(?:, "([^"\n]+)")?/g
+
+/** Returns the references to files in docs/ that a text contains, as `PATH` or `PATH#ANCHOR`. */
+const referencesIn = (text: string): readonly string[] =>
+  [...text.matchAll(REFERENCE)].map(([, before, path = '', anchor, after]) => {
+    const section = anchor ?? before ?? after
+    return section === undefined ? path : `${path}#${slugOf(section)}`
   })
 
 describe('the documentation', () => {
@@ -58,25 +70,31 @@ describe('what a page names in backticks', () => {
   })
 })
 
-describe('messages that name a page', () => {
+describe('references in messages, inputs and workflows', () => {
   const pages = projectPages()
-  const sources = projectFiles().filter((path) => path.startsWith('src/') && path.endsWith('.ts'))
-  /** Each page that a source names, and the section beside it: `PAGE#ANCHOR`, `see "SECTION" in PAGE`, or `PAGE, "SECTION", shows`. */
-  const named = sources.flatMap((path) =>
-    [
-      ...textOf(path).matchAll(
-        /(?:"([^"\n]+)" in )?(?<![\w./])(docs\/(?:develop\/)?[\w-]+\.md)(?:#([\w-]+))?(?:, "([^"\n]+)")?/g,
-      ),
-    ].map(([, before, page = '', anchor, after]) => [path, page, anchor ?? before ?? after ?? ''] as const),
+  const files = new Set(projectFiles())
+  const resolves = (reference: string): boolean => {
+    const [path = '', anchor] = reference.split('#')
+    return files.has(path) && (anchor === undefined || pages.get(path)?.anchors.has(anchor) === true)
+  }
+  const current = new Set(
+    [...files]
+      .filter((path) => /^src\/.*\.(?:ts|sh)$|\.yml$/.test(path) && !path.startsWith('__tests__/'))
+      .flatMap((path) => referencesIn(textOf(path))),
   )
 
-  it('are there', () => {
-    expect(named.filter(([, , section]) => section !== '').length).toBeGreaterThan(2)
+  it('are found in the source and in the example workflows', () => {
+    expect([...current]).toEqual(
+      expect.arrayContaining(['docs/backup.md#restore-a-snapshot', 'docs/examples/fleet.yml']),
+    )
   })
 
-  it.each(named)('%s: %s has "%s"', (_path, page, section) => {
-    expect(pages.has(page)).toBe(true)
-    if (section !== '') expect(pages.get(page)?.anchors).toContain(slugOf(section))
+  it('resolve', () => {
+    expect([...current].filter((reference) => !resolves(reference))).toEqual([])
+  })
+
+  it('still resolve if a release printed them or wrote them into a repository', () => {
+    expect(RELEASED_REFERENCES.filter((reference) => !resolves(reference))).toEqual([])
   })
 })
 
@@ -102,6 +120,16 @@ describe('the check itself', () => {
       '# Up\n[x](b.md) [y](b.md#what-it-does-1) [z](#up) [f](c) [g](../README.md) [h](https://example.org/#x)\n`[no](gone)`\n```\n[no](gone)\n# no\n```\n'
     const other = '## What it does\n## What it does\n'
     expect(of({ 'docs/a.md': links, 'docs/b.md': other })).toEqual([])
+  })
+
+  it.each([
+    ['see docs/a.md.', 'docs/a.md'],
+    ['(docs/a.md#b-c)', 'docs/a.md#b-c'],
+    ['see "Before 3.6" in docs/a.md', 'docs/a.md#before-36'],
+    ['docs/a.md, "Lost data", shows how', 'docs/a.md#lost-data'],
+    ['# docs/examples/a.yml calls it', 'docs/examples/a.yml'],
+  ])('reads the reference in: %s', (text, reference) => {
+    expect(referencesIn(text)).toEqual([reference])
   })
 
   it.each([
