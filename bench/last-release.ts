@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 
 /** The commit that users pin until there is a tagged release. */
-const BEFORE_ANY_TAG = '2ecca42e'
+const BEFORE_ANY_TAG = '186cb438'
 
 /**
  * Returns the newest tag vX.Y.Z before the checked-out commit. A tag of that commit itself does not count,

@@ -38,6 +38,7 @@ const USUAL: Readonly<Record<Released, Readonly<Record<'defaults' | 'settings', 
   a1e477f: { defaults: ONE, settings: THREE },
   ddedb33a: { defaults: ONE, settings: ONE },
   '2ecca42e': { defaults: ONE, settings: ONE },
+  '186cb438': { defaults: ONE, settings: ONE },
 }
 
 interface Cluster {

@@ -137,10 +137,11 @@ for (const { revision, system } of CASES) {
     const compared = isPromised ? [...STEADY, 'plan-kind', 'plan-digest'] : STEADY
     for (const [job, then] of before) {
       const now = today.get(job)!
-      // The digests of these releases did not cover the certificates that a bootstrap issues.
-      const stable = compared.filter((name) => job !== 'bootstrap' || name !== 'plan-digest')
+      // Before 186cb438, digests did not cover the certificates that a bootstrap issues.
+      const hasNewDigest = job === 'bootstrap' && !releasedSince('186cb438').includes(revision)
+      const stable = compared.filter((name) => !hasNewDigest || name !== 'plan-digest')
       expect.soft(outcome(now, stable), job).toEqual(outcome(then, stable))
-      if (job === 'bootstrap') expect.soft(now.outputs['plan-digest']).not.toBe(then.outputs['plan-digest'])
+      if (hasNewDigest) expect.soft(now.outputs['plan-digest']).not.toBe(then.outputs['plan-digest'])
       const emptied = Object.keys(then.outputs).filter((name) => then.outputs[name] && !now.outputs[name])
       expect.soft(emptied, `outputs of ${job}`).toEqual([])
       if (!isPromised) continue

@@ -7,7 +7,7 @@ import type { StartOptions } from '../../../lab/runner.js'
 const ROOT = resolve(import.meta.dirname, '../../..')
 
 /** The commits that were released, oldest first. Today's action keeps its promises to the users of each. */
-export const RELEASED = ['69df501', 'a1e477f', 'ddedb33a', '2ecca42e'] as const
+export const RELEASED = ['69df501', 'a1e477f', 'ddedb33a', '2ecca42e', '186cb438'] as const
 export type Released = (typeof RELEASED)[number]
 
 /** Lists a release and all later ones. */
