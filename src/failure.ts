@@ -1,3 +1,5 @@
+import { punctuate } from './advised-command.js'
+
 /** A run that a refusal advises, for programs. Its inputs are those of the refused run, but for these. */
 export interface AdvisedRun {
   /** Inputs with their new values. An empty one is left out. */
@@ -193,7 +195,7 @@ export const failureLines = (failure: ReportedFailure): readonly string[] => {
   const { next } = failure
   const sentence = `${failureHead(failure)}${next ? `; ${next}` : ''}`
   return [
-    `${sentence}${items.length > 0 ? ':' : sentence.endsWith('?') ? '' : '.'}`,
+    punctuate(sentence, items.length > 0 ? ':' : sentence.endsWith('?') ? '' : '.'),
     ...items.map((text) => `- ${text}`),
   ]
 }

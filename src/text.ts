@@ -92,8 +92,9 @@ export interface StyledText {
   readonly tone?: 'strong' | 'faint' | 'good' | 'warning' | 'bad'
 }
 
-/** Quotes a word for a shell command that is shown as advice. */
-export const singleQuoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
+/** Quotes a word for a command that is shown. A line end becomes a label, so that no second command starts. */
+export const singleQuoted = (word: string): string =>
+  `'${word.replaceAll("'", "'\\''").replaceAll('\n', codePointLabel('\n'))}'`
 
 /** Like `singleQuoted`, but leaves a word as it is if a shell would. */
 export const shellWord = (word: string): string =>

@@ -1,4 +1,5 @@
 /** The layout of an error in the log and the terminal. Outputs and reports use `failureText` instead. */
+import { punctuate } from '../advised-command.js'
 import { FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
 import { advisedRunOf, type CommandFor, withoutOperationLabels } from './next-run.js'
 import { errorParts, mergeCauses, mergeProblems } from './problems.js'
@@ -35,7 +36,7 @@ export const layOutError = (
 const problemTitle = ({ where, what }: Problem): string => (where ? `${where}: ${what}` : what)
 
 /** The first letter keeps its case, because a clause often starts with a member, an input or a command. */
-const asFullSentence = (clause: string): string => (/[.?:]$/.test(clause) ? clause : `${clause}.`)
+const asFullSentence = (clause: string): string => (/[.?:]$/.test(clause) ? clause : punctuate(clause, '.'))
 
 const hangingLines = (lead: string, text: string): readonly string[] =>
   text.split('\n').map((line, index) => (index === 0 ? lead : ' '.repeat(lead.length)) + line)

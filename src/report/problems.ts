@@ -1,4 +1,5 @@
 /** Takes an error apart into its problems, and merges those that several hosts share. */
+import { editProse } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
 import { Failure, failureFacts, type Problem, withoutStop } from '../failure.js'
 import { redactAll } from './redact.js'
@@ -77,8 +78,10 @@ const NAME_AND_ADDRESS = /^([^\s,]+)(?:$| \((?:\w+:\/\/|[^\s@]+@)?(\[[^\]]+\]|[^
 const withHostPlaceholders = (problem: Problem): Problem => {
   const [, name, address] = NAME_AND_ADDRESS.exec(problem.where ?? '') ?? []
   const general = (text: string): string =>
-    text.replace(/\[[\da-f:]+\]|\w+(?:[.-]\w+)*/g, (word) =>
-      word === address ? '<host>' : word === name ? '<member>' : word,
+    editProse(text, (prose) =>
+      prose.replace(/\[[\da-f:]+\]|\w+(?:[.-]\w+)*/g, (word) =>
+        word === address ? '<host>' : word === name ? '<member>' : word,
+      ),
     )
   const { what, why, next } = problem
   return { ...problem, what: general(what), why: why && general(why), next: next && general(next) }

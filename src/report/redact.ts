@@ -1,3 +1,6 @@
+import { maskMessage } from '../advised-command.js'
+import { singleQuoted } from '../text.js'
+
 /** Lines of a multi-line secret below this length are too common to hide. */
 const MIN_LINE_LENGTH = 8
 
@@ -12,14 +15,18 @@ const MASK = '***'
  * remains.
  */
 export const makeRedactor = (secrets: readonly string[]): ((text: string) => string) => {
-  const needles = [...new Set(secrets.flatMap(secretPartsToHide))]
+  const needles = [...new Set(secrets.flatMap(secretPartsToHide).flatMap(withQuotedForm))]
   if (needles.length === 0) return (text) => text
-  return (text) =>
+  const mask = (text: string): string =>
     maskSpans(
       text,
       needles.flatMap((needle) => findOccurrences(needle, text)),
     )
+  return (text) => maskMessage(text, mask)
 }
+
+/** Quoting changes a secret that is part of an argument of an advised command. */
+const withQuotedForm = (secret: string): readonly string[] => [secret, singleQuoted(secret).slice(1, -1)]
 
 type Span = readonly [start: number, end: number]
 
