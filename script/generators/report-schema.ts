@@ -7,14 +7,20 @@ import {
   type ChainNodeParser,
   ObjectProperty,
   ObjectType,
+  type Schema,
   SchemaGenerator,
   type SubNodeParser,
   ts,
 } from 'ts-json-schema-generator'
 import { STAGES } from '../../src/plan/stages/planners.js'
+import { publishedSchema } from './published-schema.js'
 
-/** JSON Schema of the report, from the type that it is written by. Fields may be added to it: what reads it lets pass what it does not know. */
-export const reportSchema = (): string => {
+/** Returns docs/report.schema.json. It allows unknown fields, because later releases may add some. */
+export const reportSchema = (): string =>
+  `${JSON.stringify({ title: 'JSON report of etcd-deploy', ...publishedSchema(schemaOfTypes()) }, undefined, 2)}\n`
+
+/** Returns the schema of `ReportDocument`, which still includes the internal fields. */
+const schemaOfTypes = (): Schema => {
   const config = {
     ...DEFAULT_CONFIG,
     path: 'src/report/json.ts',
@@ -28,10 +34,7 @@ export const reportSchema = (): string => {
   const parser = createParser(program, config, (chain) =>
     chain.addNodeParser(stageItemsParser(program.getTypeChecker(), chain as ChainNodeParser)),
   )
-  const schema = new SchemaGenerator(program, parser, createFormatter(config), config).createSchema(
-    config.type,
-  )
-  return `${JSON.stringify({ title: 'JSON report of etcd-deploy', ...schema }, undefined, 2)}\n`
+  return new SchemaGenerator(program, parser, createFormatter(config), config).createSchema(config.type)
 }
 
 /**

@@ -27,7 +27,7 @@ type RecordedObservation = Omit<Observed, 'hosts' | 'offlineData'> & {
 }
 
 /** The facts from which a plan was made, without secrets. They are enough to make the same plan elsewhere. */
-export interface Recorded {
+export interface RecordedFacts {
   /** The runner's clock, ISO 8601. */
   readonly now: string
   readonly desired: RecordedDesired
@@ -40,11 +40,11 @@ export interface Recorded {
  * Returns the inputs and the observed facts for the report, so that the plan can be made again. Hides the
  * hooks' commands, and possible secrets in units, arguments and variables. Private keys are never read.
  */
-export const recordFacts = (desired: Desired, observed: Observed, now: Date): Recorded => {
-  const { roll, operation, mode, ...others } = desired
+export const recordFacts = (desired: Desired, observed: Observed, now: Date): RecordedFacts => {
+  const { roll, operation, mode, ...others } = withoutSecrets(desired)
   const shown = {
     desired: {
-      ...withoutSecrets(others),
+      ...others,
       operation: operationWord({ operation, mode }),
       roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
     },
@@ -57,7 +57,7 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
 }
 
 /** Turns the inputs in a report's record back into a `Desired`, so that its plan can be made again. */
-export const recordedInputs = ({ desired }: Pick<Recorded, 'desired'>): Desired => ({
+export const recordedInputs = ({ desired }: Pick<RecordedFacts, 'desired'>): Desired => ({
   ...desired,
   ...operationAndMode(desired.operation, Boolean(desired.restore?.keys.length)),
 })

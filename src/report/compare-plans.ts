@@ -1,4 +1,5 @@
 /** Compares two plans in their JSON form by what they do. */
+import { isObjectOrArray } from './publish.js'
 
 /** Text for people, which any release may reword. */
 const WORDING = [
@@ -59,8 +60,5 @@ const substanceOf = (value: unknown): unknown => {
       .map(([name, inner]) => [name, substanceOf(inner)]),
   )
 }
-
-const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null
 
 const jsonOrMissing = (value: unknown): string => (value === undefined ? 'missing' : JSON.stringify(value))

@@ -19,6 +19,8 @@ import {
 } from '../plan/plan.js'
 import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
 import type { Outcome, RunResults } from './outcome.js'
+import { published } from './publish.js'
+import { type Recorded, recordedJson } from './recorded.js'
 import { statusAtAGlance } from './status-table.js'
 
 /**
@@ -83,7 +85,9 @@ const KIND_IN_REPORT: Readonly<Record<PlanKind, PlanDocument['kind']>> = {
   blocked: 'blocked',
 }
 
-export const planJson = (plan: ShownPlan): PlanDocument =>
+export const planJson = (plan: ShownPlan): PlanDocument => published('Plan', planDocument(plan))
+
+const planDocument = (plan: ShownPlan): PlanDocument =>
   plan.kind === 'blocked'
     ? {
         kind: 'blocked',
@@ -185,7 +189,7 @@ export interface ReportDocument {
   readonly certificateDaysLeft: number | null
   readonly timings: Outcome['timings']
   /** The facts from which the plan was made, for `etcd-deploy replay`. */
-  readonly recorded: RunResults['recorded'] | null
+  readonly recorded?: Recorded | null
   /** The action's outputs by name, as the strings that a workflow gets. Only `--json` prints them. */
   readonly outputs?: { readonly [name: string]: string }
 }
@@ -198,7 +202,9 @@ interface VerdictDocument extends ReportedState, Omit<RulesVerdict, 'problems' |
   readonly rules?: RulesVerdict['rules']
 }
 
-export const reportDocument = (outcome: Outcome): ReportDocument => ({
+export const reportDocument = (outcome: Outcome): ReportDocument => published('Report', allFields(outcome))
+
+const allFields = (outcome: Outcome): ReportDocument => ({
   schema: REPORT_SCHEMA,
   operation: outcome.operation,
   ...(outcome.clusterName !== undefined && { clusterName: outcome.clusterName }),
@@ -219,7 +225,7 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   verdict: outcome.verdict ? { ...outcome.verdict, problems: problemTexts(outcome.verdict.problems) } : null,
   ...(outcome.readings && { status: statusAtAGlance(outcome) }),
   ...(outcome.diagnosis && { diagnosis: outcome.diagnosis }),
-  plan: outcome.plan ? planJson(outcome.plan) : null,
+  plan: outcome.plan ? planDocument(outcome.plan) : null,
   planDigest: outcome.planDigest ?? null,
   writeGap: outcome.writeGap ?? null,
   snapshot: outcome.snapshot ?? null,
@@ -230,7 +236,7 @@ export const reportDocument = (outcome: Outcome): ReportDocument => ({
   commitLatencies: outcome.commitLatencies,
   certificateDaysLeft: outcome.certificateDaysLeft ?? null,
   timings: outcome.timings,
-  recorded: outcome.recorded ?? null,
+  recorded: outcome.recorded ? recordedJson(outcome.recorded) : null,
 })
 
 export const renderReportJson = (outcome: Outcome, outputs?: ReportDocument['outputs']): string =>

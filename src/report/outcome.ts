@@ -10,7 +10,7 @@ import type { ReportedFinding } from '../health/finding.js'
 import type { Readings } from '../health/status.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import type { ShownPlan } from '../plan/plan.js'
-import type { Recorded } from '../plan/record.js'
+import type { RecordedFacts } from '../plan/record.js'
 import type { Stage } from '../plan/stage.js'
 
 /** The duration of one part of the run. */
@@ -99,7 +99,7 @@ export interface RunResults {
   /** The stages that `deploy` or `defrag` has applied. A second `plan` lacks the earlier ones. */
   readonly applied?: readonly Stage[] | undefined
   /** The data that the plan was made from. */
-  readonly recorded?: Recorded | undefined
+  readonly recorded?: RecordedFacts | undefined
   /** The plan's digest; absent if there is no plan or it is blocked. */
   readonly planDigest?: string | undefined
   /** The canary's figures; absent if no canary ran. */

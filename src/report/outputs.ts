@@ -6,6 +6,7 @@ import type { HealthVerdict } from '../health/verdict.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'
+import { published } from './publish.js'
 import { renderSummary } from './summary.js'
 import { totalMs } from './summary/heading.js'
 
@@ -73,7 +74,7 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   'cluster-id': outcome.verdict?.clusterId ?? plannedClusterId(outcome.plan),
   leader: outcome.verdict?.leader ?? '',
   version: outcome.verdict?.version ?? '',
-  members: JSON.stringify(outcome.verdict?.members ?? []),
+  members: JSON.stringify(published('MemberListed', outcome.verdict?.members ?? [])),
   changed: String(outcome.changed),
   plan: JSON.stringify(outcome.plan ? planJson(outcome.plan) : null),
   'plan-kind': outcome.plan ? planKind(outcome.plan) : '',
@@ -86,14 +87,15 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   'snapshot-sha256': outcome.snapshot?.sha256 ?? '',
   'snapshot-revision': outcome.snapshot?.revision ?? '',
   'snapshot-file': outcome.snapshot?.copy ?? '',
-  snapshots: JSON.stringify(outcome.snapshots?.found ?? []),
+  snapshots: JSON.stringify(published('StoredSnapshot', outcome.snapshots?.found ?? [])),
   ...restoreOutputs(outcome),
   'certificate-days-left': numberText(outcome.certificateDaysLeft),
   // Only the operation `clusters` has them.
   clusters: '',
   waves: '',
   // New outputs go here: GitLab's limit on variables drops empty ones from the end.
-  diagnosis: outcome.operation === 'diagnose' ? JSON.stringify(outcome.diagnosis ?? null) : '',
+  diagnosis:
+    outcome.operation === 'diagnose' ? JSON.stringify(published('Diagnosis', outcome.diagnosis ?? null)) : '',
   findings: JSON.stringify((outcome.findings ?? outcome.verdict?.findings ?? []).flatMap(findingEntries)),
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',

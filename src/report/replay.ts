@@ -1,12 +1,13 @@
 import { errorClause, Failure } from '../failure.js'
 import { planRun } from '../plan/make-plan.js'
 import { shownPlan } from '../plan/plan.js'
-import { fromRecordedObservation, type Recorded, recordedInputs } from '../plan/record.js'
+import { fromRecordedObservation, recordedInputs } from '../plan/record.js'
 import { planDigest } from '../plan/steps/digest.js'
 import { withHostNotices } from '../plan/warnings/host-notices.js'
 import { comparePlans } from './compare-plans.js'
 import { type PlanDocument, planJson, REPORT_SCHEMA, type ReportDocument } from './json.js'
 import { planLines } from './lines.js'
+import { factsOf, type Recorded } from './recorded.js'
 
 /** The result of making the plan of a report again. */
 export interface Replayed {
@@ -31,8 +32,9 @@ export const replay = (text: string): Replayed => {
 }
 
 const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
-  const { now, hides } = recorded
-  const [asked, observed] = [recordedInputs(recorded), fromRecordedObservation(recorded.observed)]
+  const facts = factsOf(recorded)
+  const { now, hides } = facts
+  const [asked, observed] = [recordedInputs(facts), fromRecordedObservation(facts.observed)]
   const made = planRun(asked, observed, { now: new Date(now) })
   const shown = shownPlan(withHostNotices(made.plan, observed.hosts))
   const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })

@@ -1,0 +1,49 @@
+import type { RecordedFacts } from '../plan/record.js'
+import { isObjectOrArray, published } from './publish.js'
+
+/** The facts from which a plan was made, without secrets. They are enough to make the same plan elsewhere. */
+export interface Recorded extends RecordedFacts {
+  /** Further facts for `replay`. It is opaque: any release may change its contents. Older reports lack it. */
+  readonly replayData?: ReplayData
+}
+
+interface ReplayData {
+  readonly version: number
+  readonly [name: string]: unknown
+}
+
+/** Raise this if an internal field changes its name or meaning, and convert older data in `factsOf`. */
+const REPLAY_DATA_VERSION = 1
+
+/** Moves the internal fields into `replayData`. Call it after redaction, which depends on a field's path. */
+export const recordedJson = (facts: RecordedFacts): Recorded => {
+  const shown = published('Recorded', facts)
+  return { ...shown, replayData: { version: REPLAY_DATA_VERSION, ...missingFrom(shown, facts) } }
+}
+
+/** Moves the internal fields back from `replayData`. Throws if this release cannot read them. */
+export const factsOf = ({ replayData, ...shown }: Recorded): RecordedFacts => {
+  if (!replayData) return shown
+  const { version, ...internal } = replayData
+  if (version !== REPLAY_DATA_VERSION)
+    throw new Error(`its replay data has version ${version}, which needs a newer release of etcd-deploy`)
+  return merged(shown, internal) as RecordedFacts
+}
+
+/** Returns the fields of `whole` that `part` lacks, with array items by index; undefined if none. */
+const missingFrom = (part: unknown, whole: unknown): object | undefined => {
+  if (!isObjectOrArray(part) || !isObjectOrArray(whole)) return undefined
+  const missing = Object.entries(whole)
+    .map(
+      ([name, value]) => [name, Object.hasOwn(part, name) ? missingFrom(part[name], value) : value] as const,
+    )
+    .filter(([, value]) => value !== undefined)
+  return missing.length > 0 ? Object.fromEntries(missing) : undefined
+}
+
+const merged = (part: unknown, missing: unknown): unknown => {
+  if (!isObjectOrArray(part) || !isObjectOrArray(missing)) return part
+  if (Array.isArray(part)) return part.map((item: unknown, index) => merged(item, missing[index]))
+  const known = Object.entries(part).map(([name, value]) => [name, merged(value, missing[name])] as const)
+  return { ...missing, ...Object.fromEntries(known) }
+}
