@@ -1,5 +1,5 @@
-# Releases of etcd whose digests are not in src/etcd/releases/release-digests.json become a pull request. A person reads the digests once more, from
-# another network, because whoever changes that table decides what runs on people's hosts. A published digest that has changed becomes an issue.
+# Opens a pull request for etcd releases that are missing from src/etcd/releases/release-digests.json, and an issue if a published
+# digest has changed. Before you merge, verify the digests from another network, because that table decides what runs on users' hosts.
 # The repository needs the setting "Allow GitHub Actions to create and approve pull requests", and the schedule needs the
 # repository variable WEEKLY_JOBS.
 name: etcd releases
