@@ -1,9 +1,9 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { comparisons, hasRegressed } from '../../bench/comparisons.js'
 import type { Measured, Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
-import { withHeadline, withPerformance } from '../../script/generators/performance-page.js'
+import { withBenchmarks, withHeadline, withPerformance } from '../../script/generators/performance-page.js'
+import { textOf } from '../docs/pages.js'
 
 const one = (more: Partial<Measured>): Measured => ({
   case: 'nothing',
@@ -113,58 +113,41 @@ it('names the cases that have become slower', () => {
 })
 
 it('makes no headline of a benchmark without three members', () => {
-  const page = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
+  const page = textOf('README.md')
   expect(() => withHeadline(page, { ...result, measured: [] }, 'en')).toThrow('with three members')
 })
 
 describe('the performance page', () => {
-  const page = readFileSync(new URL('../../docs/performance.md', import.meta.url), 'utf8')
-  const against = [100, 100, 100, 100, 100]
-  const measured = [
-    one({ ours: [90, 100, 110, 120, 130], against }),
-    one({ ours: [50, 50, 50, 50, 50], against, members: 5 }),
-  ]
+  const page = withPerformance(textOf('docs/performance.md'), result)
 
-  it('compares each cluster size with the other release', () => {
-    const text = withPerformance(page, { ...result, against: 'v1.2.3', measured })
-    expect(text).toContain('a multiple of that of `v1.2.3`')
-    expect(text).toContain('| Operation | 3 members | 5 members |\n')
-    expect(text).toContain('| run with nothing to change | 1.10 (0.90-1.30) | 0.50 (0.50-0.50) |\n')
-    expect(text).toContain('found no regression in 2 cases.')
+  it('lists the median duration for each cluster size, without the delayed runs', () => {
+    expect(page).toContain('| Operation | 3 members | 1 member |\n')
+    expect(page).toContain('| run with nothing to change | 1.0 s | – |\n')
   })
 
-  it('lists a regression that is not in the table', () => {
-    const delayed = one({ ours: [129, 130, 130, 130, 131], against, rttMs: 100 })
-    expect(
-      withPerformance(page, { ...result, against: 'v1.2.3', measured: [...measured, delayed] }),
-    ).toContain(
-      'found 1 regression in 3 cases:\n\n- run with nothing to change, 3 members, round trip 100 ms: 1.30 (1.29-1.31)\n\n',
+  it('lists the write gaps of our bundle with their conditions', () => {
+    const delayed = [0, 50].map((rttMs) => one({ case: 'roll', rttMs, gaps: [200, 230, 210] }))
+    expect(withPerformance(page, { ...result, measured: [...result.measured, ...delayed] })).toContain(
+      [
+        '| 3 members | 45 ms | 50 ms |',
+        '| 1 member | 450 ms | 500 ms |',
+        '| 3 members, 50 ms round trip from the runner | 210 ms | 230 ms |',
+        '| 3 members, 500 MB database | 200 ms | 300 ms |',
+      ].join('\n'),
     )
   })
 
-  it('lists the cases that ran too few rounds', () => {
-    const compared = { ...result, against: 'v1.2.3', measured }
-    expect(withPerformance(page, compared)).toContain(
-      'too few rounds to check 1 other case:\n\n- roll with a big database: 0.50\n',
-    )
-    expect(withPerformance(page, { ...compared, database: [] })).not.toContain('too few rounds')
+  it("contains each figure of the README's headline", () => {
+    const [headline = ''] = /<!-- figures:[^]*<!-- \/figures/.exec(textOf('README.md')) ?? []
+    const figures = headline.match(/[\d.]+ m?s\b/g) ?? []
+    expect(figures).toHaveLength(4)
+    for (const figure of figures) expect(textOf('docs/performance.md')).toContain(`| ${figure} |`)
   })
+})
 
-  it('makes no claim about regressions from a short run', () => {
-    const text = withPerformance(page, { ...result, against: 'v1.2.3' })
-    expect(text).toContain('too few rounds to detect a regression')
-    expect(text).not.toContain('The benchmark found')
-  })
-
-  it('makes no claim about regressions without another release', () => {
-    const text = withPerformance(page, result)
-    expect(text).toContain('ran without another release')
-    expect(text).not.toContain('The benchmark found')
-  })
-
-  it('counts only our rounds with the large database', () => {
-    expect(withPerformance(page, { ...result, database: result.database.slice(0, 2) })).toContain(
-      'This table comes from 1 round,',
-    )
-  })
+it('counts only our rounds with the large database on the benchmarks page', () => {
+  const page = textOf('docs/develop/benchmarks.md')
+  expect(withBenchmarks(page, { ...result, database: result.database.slice(0, 2) })).toContain(
+    'This table comes from 1 round,',
+  )
 })

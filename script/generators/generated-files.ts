@@ -7,7 +7,13 @@ import { EXAMPLE_WORKFLOWS } from './example-workflows.js'
 import { withFaultTable } from './fault-table.js'
 import { gitlabTemplate } from './gitlab-template.js'
 import { node24Action } from './node24.js'
-import { delayChart, membersChart, withHeadline, withPerformance } from './performance-page.js'
+import {
+  delayChart,
+  membersChart,
+  withBenchmarks,
+  withHeadline,
+  withPerformance,
+} from './performance-page.js'
 import { reportSchema } from './report-schema.js'
 import { shellJson } from './shell-json.js'
 import { withUpgradePaths, withUpgradeRules } from './upgrade-tables.js'
@@ -23,6 +29,7 @@ export const GENERATED_FILES: Readonly<Record<string, (present: string) => strin
   'README.zh-CN.md': (page) => withHeadline(page, found, 'zh'),
   'docs/clusters.schema.json': () => clustersSchema(yaml),
   'docs/develop/architecture.md': withContents,
+  'docs/develop/benchmarks.md': (page) => withBenchmarks(page, found),
   'docs/develop/upgrade-rules.md': withUpgradeRules,
   ...EXAMPLE_WORKFLOWS,
   'docs/health.md': withFaultTable,

@@ -2,36 +2,80 @@ import { median } from '../../bench/figures.js'
 import { type Case, CASES, type Measured, type Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
 import { count } from '../../src/text.js'
-import { between } from './between.js'
+import { between, table } from './between.js'
 import { type Line, lineChart } from './line-chart.js'
-import { releaseComparison } from './release-comparison.js'
 
 const MADE = 'made from docs/performance.json by script/generate'
 
-/** The page on performance with what was measured between its markers. Throws where a marker is missing. */
-export const withPerformance = (page: string, result: Result): string => {
+const fill = (page: string, sections: Readonly<Record<string, string>>): string =>
+  Object.entries(sections).reduce((text, [name, content]) => between(text, name, MADE, content), page)
+
+/** Fills in the tables of docs/performance.md. Throws if a marker is missing. */
+export const withPerformance = (page: string, result: Result): string =>
+  fill(page, { durations: durationTable(result), gaps: writeGapTable(result), setup: setup(result) })
+
+/** Fills in the tables of docs/develop/benchmarks.md. Throws if a marker is missing. */
+export const withBenchmarks = (page: string, result: Result): string => {
   // The other sizes are in the chart.
   const measured = result.measured.filter(({ members }) => members === 3)
   const { floor, delay, changes, downtime, database } = tablesOf({ ...result, measured })
   const rounds = count(result.database.filter(({ bundle }) => bundle === 'ours').length, 'round')
-  const sections = {
-    setup: setup(result),
+  return fill(page, {
     floor,
-    comparison: releaseComparison(result),
     delay,
     changes,
     downtime,
     database: database && `${database}\n\nThis table comes from ${rounds}, and the write counts are totals.`,
+  })
+}
+
+const medianSeconds = ({ ours }: Measured): string => (median(ours) / 1000).toFixed(1)
+
+const durationTable = ({ measured }: Result): string => {
+  const direct = measured.filter(({ rttMs }) => rttMs === undefined)
+  const sizes = [...new Set(direct.map(({ members }) => members))]
+  const cell = (name: string, size: number): string => {
+    const found = direct.find((one) => one.case === name && one.members === size)
+    return found ? `${medianSeconds(found)} s` : '–'
   }
-  return Object.entries(sections).reduce((text, [name, content]) => between(text, name, MADE, content), page)
+  return table(
+    ['Operation', ...sizes.map((size) => count(size, 'member'))],
+    Object.entries(CASES).map(([name, title]) => [title, ...sizes.map((size) => cell(name, size))]),
+  )
+}
+
+const writeGapTable = ({ measured, database }: Result): string => {
+  const row = (cluster: string, gaps: readonly number[]): readonly string[] => [
+    cluster,
+    ...[median(gaps), Math.max(...gaps)].map((gap) => `${gap.toFixed(0)} ms`),
+  ]
+  // A delay of 0 ms only measures the overhead of the proxy.
+  const rolls = measured.filter((one) => one.case === 'roll' && one.rttMs !== 0)
+  const large = database.filter(({ bundle }) => bundle === 'ours')
+  return table(
+    ['Cluster', 'Median', 'Longest'],
+    [
+      ...rolls.map(({ members, rttMs, gaps }) =>
+        row(`${count(members, 'member')}${rttMs ? `, ${rttMs} ms round trip from the runner` : ''}`, gaps),
+      ),
+      ...(large[0]
+        ? [
+            row(
+              `3 members, ${large[0].databaseMb} MB database`,
+              large.map(({ gapMs }) => gapMs),
+            ),
+          ]
+        : []),
+    ],
+  )
 }
 
 /** The headline figures in a sentence, for each language that has a README. */
 const HEADLINES = {
   en: (fresh: string, nothing: string, roll: string, gap: string): string =>
-    `With three members, a new cluster takes ${fresh} s and a run with nothing to change takes ${nothing} s. A rolling upgrade takes ${roll} s plus the \`soak\` time for each member.\nDuring those upgrades, the longest interruption of writes was ${gap} ms.`,
+    `With three members, a new cluster takes ${fresh} s, and a run with nothing to change takes ${nothing} s.\nA patch upgrade takes ${roll} s in total, plus one \`soak\` period per member, and the longest measured write gap is ${gap} ms.`,
   zh: (fresh: string, nothing: string, roll: string, gap: string): string =>
-    `三个成员：新建集群 ${fresh} 秒，无需改动的运行 ${nothing} 秒，滚动升级 ${roll} 秒（不含 \`soak\` 的等待时间）。在这些升级中，客户端写入的最长等待为 ${gap} 毫秒。`,
+    `三个成员时，新建集群需要 ${fresh} 秒，无需改动的运行需要 ${nothing} 秒。\n补丁版本升级共需 ${roll} 秒，另加每个成员一次 \`soak\` 等待；写入中断最长为 ${gap} 毫秒。`,
 } as const
 
 /** A README with the headline figures between its markers. Throws where a marker or a figure is missing. */
@@ -45,7 +89,7 @@ export const withHeadline = (
     if (found === undefined) throw new Error(`nothing was measured of ${name} with three members`)
     return found
   }
-  const seconds = (name: Case): string => (median(ofThree(name).ours) / 1000).toFixed(0)
+  const seconds = (name: Case): string => medianSeconds(ofThree(name))
   const gap = Math.max(...ofThree('roll').gaps).toFixed(0)
   return between(
     page,
