@@ -19,7 +19,7 @@ const walk = (tokens: readonly Token[]): readonly Token[] =>
     return [token, ...walk(inside)]
   })
 
-const HEADINGS = /^(?:Problems|Warnings|Notes|Checks|Commits, ms|Snapshot|Plan|Space|Members)$/
+const HEADINGS = /^(?:Problems|Warnings|Notes|Checks|Commits, ms|Snapshot|Plan|Changes|Space|Members)$/
 
 /** What a page may hold, whatever is in its texts. */
 export const expectHarmless = (page: string): void => {

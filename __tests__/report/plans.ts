@@ -5,6 +5,7 @@ import { failureFacts } from '../../src/failure.js'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { planRun } from '../../src/plan/make-plan.js'
 import { shownPlan } from '../../src/plan/plan.js'
+import { recordFacts } from '../../src/plan/record.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { changed, cluster, down, running, statuses, unit } from '../plan/change/worlds.js'
 import { digestFor } from '../plan/digest.fixture.js'
@@ -12,7 +13,7 @@ import { outcome } from './samples.js'
 import * as w from '../plan/world.js'
 
 /** What a run in mode `plan` comes to in this world. */
-const planned = (observed: Observed, change: Partial<Desired> = {}): Outcome => {
+export const planned = (observed: Observed, change: Partial<Desired> = {}): Outcome => {
   const asked: Desired = { ...w.desired, ...change, mode: 'plan' }
   const { plan, target: desired } = planRun(asked, observed, { now: w.now })
   return outcome({
@@ -20,6 +21,8 @@ const planned = (observed: Observed, change: Partial<Desired> = {}): Outcome => 
     healthy: false,
     verdict: undefined,
     plan: shownPlan(plan),
+    recorded: recordFacts(asked, observed, w.now),
+    warnings: plan.kind === 'ready' ? (plan.warnings ?? []) : [],
     planDigest: digestFor(plan, { ...desired, etcd: asked.etcd }) || undefined,
     failure: plan.kind === 'blocked' ? failureFacts(blockedFailure(plan)) : undefined,
   })

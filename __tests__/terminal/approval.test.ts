@@ -23,7 +23,7 @@ describe('the question', () => {
       answer === undefined ? undefined : (text: string) => ((question = text), Promise.resolve(answer))
     const refusal = await requireApproval(
       asked,
-      { summary: 'do it', needsConfirm },
+      { kind: 'ready', stages: [], summary: 'do it', needsConfirm },
       { prompt, clusterName: 'staging' },
     ).then(
       () => '',
@@ -48,6 +48,20 @@ describe('the question', () => {
     [destroy(ID), ID, 'yes', 'Do this? [y/N]', ''],
   ])('is asked and judged in case %#', async (asked, needsConfirm, answer, question, refusal) => {
     expect(await ask(asked, needsConfirm, answer)).toEqual([question, refusal])
+  })
+
+  it('repeats what cannot be undone', async () => {
+    const stages = [{ kind: 'compact', items: [{ member: 'm1', reason: '' }] }] as const
+    const questions: string[] = []
+    const prompt = (text: string) => (questions.push(text), Promise.resolve('y'))
+    await requireApproval(
+      deploy,
+      { kind: 'ready', stages, summary: 'do it' },
+      { prompt, clusterName: 'staging' },
+    )
+    expect(questions.join().trim()).toBe(
+      'Plan for staging: do it.\nCannot be undone: compact the history of m1.\nDo this? [y/N]',
+    )
   })
 
   it('is a refusal with the flags to add, without a terminal', async () => {

@@ -1,21 +1,23 @@
-import { groupBy } from '../cluster/group-by.js'
 import { operationAndMode, isPlanOnly, OPERATIONS } from '../cluster/operations.js'
 import { isLockedOut } from '../cluster/status/answers.js'
 import { isUnasked } from '../health/metrics-port.js'
 import type { SignalSource } from '../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../health/verdict.js'
-import { allStages, type BlockedPlan, type ShownPlan, stepsIn } from '../plan/plan.js'
-import { membersIn } from '../plan/stage.js'
+import { when } from '../plan/findings.js'
+import type { BlockedPlan, ShownPlan } from '../plan/plan.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { describeChangesMade, hasCreatedCluster } from './changes.js'
 import { diagnosisHeadline } from './diagnosis.js'
 import type { CommandFor } from './next-run.js'
 import type { CommitLatency, Outcome, SnapshotTaken } from './outcome.js'
+import { effectsOnClients, type Gates, planOverview, stepsToShow } from './overview.js'
 import { undoOrDeleteLines, snapshotListingLine, restoredLine } from './snapshots.js'
 import {
   allMemberNames,
+  type Answer,
   describeImpact,
+  foldHousekeeping,
   mergeFileChanges,
   mergeSentences,
   obstaclesOf,
@@ -24,56 +26,44 @@ import {
 } from './steps.js'
 
 /**
- * Renders a plan for the log: each step with its restarts, its work and its changes to files, or else every
- * obstacle. A line that is the same for several members is printed once.
+ * Renders a plan for the log: its overview and the work of each step, or else every obstacle. A line that is
+ * the same for several members is printed once.
  */
-export const planLines = (plan: ShownPlan): readonly string[] =>
-  plan.kind === 'blocked' ? blockedPlanLines(plan) : readyPlanLines(plan)
+export const planLines = (plan: ShownPlan, gates?: Gates): readonly string[] =>
+  plan.kind === 'blocked'
+    ? blockedPlanLines(plan)
+    : [plan.summary, ...overviewLines(plan, gates), ...planDetailLines(plan)]
 
 const blockedPlanLines = (plan: BlockedPlan): readonly string[] => [
   plan.summary,
   ...obstaclesOf(plan).map(({ who, problem, next }) => `  - ${who}: ${problem}${next ? `; ${next}` : ''}`),
 ]
 
-const readyPlanLines = (plan: ReadyShown): readonly string[] => [
-  plan.summary,
-  ...(plan.steps === undefined
-    ? stepLines(plan)
-    : [
-        `  Restarts in all ${plan.steps.length} steps: ${describeAllRestarts(plan)}`,
-        ...stepsToShow(plan).flatMap((step, index) => [
-          `  ${index + 1}. ${index === 0 ? 'first' : 'then, in the same run'}: ${step.summary}`,
-          ...stepLines(step).map((line) => `   ${line}`),
-        ]),
-      ]),
-  ...(plan.openEnd === undefined ? [] : [`  note: ${describeOpenEnd(plan.openEnd)}`]),
+export const overviewLines = (plan: ReadyShown, gates?: Gates): readonly string[] => [
+  ...planOverview(plan, gates).map(answerLine),
+  ...effectsOnClients(plan).map((effect) => `  clients will notice: ${effect}`),
 ]
 
-/** Returns each step of a run as its own plan, without repeated notes. */
-export const stepsToShow = (plan: ReadyShown): readonly ReadyShown[] =>
-  stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
-    const earlier = steps.slice(0, index).flatMap((other) => other.notes ?? [])
-    const own = notes.filter((note) => !earlier.includes(note))
-    return { ...step, kind: 'ready', ...(own.length > 0 && { notes: own }) }
-  })
+const answerLine = ({ about, text }: Answer): string => `  ${about}: ${text}`
 
-/** Lists who is restarted in a whole run, and how often: "etcd-1 (2 times), etcd-2". */
-export const describeAllRestarts = (plan: ReadyShown): string =>
-  groupBy(membersIn(allStages(plan), 'relocate', 'roll'), (name) => name)
-    .map((turns) => (turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`))
-    .join(', ') || 'none'
+export const planDetailLines = (plan: ReadyShown): readonly string[] =>
+  plan.steps === undefined
+    ? stepsToShow(plan).flatMap(stepLines)
+    : stepsToShow(plan).flatMap((step, index) => [
+        `  ${index + 1}. ${index === 0 ? 'first' : 'then, in the same run'}: ${step.summary}`,
+        ...[...describeImpact(step).map(answerLine), ...stepLines(step)].map((line) => `   ${line}`),
+      ])
 
-/**
- * Returns the clause for a plan that does not show the whole run: that more is planned later because of
- * `reason`, and that `expect-plan` stops the run before that.
- */
-export const describeOpenEnd = (reason: string): string =>
-  `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`
+const stageLinesForLog = ({ stages }: ReadyShown): readonly string[] => {
+  const { changes, housekeeping } = foldHousekeeping(stageLines(stages))
+  return [
+    ...changes.map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
+    ...when(housekeeping.length > 0, `  housekeeping: ${housekeeping.map(({ title }) => title).join('; ')}`),
+  ]
+}
 
 const stepLines = (plan: ReadyShown): readonly string[] => [
-  ...describeImpact(plan).map(({ about, text }) => `  ${about}: ${text}`),
-  ...stageLines(plan.stages).map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
-  ...mergeSentences(plan.clientEffects ?? []).map((effect) => `  clients will notice: ${effect}`),
+  ...stageLinesForLog(plan),
   ...mergeSentences(plan.notes ?? []).map((note) => `  note: ${note}`),
   ...mergeFileChanges(plan.files ?? [], allMemberNames(plan.stages)).flatMap(({ title, diff }) => [
     `  ${title}`,

@@ -43,7 +43,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   return {
     same,
     lines: [
-      ...planLines(shown),
+      ...planLines(shown, asked),
       ...(same
         ? ['The plan is the same as in the report.']
         : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),

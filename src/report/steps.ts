@@ -4,7 +4,7 @@ import { planKind } from '../plan/plan-kind.js'
 import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
 import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from '../plan/stage.js'
 import { STAGES } from '../plan/stages/planners.js'
-import type { Mark } from '../plan/stages/record.js'
+import type { Mark, StageWords } from '../plan/stages/record.js'
 
 /** Merges sentences of the form `NAME: TEXT` that share their text into one, `NAME, NAME: TEXT`. */
 export const mergeSentences = (sentences: readonly string[]): readonly string[] =>
@@ -38,11 +38,23 @@ export interface StageLine {
   /** "restart all 3 members, one at a time (unit)" */
   readonly title: string
   readonly reason: string
+  /** How much attention the line needs; absent for an ordinary change. */
+  readonly weight?: 'housekeeping' | 'irreversible' | 'deletion' | undefined
 }
 
 export const stageLines = (stages: readonly Stage[]): readonly StageLine[] => {
   const allMembers = allMemberNames(stages)
   return stages.flatMap((stage) => linesOfStage(stage, allMembers))
+}
+
+/** Separates the housekeeping from the changes. Folds nothing if it is a single line, or the only work. */
+export const foldHousekeeping = (
+  lines: readonly StageLine[],
+): Record<'changes' | 'housekeeping', readonly StageLine[]> => {
+  const housekeeping = lines.filter(({ weight }) => weight === 'housekeeping')
+  return housekeeping.length < 2 || housekeeping.length === lines.length
+    ? { changes: lines, housekeeping: [] }
+    : { changes: lines.filter((line) => !housekeeping.includes(line)), housekeeping }
 }
 
 /** Returns the names of all members, from the stages `guard` and `verify`; none without those. */
@@ -54,28 +66,38 @@ const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   allMembers: readonly string[],
 ): readonly StageLine[] => {
-  const { mark, action, noun, oneAtATime, detail, reason, deletions } = STAGES[kind].words
+  const { mark, action, noun, oneAtATime, detail, reason, deletions, ...words } = STAGES[kind].words
   const worded = items.map((item) => ({
     member: item.member,
     action: typeof action === 'string' ? action : action(item),
     detail: detail ? ` (${detail(item)})` : '',
     reason: reason ?? item.reason,
+    weight: weightOf(words, item),
   }))
-  const lines = groupBy(worded, ({ member, ...words }) => JSON.stringify(words)).map((group) => {
-    const [{ action, detail, reason }] = group
+  const lines = groupBy(worded, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
+    const [{ action, detail, reason, weight }] = group
     const members = group.map(({ member }) => member)
     const who = noun === undefined ? '' : ` ${nameMembers(members, allMembers, noun)}`
     const pace = oneAtATime && members.length > 1 ? ', one at a time' : ''
-    return { mark, title: `${action}${who}${pace}${detail}`, reason }
+    return { mark, title: `${action}${who}${pace}${detail}`, reason, weight }
   })
   const deleted = items.flatMap((item) =>
     (deletions?.(item) ?? []).map(({ path, reason }): StageLine => ({
       mark: '-',
       title: `delete ${path} on ${item.member}`,
       reason,
+      weight: 'deletion',
     })),
   )
   return [...lines, ...deleted]
+}
+
+const weightOf = <I>(
+  { housekeeping, irreversible }: Pick<StageWords<I>, 'housekeeping' | 'irreversible'>,
+  item: I,
+): StageLine['weight'] => {
+  if (housekeeping) return 'housekeeping'
+  return (typeof irreversible === 'function' ? irreversible(item) : irreversible) ? 'irreversible' : undefined
 }
 
 /** The change of a file, for all members on which it is the same. */

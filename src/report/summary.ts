@@ -12,7 +12,7 @@ import { mergeSentences } from './steps.js'
 import { checksSection } from './summary/checks.js'
 import { summaryHeading, totalMs } from './summary/heading.js'
 import { memberDetails, membersTable } from './summary/members.js'
-import { obstacleTable, planSection, refusedPlan } from './summary/plan.js'
+import { obstacleTable, planOverviewSection, planSection, refusedPlan } from './summary/plan.js'
 import { timelineSection } from './summary/timeline.js'
 
 /** GitHub rejects a step summary above 1 MiB. The rest is left for other text of the same step. */
@@ -28,9 +28,10 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
       ...restoreSection(outcome),
       ...diagnosisSection(outcome),
       // A plan describes the members itself, as far as they matter to it.
-      ...(isPlanOnly(outcome.operation) ? planSection(outcome) : membersTable(outcome)),
+      ...(isPlanOnly(outcome.operation) ? planOverviewSection(outcome) : membersTable(outcome)),
       ...listSection('Problems', furtherProblems(outcome)),
       ...listSection('Warnings', mergeSentences(outcome.warnings)),
+      ...(isPlanOnly(outcome.operation) ? planSection(outcome) : []),
       ...listSection('Not checked', uncheckedItems(outcome.verdict ?? {})),
       ...listSection('Notes', outcome.verdict?.notes),
       ...snapshotListingSection(outcome),

@@ -9,6 +9,7 @@ import { PLAN_NOT_APPROVED, describeStateBeforeStep } from '../plan/blocked.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { planRetention } from '../plan/stages/retention.js'
+import { irreversibleChanges } from '../report/overview.js'
 import { loadDeploy } from '../run/lazy.js'
 import { performOperation } from '../run/operations.js'
 import type { Progress, Run } from '../run/run.js'
@@ -101,9 +102,10 @@ export const deletesMoreThanUsual = (
  */
 export const requireApproval = async (
   asked: Desired,
-  { summary, needsConfirm }: Pick<Shown, 'summary' | 'needsConfirm'>,
+  shown: Shown,
   { prompt, clusterName }: Pick<Approval, 'prompt' | 'clusterName'>,
 ): Promise<void> => {
+  const { summary, needsConfirm } = shown
   const state = describeStateBeforeStep()
   const toType = confirmOf(asked) === '' ? (needsConfirm ?? (asked.destroy && clusterName)) : undefined
   if (prompt === undefined) {
@@ -120,7 +122,9 @@ export const requireApproval = async (
     prompt(question).catch(() => {
       throw refusal('the question was cancelled')
     })
-  const plan = `\nPlan for ${clusterName}: ${summary}.\n`
+  // The overview may have scrolled out of sight.
+  const irreversible = irreversibleChanges(shown).map((change) => `Cannot be undone: ${change}.\n`)
+  const plan = `\nPlan for ${clusterName}: ${summary}.\n${irreversible.join('')}`
   if (toType === undefined) {
     if (!(await askYesOrNo(ask, `${plan}Do this?`))) throw refusal('the answer was no')
     return

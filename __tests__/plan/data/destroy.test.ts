@@ -167,6 +167,7 @@ describe('the plan of destroy', () => {
     ).toMatchInlineSnapshot(`
       [
         "destroy cluster c1: stop 3 members, and delete the data permanently",
+        "  Cannot be undone: permanently delete the data of etcd-10.0.0.1; remove the unit and permanently delete the data of etcd-10.0.0.2, etcd-10.0.0.3",
         "  Stops: all members, permanently",
         "  - stop and disable etcd.service on etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3: the cluster serves no client after that",
         "  - permanently delete the data of etcd-10.0.0.1: /d/member",

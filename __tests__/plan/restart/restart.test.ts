@@ -123,10 +123,10 @@ it('the plan of a reboot says what else goes down', () => {
     "reboot 1 of 3 hosts of cluster cdf818194e3a8c32, one at a time
       Reboots: etcd-10.0.0.2
       Quorum: 3 voters, 1 down at a time, quorum 2 held; each host has 15 min to come back (reboot-timeout)
-      ~ reboot etcd-10.0.0.2: it has a new kernel
-        check all 3 members: every endpoint is healthy, and all hold the same data
-        delete the progress marker on etcd-10.0.0.2, etcd-10.0.0.3: the next run starts from the beginning
+      clients will notice: each restart closes the connections to that member
       clients will notice: etcd-10.0.0.2: these services stop with the host, and must run again before the next one: cron.service
+      ~ reboot etcd-10.0.0.2: it has a new kernel
+      housekeeping: check all 3 members; delete the progress marker on etcd-10.0.0.2, etcd-10.0.0.3
       note: etcd-10.0.0.1: needs no reboot: nothing asks for it
       note: etcd-10.0.0.3: had its reboot 1 h ago, in a run that did not finish
       note: etcd-10.0.0.2: runs etcd 3.6.14, and will start as 3.6.15

@@ -57,7 +57,7 @@ describe('the plan of a whole run', () => {
 
   it('is printed step by step, and keeps the fields of schema 3', async () => {
     const plan = shownPlan(await planOf(GROWING))
-    expect(planLines(plan).filter((line) => /^ {2}\S/.test(line))).toEqual([
+    expect(planLines(plan).filter((line) => /^ {2}(?:Restarts|\d)/.test(line))).toEqual([
       '  Restarts in all 3 steps: etcd-10.0.0.1 (2 times), etcd-10.0.0.2, etcd-10.0.0.3',
       `  1. first: cluster ${w.cluster.clusterId}: move the data of etcd-10.0.0.1`,
       '  2. then, in the same run: add etcd-10.0.0.2 and etcd-10.0.0.3, one at a time',
@@ -98,7 +98,7 @@ describe('the plan of a whole run', () => {
       now: w.now,
     })
     expect(outline(plan)).toBe(steps)
-    expect(planLines(plan).at(-1)).toMatch(
+    expect(planLines(plan).find((line) => line.startsWith('  Not the whole run: '))).toMatch(
       /planned after that, because .*; with expect-plan, the run stops before them$/,
     )
   })

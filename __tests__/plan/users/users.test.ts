@@ -155,13 +155,13 @@ describe('the difference', () => {
     expect(planLines(planOf(world(withoutMembersUser(users)), desired)).join('\n')).toMatchInlineSnapshot(`
       "change cluster cdf818194e3a8c32: add 1 user, change 2 users, enable authentication
         Restarts: none
+        clients will notice: once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once
           check all 3 members: every endpoint is healthy, and all hold the same data
         ~ change the user root: this action logs in as it, with etcd-password; its password is set, because etcd cannot compare it while authentication is off
         ~ add the user api: it logs in with a certificate; it gets read on all keys
         ~ change the user app: its password is set, because etcd cannot compare it while authentication is off; it gets readwrite on /app/, and loses the role shared
         ~ enable authentication: a timer on etcd-10.0.0.1 disables it again, unless all logins work
           test the logins on all 3 members: api, app, this action: each has its declared permissions, and no more
-        clients will notice: once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once
         note: users that are not in the input users are left as they are: other"
     `)
   })

@@ -336,6 +336,13 @@ const judgeMinorUpgrade = (
   return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] }
 }
 
+/** Describes what becomes impossible when a minor upgrade to this release is complete. */
+export const pointOfNoReturn = (to: string): string => {
+  const from = HOPS.find((hop) => hop.to === minorOf(to))?.from ?? 'an older minor version'
+  const exception = from === '3.4' ? '' : ' except with allow-downgrade'
+  return `once the last member runs ${to}, none can downgrade to ${from}${exception}`
+}
+
 /** `old` lists the members to upgrade. */
 const minorUpgradeNotes = (
   hop: Hop,
@@ -345,7 +352,7 @@ const minorUpgradeNotes = (
 ): readonly string[] => {
   const log = oldLogObstacle(hop, to)?.warning
   return [
-    `once the last member runs ${to}, none can downgrade to ${hop.from}${hop.from === '3.4' ? '' : ' except with allow-downgrade'}`,
+    pointOfNoReturn(to),
     ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
     ...(log === undefined ? [] : [log]),
     ...(hop.from === '3.4' && authentication === undefined

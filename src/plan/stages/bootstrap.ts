@@ -21,7 +21,7 @@ declare module '../stage.js' {
 export const fetch: StageRecord<'fetch'> = {
   kind: 'fetch',
   description: 'Downloads the release and verifies its checksum.',
-  words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}` },
+  words: { mark: ' ', action: ({ version }) => `fetch etcd ${version}`, housekeeping: true },
   writes: false,
   incidental: true,
   plan: ({ desired, later, firstStarts, membership, changes, destinations = [] }) => {
@@ -167,7 +167,7 @@ const startReason = ({ host, differences }: FirstStartHost): string => {
 export const guard: StageRecord<'guard'> = {
   kind: 'guard',
   description: 'Waits until each member is active, then makes its unit require the WAL directory.',
-  words: { mark: ' ', action: 'wait for', noun: 'member' },
+  words: { mark: ' ', action: 'wait for', noun: 'member', housekeeping: true },
   writes: false,
   plan: ({ firstStarts }) =>
     firstStarts.map(({ member }) => ({
@@ -183,7 +183,7 @@ export const guard: StageRecord<'guard'> = {
 export const confirm: StageRecord<'confirm'> = {
   kind: 'confirm',
   description: 'Removes the bootstrap marker.',
-  words: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host' },
+  words: { mark: '-', action: 'remove the bootstrap marker from', noun: 'host', housekeeping: true },
   writes: false,
   closes: true,
   plan: ({ observed, firstStarts, skipsVerdict: first }) => {

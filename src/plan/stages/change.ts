@@ -172,6 +172,7 @@ export const staging: StageRecord<'staging'> = {
     action: 'stage files on',
     noun: 'host',
     reason: 'everything that a restart needs is in place before the first one',
+    housekeeping: true,
   },
   writes: true,
   certifies: ({ parts }) => parts.includes('certificate'),
@@ -227,7 +228,7 @@ const specialTurn = ({ down, leads }: MemberChange): Pick<InTurn, 'turn'> =>
 export const prune: StageRecord<'prune'> = {
   kind: 'prune',
   description: 'Deletes old releases from the hosts, except those in `keep` (X.Y.Z) and those in use.',
-  words: { mark: '-', action: 'delete older releases on', noun: 'host' },
+  words: { mark: '-', action: 'delete older releases on', noun: 'host', housekeeping: true },
   writes: true,
   incidental: true,
   plan: ({ desired, upgrade }) => {
@@ -245,7 +246,7 @@ export const prune: StageRecord<'prune'> = {
 export const verify: StageRecord<'verify'> = {
   kind: 'verify',
   description: 'Checks that every endpoint is healthy and that all members agree.',
-  words: { mark: ' ', action: 'check', noun: 'member' },
+  words: { mark: ' ', action: 'check', noun: 'member', housekeeping: true },
   writes: false,
   closes: true,
   digest: 'nothing',

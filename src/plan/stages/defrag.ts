@@ -17,7 +17,7 @@ export const describeThreshold = ({ unusedShare, unusedBytes }: DefragThreshold)
 export const compact: StageRecord<'compact'> = {
   kind: 'compact',
   description: 'Deletes the history of a full database. Every key keeps its newest value.',
-  words: { mark: '-', action: 'compact the history of', noun: 'member' },
+  words: { mark: '-', action: 'compact the history of', noun: 'member', irreversible: true },
   writes: true,
   plan: ({ desired, observed }) => {
     if (!recoversFromNoSpace(desired, observed)) return []

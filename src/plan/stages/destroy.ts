@@ -44,6 +44,7 @@ export const dispose: StageRecord<'dispose'> = {
     action: ({ act, isOurUnit }) =>
       `${isOurUnit ? 'remove the unit and ' : ''}${act === 'delete' ? 'permanently delete' : 'rename and keep'} the data of`,
     noun: 'member',
+    irreversible: ({ act }) => act === 'delete',
   },
   writes: true,
   plan: ({ destructions = [] }) => destructions,

@@ -61,7 +61,12 @@ export const memberRows: StageRecord<'member-rows'> = {
   kind: 'member-rows',
   description:
     'Completes the member list that an older release left in the database, before etcd 3.6 starts from it.',
-  words: { mark: '~', action: 'complete the member list in the database on', noun: 'host' },
+  words: {
+    mark: '~',
+    action: 'complete the member list in the database on',
+    noun: 'host',
+    housekeeping: true,
+  },
   writes: true,
   incidental: true,
   plan: ({ desired, observed, upgrade }) =>

@@ -52,6 +52,10 @@ export interface StageWords<I> {
   readonly detail?: (item: I) => string
   /** One reason to show instead of the reasons of the items. */
   readonly reason?: string
+  /** Set if the stage only prepares, checks or cleans up for other stages. Plans fold its line. */
+  readonly housekeeping?: true
+  /** True if no later run can undo the item. The plan's first screen repeats its line. */
+  readonly irreversible?: ItemTest<I>
   /** Returns the files that an item deletes. Each gets a line of its own. */
   readonly deletions?: (item: I) => readonly { readonly path: string; readonly reason: string }[]
 }

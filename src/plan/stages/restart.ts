@@ -55,7 +55,7 @@ export const reboot: StageRecord<'reboot'> = {
 export const forgetTurns: StageRecord<'forget-turns'> = {
   kind: 'forget-turns',
   description: 'Deletes the marker files that record which members have been restarted.',
-  words: { mark: ' ', action: 'delete the progress marker on', noun: 'host' },
+  words: { mark: ' ', action: 'delete the progress marker on', noun: 'host', housekeeping: true },
   writes: false,
   closes: true,
   digest: 'nothing',

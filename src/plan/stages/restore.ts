@@ -133,7 +133,7 @@ export const open: StageRecord<'restore-open'> = {
 export const finish: StageRecord<'restore-finish'> = {
   kind: 'restore-finish',
   description: 'Records the restore as done.',
-  words: { mark: ' ', action: 'record the restore as done on', noun: 'host' },
+  words: { mark: ' ', action: 'record the restore as done on', noun: 'host', housekeeping: true },
   writes: false,
   closes: true,
   plan: itemsForGroup('opening', 'another run with these inputs changes nothing'),

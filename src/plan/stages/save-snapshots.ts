@@ -20,7 +20,7 @@ export const saveSnapshots: StageRecord<'save-snapshots'> = {
   kind: 'save-snapshots',
   description:
     'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members.',
-  words: { mark: '+', action: 'save a raft snapshot of', noun: 'member' },
+  words: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
   writes: true,
   digest: 'nothing',
   plan: (facts) => {

@@ -1,10 +1,14 @@
 import { operationAndMode, isPlanOnly } from '../../cluster/operations.js'
+import { when } from '../../plan/findings.js'
 import type { BlockedPlan } from '../../plan/plan.js'
 import { count } from '../../text.js'
-import { describeAllRestarts, describeOpenEnd, stepsToShow } from '../lines.js'
 import { codeBlock, escapeMarkdown, list, table, block, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
+import { effectsOnClients, type Gates, planOverview, stepsToShow } from '../overview.js'
 import {
+  type Answer,
+  foldHousekeeping,
+  type StageLine,
   mergeFileChanges,
   type ShownFile,
   obstaclesOf,
@@ -20,24 +24,35 @@ const MAX_FILES = 40
 /** A single diff of at most this many lines is shown unfolded. */
 const SHORT_DIFF = 30
 
+/** Renders the first screen of a run that only plans, and has passed. Warnings follow it. */
+export const planOverviewSection = (outcome: Outcome): readonly Piece[] => {
+  const plan = planToReview(outcome)
+  return plan === undefined ? [] : overview(plan, outcome.recorded?.desired)
+}
+
 /**
- * Renders the plan: in full with how to apply it if a run that only plans has passed, else folded; a blocked
- * plan as its obstacles. Renders nothing for a refusal, which is shown with the failure.
+ * Renders the plan: its steps and how to apply it if a run that only plans has passed, else all of it folded;
+ * a blocked plan as its obstacles. Renders nothing for a refusal, which is shown with the failure.
  */
 export const planSection = (outcome: Outcome): readonly Piece[] => {
-  const { plan, operation, changed, failure } = outcome
+  const { plan, changed, failure } = outcome
   if (plan === undefined || refusedPlan(outcome) !== undefined) return []
   if (plan.kind === 'blocked')
     return [block('### Plan'), block(escapeMarkdown(plan.summary)), ...obstacleTable(plan)]
-  const isOpen = isPlanOnly(operation)
-  if (isOpen && failure === undefined) return [...wholePlanDetails(plan), ...howToApplySection(outcome)]
+  if (planToReview(outcome) !== undefined) {
+    const heading = when(plan.stages.length > 0, block('### Changes'))
+    return [...heading, ...allStepDetails(plan), ...howToApplySection(outcome)]
+  }
   // After a failure it is not known here how far the steps came, so they are not called changes.
   const title = changed && failure === undefined ? 'What changed' : 'Plan'
   if (plan.stages.length === 0) return [block(`**Plan:** ${escapeMarkdown(plan.summary)}`)]
   const steps = plan.steps ? ` (${count(plan.steps.length, 'step')})` : ''
   const summary = `<b>${title}</b>: ${escapeMarkdown(plan.summary)}${steps}`
-  return [{ title: summary, pieces: wholePlanDetails(plan) }]
+  return [{ title: summary, pieces: [...overview(plan), ...allStepDetails(plan)] }]
 }
+
+const planToReview = ({ plan, operation, failure }: Outcome): ReadyShown | undefined =>
+  plan?.kind === 'ready' && isPlanOnly(operation) && failure === undefined ? plan : undefined
 
 /** Returns the blocked plan if it is the reason why the run failed. */
 export const refusedPlan = ({ plan, failure, cancelled }: Outcome): BlockedPlan | undefined =>
@@ -49,38 +64,46 @@ export const obstacleTable = (plan: BlockedPlan): readonly Piece[] =>
     obstaclesOf(plan).map(({ who, problem, next }) => [who, problem, next]),
   )
 
-const wholePlanDetails = (plan: ReadyShown): readonly Piece[] => [
-  ...(plan.steps === undefined
-    ? stepDetails(plan)
-    : [
-        block(`**Restarts in all ${plan.steps.length} steps:** ${escapeMarkdown(describeAllRestarts(plan))}`),
-        ...stepsToShow(plan).flatMap((step, index) => [
+const overview = (plan: ReadyShown, gates?: Gates): readonly Piece[] => [
+  ...answerList(planOverview(plan, gates)),
+  ...titledList('What clients will notice', effectsOnClients(plan)),
+]
+
+const allStepDetails = (plan: ReadyShown): readonly Piece[] =>
+  stepsToShow(plan).flatMap((step, index) => [
+    ...(plan.steps === undefined
+      ? []
+      : [
           block(`#### Step ${index + 1}: ${escapeMarkdown(step.summary)}`),
-          ...stepDetails(step),
+          ...answerList(describeImpact(step)),
         ]),
-      ]),
-  ...(plan.openEnd === undefined
-    ? []
-    : [block(`**Not the whole run:** ${escapeMarkdown(describeOpenEnd(plan.openEnd))}.`)]),
-]
+    ...stepDetails(step),
+  ])
 
-const stepDetails = (plan: ReadyShown): readonly Piece[] => [
-  ...restartsAndQuorum(plan),
-  ...tableIfAny(
-    ['Change', 'What', 'Why'],
-    stageLines(plan.stages).map(({ mark, title, reason }) => [mark, title, reason]),
-  ),
-  ...(plan.clientEffects?.length
-    ? [block('**What clients will notice:**'), list(mergeSentences(plan.clientEffects))]
-    : []),
-  ...(plan.notes === undefined ? [] : [block('**Good to know:**'), list(mergeSentences(plan.notes))]),
-  ...fileDiffs(mergeFileChanges(plan.files ?? [], allMemberNames(plan.stages))),
-]
-
-const restartsAndQuorum = (plan: ReadyShown): readonly Piece[] => {
-  const lines = describeImpact(plan).map(({ about, text }) => `- **${about}:** ${escapeMarkdown(text)}`)
-  return lines.length === 0 ? [] : [block(...lines)]
+const stepDetails = ({ stages, notes = [], files = [] }: ReadyShown): readonly Piece[] => {
+  const { changes, housekeeping } = foldHousekeeping(stageLines(stages))
+  return [
+    ...stageTable(changes),
+    ...fileDiffs(mergeFileChanges(files, allMemberNames(stages))),
+    ...titledList('Good to know', mergeSentences(notes)),
+    { title: `Housekeeping (${count(housekeeping.length, 'task')})`, pieces: stageTable(housekeeping) },
+  ]
 }
+
+const stageTable = (lines: readonly StageLine[]): readonly Piece[] =>
+  tableIfAny(
+    ['Change', 'What', 'Why'],
+    lines.map(({ mark, title, reason }) => [mark, title, reason]),
+  )
+
+const answerList = (answers: readonly Answer[]): readonly Piece[] =>
+  when(
+    answers.length > 0,
+    block(...answers.map(({ about, text }) => `- **${escapeMarkdown(about)}:** ${escapeMarkdown(text)}`)),
+  )
+
+const titledList = (title: string, items: readonly string[]): readonly Piece[] =>
+  items.length === 0 ? [] : [block(`**${title}:**`), list(items)]
 
 const fileDiffs = (files: readonly ShownFile[]): readonly Piece[] => {
   const [first] = files

@@ -20,7 +20,7 @@ import { planDigest, isApprovedBy } from '../../plan/steps/digest.js'
 import { withoutComparedPasswords } from '../../plan/users/plan-users.js'
 import { withHostNotices } from '../../plan/warnings/host-notices.js'
 import { withOrigins } from '../../plan/warnings/origins.js'
-import { planLines } from '../../report/lines.js'
+import { overviewLines, planDetailLines, planLines } from '../../report/lines.js'
 import { mergeSentences, stageLines } from '../../report/steps.js'
 import type { Run } from '../run.js'
 
@@ -122,10 +122,12 @@ export const publishPlan = (
   if (advice !== undefined) ci.warning(advice)
   if (plan.kind === 'blocked') return ''
   const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info
-  for (const line of planLines(plan).slice(asked.mode === 'plan' ? 1 : 0)) print(line)
+  if (asked.mode !== 'plan') print(plan.summary)
+  for (const line of overviewLines(plan, asked)) print(line)
   // A deploy gives the warnings of a later step when it gets there.
   const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
   for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
+  for (const line of planDetailLines(plan)) print(line)
   const digest = planDigest(plan, target, { asked, hosts: observed.hosts })
   progress.planDigest = digest
   print(`plan digest: ${digest}`)

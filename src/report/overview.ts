@@ -1,0 +1,138 @@
+/** The first screen of a plan: what a reviewer must know about the whole run before approving it. */
+import type { Desired } from '../cluster/desired.js'
+import { groupBy } from '../cluster/group-by.js'
+import { when } from '../plan/findings.js'
+import { allStages, stepsIn } from '../plan/plan.js'
+import { completedMinorUpgrades } from '../plan/release/point-of-no-return.js'
+import { membersIn, type StageKind } from '../plan/stage.js'
+import { count } from '../text.js'
+import { formatDuration } from '../time/format.js'
+import { type Answer, describeImpact, mergeSentences, type ReadyShown, stageLines } from './steps.js'
+
+/** The inputs that decide how a run checks its work. */
+export type Gates = Pick<Desired, 'roll' | 'health'>
+
+/** Describes the run in a few labelled lines. Without `gates`, it leaves out how the run is checked. */
+export const planOverview = (plan: ReadyShown, gates?: Gates): readonly Answer[] => [
+  ...versions(plan),
+  ...answer('Cannot be undone', irreversibleChanges(plan)),
+  ...(plan.steps === undefined ? describeImpact(plan) : impactOfAllSteps(plan)),
+  ...(gates === undefined ? [] : [...gatesInForce(plan, gates), ...answer('On failure', onFailure(plan))]),
+  ...answer('Not the whole run', plan.openEnd === undefined ? [] : [describeOpenEnd(plan.openEnd)]),
+]
+
+/** Returns what clients will notice in any step, one sentence each. */
+export const effectsOnClients = (plan: ReadyShown): readonly string[] =>
+  mergeSentences([
+    ...when(
+      hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'),
+      'each restart closes the connections to that member',
+    ),
+    ...[plan, ...stepsIn(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
+  ])
+
+/** Returns each step of a run as its own plan, without the notes of the overview or of earlier steps. */
+export const stepsToShow = (plan: ReadyShown): readonly ReadyShown[] =>
+  stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
+    const shown = [
+      ...irreversibleChanges(plan),
+      ...steps.slice(0, index).flatMap((other) => other.notes ?? []),
+    ]
+    return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes(note)) }
+  })
+
+const answer = (about: string, clauses: readonly string[]): readonly Answer[] =>
+  clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }]
+
+const hasStage = (plan: ReadyShown, ...kinds: readonly StageKind[]): boolean =>
+  membersIn(allStages(plan), ...kinds).length > 0
+
+const versions = (plan: ReadyShown): readonly Answer[] => {
+  const upgrades = stepsIn(plan).flatMap(({ upgrade }) => upgrade ?? [])
+  const [first] = upgrades
+  if (first === undefined) return []
+  const done = first.from.filter(({ version }) => version === first.to)
+  const old = first.from.filter((one) => !done.includes(one)).map(({ version }) => version || 'unknown')
+  const path = [[...new Set(old)].join(' and '), ...new Set(upgrades.map(({ to }) => to))]
+  const names = done.map(({ member }) => member).join(', ')
+  return [
+    { about: 'Version', text: path.join(' -> ') },
+    ...when(done.length > 0, {
+      about: `Already on ${first.to}`,
+      text: `${names} (${done.length} of ${first.from.length} members)`,
+    }),
+  ]
+}
+
+export const irreversibleChanges = (plan: ReadyShown): readonly string[] => {
+  const lines = stepsIn(plan).flatMap(({ stages }) => stageLines(stages))
+  const deletions = lines.filter(({ weight }) => weight === 'deletion').length
+  return [
+    ...completedMinorUpgrades(stepsIn(plan)).map(({ consequence }) => consequence),
+    ...lines.filter(({ weight }) => weight === 'irreversible').map(({ title }) => title),
+    ...when(deletions > 0, `${count(deletions, 'deletion')} of older snapshots or data`),
+  ]
+}
+
+const impactOfAllSteps = (plan: ReadyShown): readonly Answer[] => {
+  const steps = stepsIn(plan)
+  const restarts = groupBy(membersIn(allStages(plan), 'relocate', 'roll'), (name) => name).map((turns) =>
+    turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`,
+  )
+  return [
+    { about: `Restarts in all ${steps.length} steps`, text: restarts.join(', ') || 'none' },
+    ...answer(
+      'Quorum',
+      steps.flatMap(({ quorum }) => quorum?.note ?? []),
+    ),
+  ]
+}
+
+/** After these stages, the engine waits for `health-timeout` and `soak`. */
+const SOAKED: readonly StageKind[] = ['roll', 'restart', 'reboot', 'defragment', 'join']
+const RENEWALS: readonly StageKind[] = ['certificates', 'late-certificates']
+/** These stages run `before-member` and `after-member`. */
+const HOOKED: readonly StageKind[] = [...SOAKED, 'relocate', 'remove', 'restore-stop']
+
+const gatesInForce = (plan: ReadyShown, { roll, health }: Gates): readonly Answer[] => {
+  const { soakMs, maxWriteGapMs } = roll
+  const soak = soakMs === 0 ? 'with no soak' : `and stay so for ${formatLimit(soakMs)} (soak)`
+  const limit =
+    maxWriteGapMs === undefined
+      ? 'no max-write-gap'
+      : `a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`
+  const hooks = [
+    ...when(roll.beforeMember !== '', 'before-member'),
+    ...when(roll.afterMember !== '', 'after-member'),
+  ]
+  const clauses = [
+    ...when(
+      hasStage(plan, ...SOAKED, ...RENEWALS),
+      `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`,
+    ),
+    ...when(hasStage(plan, ...HOOKED), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
+  ]
+  // The job that applies the plan may have other values.
+  return answer('Gates (not in the digest)', clauses)
+}
+
+const formatLimit = (ms: number): string => formatDuration(ms).replace('.0 s', ' s').replace('min 0 s', 'min')
+
+const onFailure = (plan: ReadyShown): readonly string[] => {
+  if (!hasStage(plan, ...SOAKED, ...RENEWALS, 'relocate', 'remove')) return []
+  const minors = completedMinorUpgrades(stepsIn(plan)).map(({ minor }) => minor)
+  const exception =
+    minors.length === 0 ? '' : `, except the last one to reach ${minors.join(' or ')} once it has served`
+  return [
+    'the run stops before the next member',
+    ...when(
+      hasStage(plan, 'roll', ...RENEWALS),
+      `a member that does not become healthy is rolled back${exception}`,
+    ),
+    ...when(hasStage(plan, 'relocate'), 'a member that does not start with its moved data is rolled back'),
+    ...when(hasStage(plan, 'restart', 'reboot'), 'nothing is rolled back'),
+  ]
+}
+
+const describeOpenEnd = (reason: string): string =>
+  `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`
