@@ -191,6 +191,18 @@ const CI_WORDS_IN_MESSAGE = {
   message: 'The CLI can print this message too. Do not mention jobs, workflows, runners or secrets.',
 }
 
+const PROGRAMS =
+  'systemctl|journalctl|chmod|chown|chage|usermod|useradd|groupadd|passwd|fuser|rm|mv|cp|mkdir|ssh-(?:add|keygen|keyscan)|' +
+  'etcdctl (?:member|user|role|snapshot|lease)'
+
+/** Text that ends inside a command: after a well-known program, or after any program and an option. */
+const OPEN_COMMAND = String.raw`/(?:^|[ ("])(?:(?:${PROGRAMS})(?: [\w+=-]+){0,3} [^ )]*|[a-z]+ --?[a-zA-Z][\w-]* )$/`
+
+const HANDWRITTEN_COMMAND = {
+  selector: `:not(TaggedTemplateExpression) > TemplateLiteral > TemplateElement[tail=false][value.cooked=${OPEN_COMMAND}]`,
+  message: 'Build the command with the shell tag of src/advised-command.ts, which quotes its values.',
+}
+
 /** What takes the types of the whole project is in .oxlintrc.json: that takes six seconds there, and a minute and a half here. */
 export default tseslint.config(
   { ignores: ['dist/', 'node_modules/', 'coverage/', '.cache/'] },
@@ -205,14 +217,20 @@ export default tseslint.config(
       ...restrictSyntax(),
     },
   },
-  { files: ['src/**/*.ts'], rules: restrictSyntax(CI_WORDS_IN_MESSAGE) },
+  { files: ['src/**/*.ts'], rules: restrictSyntax(HANDWRITTEN_COMMAND, CI_WORDS_IN_MESSAGE) },
   {
     files: ['src/{apply,host,observe,report,run}/**/*.ts'],
     ignores: ['src/run/locate/**'],
-    rules: restrictSyntax(CI_WORDS_IN_MESSAGE, ...CLUSTER_LAYOUT),
+    rules: restrictSyntax(HANDWRITTEN_COMMAND, CI_WORDS_IN_MESSAGE, ...CLUSTER_LAYOUT),
   },
   // These write workflows, or run only on GitHub.
-  { files: ['src/init/**/*.ts', 'src/ci/rerun.ts'], rules: restrictSyntax(...CLUSTER_LAYOUT) },
+  {
+    files: ['src/init/**/*.ts', 'src/ci/rerun.ts'],
+    rules: restrictSyntax(HANDWRITTEN_COMMAND, ...CLUSTER_LAYOUT),
+  },
+  // These build scripts to run, not advice.
+  { files: ['src/ssh/shell.ts'], rules: restrictSyntax(CI_WORDS_IN_MESSAGE) },
+  { files: ['src/init/workflow-steps.ts'], rules: restrictSyntax(...CLUSTER_LAYOUT) },
   {
     // Text of hosts goes through these patterns: none may take more time than in proportion to it. What these rules do not see,
     // __tests__/slow/growth.test.ts does.

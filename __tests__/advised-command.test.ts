@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { inSequence, shell, splitAtCommands } from '../src/advised-command.js'
-import { Failure } from '../src/failure.js'
+import { Failure, retryAfter } from '../src/failure.js'
 import { layOutError } from '../src/report/error-layout.js'
 import { makeRedactor } from '../src/report/redact.js'
 import { combineHostFailures } from '../src/ssh/session.js'
@@ -39,6 +39,10 @@ describe('an advised command', () => {
   it('gets no full stop in the log or in the error output', () => {
     expect(layOutError(unwritable('n1'), String)).toMatch(/run chown -R etcd: \/data\/n1$/)
     expect(unwritable('n1').message).toMatch(/run chown -R etcd: \/data\/n1$/)
+  })
+
+  it('gets no comma before a further step', () => {
+    expect(retryAfter(`run ${shell`rm ${'/a'}`}`).next).toBe('run rm /a; then run again')
   })
 
   it.each([

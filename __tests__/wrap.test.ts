@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { shell } from '../src/advised-command.js'
 import { openCi } from '../src/ci/open.js'
 import { makeRedactor } from '../src/report/redact.js'
 import { wrapperFor } from '../src/wrap.js'
@@ -12,18 +13,17 @@ it.each([
   [`  Next:  ${LONG}`, '  Next:  one two three four\n         five six seven eight'],
   [`  ~ ${LONG}`, '  ~ one two three four five\n    six seven eight'],
   [`  ${LONG}`, '  one two three four five\n    six seven eight'],
-  ['to fix this, run systemctl start etcd on n1', 'to fix this, run\nsystemctl start etcd on n1'],
+  [`to fix this, run ${shell`systemctl start etcd`} on n1`, 'to fix this, run\nsystemctl start etcd on n1'],
+  ['the host printed: systemctl start other', 'the host printed: systemctl\nstart other'],
   [`see /${'e\u0301'.repeat(40)} now`, `see\n/${'e\u0301'.repeat(40)}\nnow`],
   ['集群集群集群集群 集群集群集群集群', '集群集群集群集群\n集群集群集群集群'],
   [`${'a'.repeat(29)} ::error::x`, `${'a'.repeat(29)}\n{U+003A}:error::x`],
 ])('wraps %j', async (text, expected) => expect(await wrapped(text)).toBe(expected))
 
 it.each([
-  `  etcd-deploy ${LONG}`,
-  `     gh secret set ${LONG}`,
-  `     ssh-copy-id -f -i ${LONG}`,
-  `     (cd '/a$b' && ssh-copy-id ${LONG})`,
-  '  cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -',
+  `  ${shell`etcd-deploy ${LONG.split(' ')}`}`,
+  `     ${shell`(cd ${'/a$b'} && ssh-copy-id ${LONG})`}`,
+  `  Next:  ${shell`rm ${['\u001b', LONG]}`}`.replace('\u001b', '{U+001B}'),
   `[10.0.0.1]:2222 ssh-ed25519 AAAA${'C'.repeat(64)}`,
   `  10.0.0.1  ssh-ed25519  SHA256:${'c'.repeat(43)}`,
   `  | ${LONG}`,

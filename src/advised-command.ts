@@ -1,5 +1,5 @@
 /** Shell commands that messages advise. docs/develop/decisions.md explains the design. */
-import { shellWord } from './text.js'
+import { inert, shellWord } from './text.js'
 
 /** One argument, or a list of them. */
 type Arguments = string | number | readonly string[]
@@ -11,7 +11,8 @@ type Arguments = string | number | readonly string[]
 const built = new Set<string>()
 
 const remember = (command: string): string => {
-  built.add(command)
+  // The second form is what reaches the word wrapping.
+  built.add(command).add(inert(command))
   return command
 }
 
@@ -48,9 +49,22 @@ export const splitAtCommands = (message: string): readonly TextPiece[] => {
 
 const commandsIn = (message: string): string[] => [...built].filter((command) => message.includes(command))
 
+/** Splits a text at single spaces, but keeps each command together, so that it can be copied. */
+export const unbreakableUnits = (text: string): readonly string[] => {
+  const units: string[] = []
+  for (const piece of splitAtCommands(text)) {
+    const [first, ...others] = piece.isCommand ? [piece.text] : piece.text.split(/ (?! )/)
+    units.push(`${units.pop() ?? ''}${first}`, ...others)
+  }
+  return units
+}
+
+export const endsWithCommand = (message: string): boolean =>
+  splitAtCommands(message).at(-1)?.isCommand === true
+
 /** Appends a punctuation mark, unless it would become part of a command's last argument. */
 export const punctuate = (message: string, mark: string): string =>
-  splitAtCommands(message).at(-1)?.isCommand ? message : `${message}${mark}`
+  endsWithCommand(message) ? message : `${message}${mark}`
 
 /** Applies `edit` to the prose of a message, and leaves its commands as they are. */
 export const editProse = (message: string, edit: (prose: string) => string): string =>

@@ -1,4 +1,4 @@
-import { punctuate } from './advised-command.js'
+import { endsWithCommand, punctuate } from './advised-command.js'
 
 /** A run that a refusal advises, for programs. Its inputs are those of the refused run, but for these. */
 export interface AdvisedRun {
@@ -78,8 +78,12 @@ export const RESUME: NextStep = { next: RUN_AGAIN, nextRun: {}, fixFirst: '' }
 
 export const RETRY: NextStep = { next: 'run again', nextRun: {}, fixFirst: '' }
 
+/** Joins two steps. After a command, a comma would become part of its last argument. */
+export const andThen = (first: string, second: string): string =>
+  `${first}${endsWithCommand(first) ? ';' : ','} then ${second}`
+
 export const retryAfter = (fix: string): NextStep => ({
-  next: `${fix}, then run again`,
+  next: andThen(fix, 'run again'),
   nextRun: {},
   fixFirst: fix,
 })
@@ -161,7 +165,8 @@ export const errorSentence = (error: unknown): string =>
   error instanceof Error ? error.message : `unexpected failure: ${String(error)}`
 
 /** Removes the final full stop, so that a sentence can be part of another. */
-export const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '')
+export const withoutStop = (sentence: string): string =>
+  endsWithCommand(sentence) ? sentence : sentence.replace(/\.$/, '')
 
 /** Returns "WHAT: WHY" of a Failure, or another error's message, for quoting in another failure. */
 export const errorClause = (error: unknown): string => {

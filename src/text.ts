@@ -92,7 +92,7 @@ export interface StyledText {
   readonly tone?: 'strong' | 'faint' | 'good' | 'warning' | 'bad'
 }
 
-/** Quotes a word for a command that is shown. A line end becomes a label, so that no second command starts. */
+/** Quotes a word for a command that is shown. A line end becomes a label, to keep the command on one line. */
 export const singleQuoted = (word: string): string =>
   `'${word.replaceAll("'", "'\\''").replaceAll('\n', codePointLabel('\n'))}'`
 

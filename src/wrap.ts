@@ -1,4 +1,5 @@
 /** Word wrapping for terminals. Pipes and CI logs keep whole lines, so that they can be searched. */
+import { unbreakableUnits } from './advised-command.js'
 import { isInCi } from './ci/port.js'
 import { inert, visible } from './text.js'
 
@@ -27,7 +28,6 @@ export const wrapperFor = async (
 
 /** Lines that must not be broken. The terminal folds them without a line end, so they can still be copied. */
 const VERBATIM = [
-  /^ +(?:etcd-deploy|gh|ssh-copy-id|cat|mkdir|rm|\(cd) /, // A command to paste
   /^\S+ +(?:ssh|ecdsa|sk)-\S+ AAAA/, // A line of known_hosts
   /^ +\S+ {2}\S+ {2}SHA256:/, // A host key's fingerprint
   /^ +\| /, // Quoted output
@@ -57,22 +57,4 @@ const wrapLine = (line: string, columns: number, breakLines: BreakLines): readon
     end = index === rows.length - 1 ? units.length : start + row.split(' ').length
     return (index === 0 ? lead : ' '.repeat(indent)) + units.slice(start, end).join(' ')
   })
-}
-
-/** The first two words of a shell command inside a sentence. */
-const COMMAND_START =
-  /^\(?(?:(?:systemctl|chmod|chown|ssh-keyscan) |(?:journalctl|ssh-keygen|kill|rm|mv|ss) [-/']|etcdctl (?:-|alarm|member|snapshot))/
-const PROSE_WORD = /^(?:on|there|and|or|then|as|to|in|for|if|shows|\(.*)$/
-
-/** Splits a text at single spaces, but keeps each shell command together, so that it can be copied. */
-const unbreakableUnits = (text: string): readonly string[] => {
-  const units: string[] = []
-  let isInCommand = false
-  text.split(/ (?=\S)/).forEach((word, index, words) => {
-    isInCommand &&= !PROSE_WORD.test(word)
-    units.push(isInCommand ? `${units.pop()} ${word}` : word)
-    isInCommand ||= COMMAND_START.test(`${word} ${words[index + 1]}`)
-    isInCommand &&= !/[,;:.)]$/.test(word)
-  })
-  return units
 }

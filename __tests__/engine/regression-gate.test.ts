@@ -52,7 +52,7 @@ describe('a client port that closes during a roll', () => {
   it('stops every rerun until the marker file is deleted, if the rollback does not help', async () => {
     const { roll, markers } = gated(({ name, stops }) => portReading(name !== 'etcd-2' || stops === 0))
     expect((await failureOf(roll())).message).toMatchInlineSnapshot(
-      `"etcd-2: a new problem appeared after its restart: other hosts could connect to its client port 10.0.0.2:2379 before, and now cannot (from etcd-3: no route to host); the rollback did not fix that; it was rolled back and is healthy with 3.5.16; no member was updated; not touched: etcd-1, etcd-3; allow connections to 10.0.0.2:2379 in the firewall, and save the rule so that it survives a reboot, then run again: the next run continues from here; if the new state is intended, first run on that host as root: rm /var/lib/etcd-deploy/etcd/health-before."`,
+      `"etcd-2: a new problem appeared after its restart: other hosts could connect to its client port 10.0.0.2:2379 before, and now cannot (from etcd-3: no route to host); the rollback did not fix that; it was rolled back and is healthy with 3.5.16; no member was updated; not touched: etcd-1, etcd-3; allow connections to 10.0.0.2:2379 in the firewall, and save the rule so that it survives a reboot, then run again: the next run continues from here; if the new state is intended, first run on that host as root: rm /var/lib/etcd-deploy/etcd/health-before"`,
     )
     expect((await failureOf(roll())).result).toMatchObject({ rolled: [], reverted: 'etcd-2' })
     markers.clear()

@@ -70,8 +70,9 @@ it('prints the figures, and ends with the findings', () =>
     Evidence         500 MiB are history and 100 MiB are live; 500 MiB of the
                        history are under /jobs/; /jobs/hot has 8,000 revisions;
                        auto-compaction is off, and there has been no compaction
-    Next             run etcd-deploy etcdctl -- compact 9000 --physical
-                       --command-timeout 10m, which deletes the history, and then
+    Next             run
+                       etcd-deploy etcdctl -- compact 9000 --physical --command-timeout 10m
+                       to delete the history, and then
                        etcd-deploy defrag --defrag-threshold '10% 1MiB'; to keep it
                        small, deploy with --auto-compaction-retention=1h in
                        etcd-args

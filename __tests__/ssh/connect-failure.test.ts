@@ -169,7 +169,7 @@ describe('connectFailure', () => {
   ])('%s', (_name, trouble, words) => {
     expect(sentence(trouble)).toMatch(/^etcd-7 \(ops@\[fd00::7\]:2222\): cannot connect over SSH: /)
     expect(sentence(trouble)).toMatch(words)
-    expect(sentence(trouble)).toMatch(/[^.]\.$/)
+    expect(sentence(trouble)).toMatch(/[^.]\.$|: chage [-\w ]+ ops$/)
   })
 
   it('leaves the state to the caller, and passes failures through', () => {

@@ -164,8 +164,8 @@ describe('an encrypted key', () => {
 
   it.each([[undefined], [['']]])('is named with the answers %j', async (answers) => {
     const { logIn } = await serverFor(locked, { '.ssh/id_ed25519': locked, '.ssh/id_rsa': wrong })
-    expect((await failureOf(logIn(answers && { answers }))).message).toContain(
-      '~/.ssh/id_ed25519 is encrypted, and needs its passphrase or "ssh-add ~/.ssh/id_ed25519"',
+    expect((await failureOf(logIn(answers && { answers }))).message).toMatch(
+      /~\/\.ssh\/id_ed25519 is encrypted, and needs its passphrase or "ssh-add '?\/.+\/\.ssh\/id_ed25519'?"/,
     )
   })
 })

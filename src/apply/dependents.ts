@@ -1,4 +1,5 @@
 /** Sees that the units which were stopped or restarted with etcd run again. Asks no host that has none. */
+import { shell } from '../advised-command.js'
 import { STATE_DIR } from '../cluster/places.js'
 import type { Engine } from '../engine/engine.js'
 import { thenRunAgain } from '../engine/stop.js'
@@ -31,7 +32,7 @@ const hostsWithDependentUnits = ({ observed, hosts }: StageContext): readonly Ho
 
 /** Returns the advice for units that a second run could not start either. */
 const adviceOnUnitsLeftDown = (serviceName: string): string =>
-  `read the journal of each unit there (journalctl -u UNIT) and start it; if they may stay down, run there as root: rm ${STATE_DIR}/${serviceName}/dependents-down`
+  `read the journal of each unit there (${shell`journalctl -u UNIT`}) and start it; if they may stay down, run there as root: ${shell`rm ${STATE_DIR}/${serviceName}/dependents-down`}`
 
 const isRunningState = (state: string): boolean => state === 'active' || state === 'reloading'
 

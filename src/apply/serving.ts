@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import { peerAddressOf } from '../cluster/addresses.js'
 import { portOf } from '../cluster/member.js'
 import { Failure, errorSentence, retryAfter } from '../failure.js'
@@ -79,7 +80,7 @@ const exitFailure = ({ member, site }: HostContext, state: ServiceState): Failur
     what: `etcd did not start`,
     where: `${member.name} (${site.target})`,
     why: `systemd reports ${state.activeState}/${state.subState}, result ${state.result || 'unknown'}`,
-    next: `see the last lines of its journal (journalctl -u ${site.layout.serviceName}) in the log and fix the reported error`,
+    next: `see the last lines of its journal (${shell`journalctl -u ${site.layout.serviceName}`}) in the log and fix the reported error`,
     member: member.name,
   })
 
@@ -87,6 +88,6 @@ const timeoutFailure = ({ member, site }: HostContext, names: string, timeoutMs:
   new Failure({
     what: `etcd was started but did not join the cluster within ${formatDuration(timeoutMs)}`,
     where: names,
-    next: `see the last lines of the journal (journalctl -u ${site.layout.serviceName}) in the log, and check that the peer port is open between the hosts`,
+    next: `see the last lines of the journal (${shell`journalctl -u ${site.layout.serviceName}`}) in the log, and check that the peer port is open between the hosts`,
     member: member.name,
   })

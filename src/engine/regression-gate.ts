@@ -2,6 +2,7 @@
 // before. The baseline stays in a marker file on that host until the member passes. Otherwise each rerun
 // would accept the damage as the normal state, and repeat it on one more host.
 
+import { shell } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
 import { errorClause } from '../failure.js'
 import { causeWithEvidence, type HealthFinding } from '../health/finding.js'
@@ -249,7 +250,7 @@ const regressionFacts = (
     shown: true,
     why: regressions.map(causeWithEvidence).join('; '),
     kinds: [...new Set(regressions.map(({ kind }) => kind))],
-    next: `${next}; if the new state is intended, first run on that host as root: rm ${marker}`,
+    next: `${next}; if the new state is intended, first run on that host as root: ${shell`rm ${marker}`}`,
     nextRun,
   }
 }

@@ -1,4 +1,5 @@
 import {
+  andThen,
   Failure,
   type FailureFacts,
   errorSentence,
@@ -224,7 +225,7 @@ export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
  * twice.
  */
 export const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }: NextStep): NextStep => ({
-  next: fixFirst === '' ? RUN_AGAIN : `${fixFirst}, then ${RUN_AGAIN}`,
+  next: fixFirst === '' ? RUN_AGAIN : andThen(fixFirst, RUN_AGAIN),
   nextRun,
   fixFirst,
 })

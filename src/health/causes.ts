@@ -175,9 +175,10 @@ const historyCause = (examination: Examination, database: DatabaseContents, nami
   const isCompacted = members.some((one) => one.autoCompaction) || lastCompactionAgoMs(members) < HOUR_MS
   const [most] = database.prefixes.toSorted((a, b) => b.historyBytes - a.historyBytes)
   const [hot] = database.mostRewritten
+  const compact = ['--', 'compact', String(database.revision), '--physical', '--command-timeout', '10m']
   const now = alarms.includes('NOSPACE')
     ? RECOVER
-    : `run ${commandFor(naming, 'etcdctl')} -- compact ${database.revision} --physical --command-timeout 10m, which deletes the history, and then ${commandFor(naming, 'defrag')} --defrag-threshold '${ANY_GAIN}'`
+    : `run ${commandFor(naming, 'etcdctl', compact)} to delete the history, and then ${commandFor(naming, 'defrag', ['--defrag-threshold', ANY_GAIN])}`
   return {
     kind: isCompacted ? 'long-history' : 'no-compaction',
     members: [],
@@ -230,7 +231,7 @@ const leaseCauses = ({ database }: Examination, naming: Naming): readonly Cause[
       members: [],
       cause: 'a client grants leases and does not revoke them, and every member keeps them all in memory',
       evidence: `${withCommas(withoutKeys)} of ${withCommas(all)} leases have no key, and the longest lasts ${formatAge(longestTtlSeconds * 1000)}`,
-      next: `make that client reuse or revoke its leases; they end with their TTL, or by ${commandFor(naming, 'etcdctl')} -- lease revoke ID, with the IDs from lease list`,
+      next: `make that client reuse or revoke its leases; they end with their TTL, or by ${commandFor(naming, 'etcdctl', ['--', 'lease', 'revoke', 'ID'])} with the IDs from lease list`,
     },
   ]
 }

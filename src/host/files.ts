@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import {
   folderOf,
   tlsFilePaths,
@@ -260,7 +261,7 @@ export const putUnit = async (site: Site, text: string, unitDir?: string): Promi
       26: {
         why: `systemctl daemon-reload failed: ${stderr.trim()}`,
         state: 'the new unit is in place, and no service was restarted',
-        ...retryAfter('run systemctl daemon-reload there'),
+        ...retryAfter(`run ${shell`systemctl daemon-reload`} there`),
       },
     }),
   })

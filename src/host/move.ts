@@ -1,4 +1,5 @@
 /** Moves a member's data under its revert timer (sh/lib/move.sh). */
+import { shell } from '../advised-command.js'
 import type { FolderMove } from '../cluster/places.js'
 import { fileTimestamp, formatDuration } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
@@ -45,7 +46,7 @@ export const moveData = async (site: Site, move: DataMove, roots = ROOTS): Promi
   await putFiles(site, [{ path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content }])
   await armRevert(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots)
   const seconds = String(Math.ceil(move.startMs / 1000))
-  const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix the reported error`
+  const next = `see the last lines of its journal (${shell`journalctl -u ${serviceName}`}) in the log and fix the reported error`
   const { stdout } = await runScript(site, {
     label: 'move the data of the member',
     script: sh['move-data'],
@@ -82,7 +83,7 @@ export const settleMove = async (site: Site, limits: MoveLimits, roots = ROOTS):
       21: {
         why: 'the data could not be brought back to its old directory',
         next:
-          'fix what journalctl -t etcd-deploy reports on that host, such as a disk that is full or not mounted; if ' +
+          `fix what ${shell`journalctl -t etcd-deploy`} reports on that host, such as a disk that is full or not mounted; if ` +
           `the disk with the data is permanently lost, delete ${state}/previous/move-* to have the member replaced`,
       },
     },

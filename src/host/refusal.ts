@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import { stepOnAuthenticationError } from '../cluster/status/answers.js'
 import { Failure, type FailureFacts, type NextStep, retryAfter, runOf, replaceFacts } from '../failure.js'
 import type { CommandResult, HostSession, Command } from '../ssh/port.js'
@@ -20,7 +21,7 @@ const DISK_REASONS: readonly (readonly [RegExp, string, NextStep])[] = [
   [
     /no space left on device/i,
     'no space left on the disk',
-    retryAfter('free some space there (df -h, df -i)'),
+    retryAfter(`free some space there (${shell`df -h`} and ${shell`df -i`})`),
   ],
   [/disk quota exceeded/i, 'the disk quota is used up', retryAfter('free some space there')],
   [

@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import type { Layout } from '../cluster/desired.js'
 import { STORE } from '../cluster/places.js'
 import { Failure } from '../failure.js'
@@ -7,7 +8,7 @@ import { revertUnit, rolledFiles, rollStateDir, ROOTS, lockFailures } from './ro
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-const SEE_JOURNAL = 'see the journal of that host (journalctl -t etcd-deploy)'
+const SEE_JOURNAL = `see the journal of that host (${shell`journalctl -t etcd-deploy`})`
 
 /**
  * Saves the member's current files in `previous/`, readable only by root, and starts the revert timer on its
@@ -85,7 +86,7 @@ export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' |
       ...lockFailures(state),
       21: {
         why: stderr.trim().split('\n').slice(-3).join(' / ') || 'its script ended with an error',
-        next: `fix that error: the host keeps retrying by itself (systemctl status ${revertUnit(layout.serviceName)}-again)`,
+        next: `fix that error: the host keeps retrying by itself (${shell`systemctl status ${revertUnit(layout.serviceName)}-again`})`,
       },
     }),
   })

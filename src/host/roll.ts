@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import type { Layout } from '../cluster/desired.js'
 import {
   tlsFilePaths,
@@ -174,7 +175,7 @@ export const lockFailures = (state: string) => ({
   31: { why: 'the host has no flock', next: 'install util-linux there' },
   32: {
     why: `another process has been using ${state} for a minute`,
-    next: `find that process on the host: fuser -v ${lockFilePath(state)}`,
+    next: `find that process on the host: ${shell`fuser -v ${lockFilePath(state)}`}`,
   },
 })
 
@@ -205,7 +206,7 @@ export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
       21: {
         why: 'the rollback timer is not running',
         state: 'the member was not touched',
-        ...retryAfter('see the journal of that host (journalctl -t etcd-deploy)'),
+        ...retryAfter(`see the journal of that host (${shell`journalctl -t etcd-deploy`})`),
       },
       22: { why: 'no files are staged on the host', state: 'the member was not touched', ...RETRY },
       23: {

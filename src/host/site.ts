@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Layout } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
@@ -35,6 +36,6 @@ export const systemctlOn = (verb: string, sites: readonly Site[]): string =>
   groupBy(sites, ({ layout }) => layout.serviceName)
     .map(
       (alike) =>
-        `systemctl ${verb} ${alike[0]!.layout.serviceName} on ${alike.map(({ member }) => member).join(', ')}`,
+        `${shell`systemctl ${verb} ${alike[0]!.layout.serviceName}`} on ${alike.map(({ member }) => member).join(', ')}`,
     )
     .join(' and ')

@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
@@ -98,7 +99,7 @@ const unknownKeysIn = (error: unknown): readonly UnknownKey[] =>
     trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : [],
   )
 
-const SHOW_FINGERPRINTS = 'cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -'
+const SHOW_FINGERPRINTS = shell`cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`
 
 const confirmKeys = async (keys: readonly UnknownKey[], dialog: Dialog): Promise<void> => {
   dialog.print('These host keys are not known yet:')

@@ -1,11 +1,11 @@
 /** The results of `init`, as texts: the key files, and the commands to run next. */
 import { basename, dirname, join, relative, resolve } from 'node:path'
+import { shell } from '../advised-command.js'
 import type { SshTarget } from '../cluster/member.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { type InputName, variableOf } from '../inputs/table.js'
 import { formatTarget } from '../ssh/known-hosts.js'
 import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
-import { shellWord, singleQuoted } from '../text.js'
 import type { NewFile } from './files.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import { KEY_FILE_NAMES } from './key-notes.js'
@@ -101,8 +101,7 @@ export const terminalSteps = (request: InitRequest, findings: Findings, clusters
     ...(isFound ? [] : [`--config=${relative(cwd, configPath)}`]),
     ...commands.map((name) => `--${name}=${request.given[name]}`),
   ]
-  const command = (operation: string): string =>
-    `  ${['etcd-deploy', operation, ...words].map(shellWord).join(' ')}`
+  const command = (operation: string): string => `  ${shell`etcd-deploy ${[operation, ...words]}`}`
   const forSudo =
     request.given['sudo-password'] && !request.inputFiles['sudo-password']
       ? [
@@ -134,9 +133,9 @@ const storeSecretsCommands = (
     (input === 'ssh-private-key' ? undefined : inputFiles[input]) ??
     `${PLACEHOLDER}${input}`
   const fill = (name: string, secrets: readonly InputName[]): readonly string[] => [
-    `gh api --silent --method PUT 'repos/{owner}/{repo}/environments/${name}'`,
+    shell`gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
     ...secrets.map(
-      (input) => `gh secret set ${variableOf(input, '')} --env ${name} <${shellWord(sourceFile(input))}`,
+      (input) => shell`gh secret set ${variableOf(input, '')} --env ${name} <${sourceFile(input)}`,
     ),
   ]
   return [
@@ -178,13 +177,11 @@ const authorizeKeyCommands = (
     ].flatMap((option) => (option ? ['-o', option] : []))
     const publicKey = keyFile(`${KEY_FILE_NAMES['ssh-private-key']}.pub`)
     // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
-    const line = ['ssh-copy-id', '-f', '-i', publicKey, ...options, `${user}@${host}`]
-      .map(shellWord)
-      .join(' ')
-    return isAwkward ? `(cd ${singleQuoted(keysDir)} && ${line})` : line
+    const args = ['-f', '-i', publicKey, ...options, `${user}@${host}`]
+    return isAwkward ? shell`(cd ${keysDir} && ssh-copy-id ${args})` : shell`ssh-copy-id ${args}`
   }
   return [
-    'mkdir -p ~/.ssh',
+    shell`mkdir -p ~/.ssh`,
     ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
     ...desired.members.map(({ ssh }) => command(ssh, jumps)),
   ]

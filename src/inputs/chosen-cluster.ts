@@ -1,5 +1,6 @@
 import { existsSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve, sep } from 'node:path'
+import { shell } from '../advised-command.js'
 import {
   CLUSTERS_FILE,
   type ClustersFile,
@@ -65,7 +66,7 @@ export const openClustersFile = (request: ClusterFileOptions): ClustersFile | un
     return unusable(
       config
         ? 'does not exist'
-        : 'was not found in this directory or its parents; to create it, run etcd-deploy init',
+        : `was not found in this directory or its parents; to create it, run ${shell`etcd-deploy init`}`,
     )
   }
   return parseClustersFile(path, text, { isPullRequest: isForPullRequest(env) })

@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import { splitOnce, withoutHead, withoutTail } from '../text.js'
 
 /** A limit on nested encodings that no real secret reaches. */
@@ -82,7 +83,7 @@ const COMMON_MISTAKES: readonly (readonly [matches: (text: string) => boolean, c
   ],
   [
     (text) => /^-----BEGIN SSH2 (?!PUBLIC)/.test(text),
-    'is a private key in the format of ssh.com; convert it with "ssh-keygen -i -f FILE"',
+    `is a private key in the format of ssh.com; convert it with "${shell`ssh-keygen -i -f FILE`}"`,
   ],
   [
     (text) => /^(?:\$\{?\{?|%[A-Z])[^\n]{0,200}$/.test(text),

@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import type { DesiredSsh } from '../cluster/desired.js'
 import type { SshTarget } from '../cluster/member.js'
 import { proxyCommandFor, unknownTokens, unsafeTokenValues } from '../ssh/dial.js'
@@ -170,7 +171,7 @@ export const checkKnownHosts = (
   const unknown = targets.filter(({ host, port }) => knownKeyTypes(entries, host, port).length === 0)
   for (const { host, port } of distinctHosts(unknown)) {
     const authority = certAuthorityLineNumber(authorities, host, port)
-    const scan = `ssh-keyscan ${port === 22 ? '' : `-p ${port} `}${host}`
+    const scan = port === 22 ? shell`ssh-keyscan ${host}` : shell`ssh-keyscan -p ${port} ${host}`
     note(
       '',
       `has no line for ${knownHostsName(host, port)}${authority === undefined ? '' : ` but the certificate authority in line ${authority} (certificates of hosts are not supported)`}` +

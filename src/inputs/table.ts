@@ -1,4 +1,5 @@
 import { distance } from 'fastest-levenshtein'
+import { shell } from '../advised-command.js'
 import { Failure, type FailureFacts } from '../failure.js'
 import action from './action.json'
 import type { Choices, InputName, InputSpec, InputType } from './spec-types.js'
@@ -145,7 +146,7 @@ export const BY_WORKFLOW: SecretWords = {
 export const BY_VARIABLE: SecretWords = {
   example: (input) => `--${input}=@FILE, or the variable ${variableOf(input)}`,
   emptyBecause: 'it was not given, or its variable is not set here',
-  withoutHosts: '; pass --hosts, or run etcd-deploy init to create etcd-clusters.yml',
+  withoutHosts: `; pass --hosts, or run ${shell`etcd-deploy init`} to create etcd-clusters.yml`,
   handedOn: () => '',
 }
 

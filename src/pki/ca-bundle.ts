@@ -1,4 +1,5 @@
 import { type KeyObject, createPrivateKey } from 'node:crypto'
+import { shell } from '../advised-command.js'
 import { formatTimestamp } from '../time/format.js'
 import {
   allowsUsage,
@@ -61,7 +62,7 @@ const readKeyBlock = (block: PemBlock): CaKeyRead => {
   if (block.encrypted || block.label === 'ENCRYPTED PRIVATE KEY') {
     return unusableCaKeyResult(
       'is encrypted with a passphrase, which is not supported; decrypt it with ' +
-        '"openssl pkey -in ca-key.pem -out ca-key-plain.pem" and give the result instead',
+        `"${shell`openssl pkey -in ca-key.pem -out ca-key-plain.pem`}" and give the result instead`,
     )
   }
   if (block.damage !== undefined)

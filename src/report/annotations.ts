@@ -1,3 +1,4 @@
+import { shell } from '../advised-command.js'
 import { inert } from '../text.js'
 
 /** The number of annotations that GitHub shows per level and step (its docs: "workflow commands"). */
@@ -60,9 +61,9 @@ export const failureDetails = ({
   status,
   journal,
 }: ServiceDetails): readonly string[] => [
-  `systemctl status ${serviceName} on ${member}:`,
+  `${shell`systemctl status ${serviceName}`} on ${member}:`,
   ...quoteOutput(status, (lines) => lines.slice(0, STATUS_LINES)),
-  `journalctl -u ${serviceName} on ${member}, last lines:`,
+  `${shell`journalctl -u ${serviceName}`} on ${member}, last lines:`,
   ...quoteOutput(journal, (lines) => lines.slice(-JOURNAL_LINES)),
 ]
 

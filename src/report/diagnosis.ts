@@ -1,4 +1,5 @@
 /** Draws the result of `diagnose`, for the log and for the summary page. Both show the same tables. */
+import { punctuate } from '../advised-command.js'
 import { shortSize } from '../cluster/sizes.js'
 import {
   type Diagnosis,
@@ -146,7 +147,11 @@ export const diagnosisSection = ({ diagnosis }: Outcome): readonly Piece[] => {
     ...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
       block(`**Cause:** ${escapeMarkdown(`${cause}.`)}`),
       ...(evidence || next
-        ? [list([evidence && `Evidence: ${evidence}.`, next && `Next: ${next}.`].filter(Boolean))]
+        ? [
+            list(
+              [evidence && `Evidence: ${evidence}.`, next && `Next: ${punctuate(next, '.')}`].filter(Boolean),
+            ),
+          ]
         : []),
     ]),
     ...listed('### Not checked', diagnosis.unchecked),

@@ -1,10 +1,11 @@
 /** Renders stored snapshots and the result of a restore, for the log and the summary page. */
+import { shell } from '../advised-command.js'
 import type { OldData } from '../cluster/data/old-data.js'
 import { ageAt, type ChosenSnapshot, type StoredSnapshot } from '../cluster/data/snapshots.js'
 import { groupBy } from '../cluster/group-by.js'
 import { clusterNamed } from '../cluster/observed.js'
 import { inMebibytes, shortSize } from '../cluster/sizes.js'
-import { count, visibleLine, singleQuoted } from '../text.js'
+import { count, visibleLine } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { alignedColumns } from './columns.js'
 import { block, list, type Piece, table } from './markdown.js'
@@ -66,7 +67,7 @@ export const undoOrDeleteLines = (
   if (destroy === undefined) return []
   return groupBy(oldData, ({ member }) => member).flatMap((group) => [
     `To delete the old data on ${group[0].member}, run as root on its host:`,
-    `  rm -r ${group.map(({ path }) => singleQuoted(visibleLine(path, MAX_PATH))).join(' ')}`,
+    `  ${shell`rm -r ${group.map(({ path }) => path)}`}`,
   ])
 }
 

@@ -1,4 +1,5 @@
 /** The table that ends `status` and `health`. It fits into 80 columns. */
+import { unbreakableUnits } from '../advised-command.js'
 import { isNearQuota, shortSize } from '../cluster/sizes.js'
 import { upperBoundNotes } from '../health/latency.js'
 import {
@@ -124,7 +125,7 @@ export const labelled = (
   { text, ...style }: StyledText,
 ): readonly (readonly StyledText[])[] => {
   const lines: string[] = []
-  for (const word of text.split(' ')) {
+  for (const word of unbreakableUnits(text)) {
     const last = lines.at(-1)
     if (last === undefined) lines.push(word)
     else if (LABEL_WIDTH + last.length + 1 + word.length > TABLE_WIDTH) lines.push(`  ${word}`)

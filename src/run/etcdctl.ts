@@ -1,4 +1,5 @@
 /** Runs a user's own etcdctl command against the cluster. */
+import { shell } from '../advised-command.js'
 import type { EtcdctlCall } from '../etcd/api/etcdctl-call.js'
 import { Failure } from '../failure.js'
 import { problemKindOfError } from '../health/rules/serving.js'
@@ -97,7 +98,7 @@ const requireExpectedCluster = async (
       ? `this is cluster ${other}, and expect-cluster-id is ${expected}`
       : 'the ID of the cluster cannot be checked',
     state: 'the command was not run',
-    next: other ? 'check the addresses, and expect-cluster-id' : 'run etcd-deploy status',
+    next: other ? 'check the addresses, and expect-cluster-id' : `run ${shell`etcd-deploy status`}`,
     ...(other === undefined && { each: answers.flatMap((answer) => (answer.ok ? [] : answer.reason)) }),
   })
 }

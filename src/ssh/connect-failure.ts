@@ -1,4 +1,5 @@
 import type { Duplex } from 'node:stream'
+import { shell } from '../advised-command.js'
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
@@ -226,7 +227,7 @@ const explainHangUp = (
       : `${address} accepted the connection but did not answer as an SSH server (${said === '' ? message : `it printed: ${said}`})`,
   next:
     stage === 'login'
-      ? 'check the log of sshd there (journalctl -u ssh -u sshd)'
+      ? `check the log of sshd there (${shell`journalctl -u ssh -u sshd`})`
       : 'check that this port is sshd, and that MaxStartups, PerSourcePenalties, fail2ban or a proxy did not cut the connection',
 })
 

@@ -1,4 +1,5 @@
 import type { ServerHostKeyAlgorithm } from 'ssh2'
+import { shell } from '../advised-command.js'
 import type { SshTarget } from '../cluster/member.js'
 import {
   certAuthorityLineNumber,
@@ -124,7 +125,7 @@ const explainMismatch = (expected: readonly KeyName[], key: KeyName, target: Ssh
 }
 
 const fingerprintCommand = ({ type }: KeyName): string =>
-  `ssh-keygen -lf /etc/ssh/ssh_host_${keyFileType(type)}_key.pub`
+  shell`ssh-keygen -lf /etc/ssh/ssh_host_${keyFileType(type)}_key.pub`
 
 const formatKey = ({ type, fingerprint }: KeyName): string => `${type} key ${fingerprint}`
 

@@ -1,4 +1,5 @@
 import type { AuthHandlerMiddleware, Client, ParsedKey } from 'ssh2'
+import { shell } from '../advised-command.js'
 import { visibleLine } from '../text.js'
 import { certifiedKeys, identityAgent, type CertifiedKey, type Credentials } from './agent.js'
 import { ssh2 } from './library.js'
@@ -211,7 +212,7 @@ export const explainLogin = (
   const suspicion = isTypeSuspect
     ? 'it has no Ed25519 host key, so it may forbid that type, as under FIPS'
     : ''
-  const otherType = isTypeSuspect ? 'use an ECDSA key (ssh-keygen -t ecdsa) if so; otherwise ' : ''
+  const otherType = isTypeSuspect ? `use an ECDSA key (${shell`ssh-keygen -t ecdsa`}) if so; otherwise ` : ''
   const certified = explainCertificateLogin(attempt)
   if (certified && (offered.length === 0 || offered.includes('publickey'))) {
     const plain = keys.length > 0 ? `nor was the key without it (${list})` : ''
@@ -265,11 +266,12 @@ const ACCOUNT = /not permitted to log in|booting up|going down|expired|locked|di
 /** Returns the advice for an account that PAM rejects (pam_nologin, pam_unix, pam_faillock, pam_access). */
 const accountAdvice = (banner: string, user: string): string => {
   if (PASSWORD.test(banner) && EXPIRED.test(banner))
-    return `set a new password for ${user} there, or remove its expiry date: chage -M -1 -d 1 ${user}`
-  if (EXPIRED.test(banner)) return `remove the expiry date of the account ${user} there: chage -E -1 ${user}`
+    return `set a new password for ${user} there, or remove its expiry date: ${shell`chage -M -1 -d 1 ${user}`}`
+  if (EXPIRED.test(banner))
+    return `remove the expiry date of the account ${user} there: ${shell`chage -E -1 ${user}`}`
   if (LOCKED.test(banner))
-    return `unlock the account of ${user} there (passwd -S ${user}, faillock --user ${user})`
+    return `unlock the account of ${user} there (${shell`passwd -S ${user}`} and ${shell`faillock --user ${user}`})`
   if (BOOTING.test(banner))
     return 'wait until that host has booted or its maintenance is over; a /run/nologin or /etc/nologin that was left there keeps everyone but root out'
-  return `check the log of sshd there (journalctl -u ssh -u sshd) for why PAM rejects ${user}`
+  return `check the log of sshd there (${shell`journalctl -u ssh -u sshd`}) for why PAM rejects ${user}`
 }

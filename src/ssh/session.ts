@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import { shell } from '../advised-command.js'
 import type { SshTarget, Member } from '../cluster/member.js'
 import { Failure, withoutStop, errorSentence } from '../failure.js'
 import { visibleLine } from '../text.js'
@@ -153,13 +154,13 @@ const noCommandsAdvice = (said: string, user: string): string => {
     )
   }
   if (/password.{0,80}(expired|change)|(expired|change).{0,80}password/is.test(said)) {
-    return `set a new password for ${user} there, or remove its expiry date: chage -M -1 -d 1 ${user}`
+    return `set a new password for ${user} there, or remove its expiry date: ${shell`chage -M -1 -d 1 ${user}`}`
   }
   if (/account.{0,40}expired/is.test(said)) {
-    return `remove the expiry date of the account ${user} there: chage -E -1 ${user}`
+    return `remove the expiry date of the account ${user} there: ${shell`chage -E -1 ${user}`}`
   }
   if (/account.{0,40}not available|nologin/is.test(said)) {
-    return `give ${user} a shell there: usermod -s /bin/sh ${user}`
+    return `give ${user} a shell there: ${shell`usermod -s /bin/sh ${user}`}`
   }
   if (/sftp/i.test(said)) {
     return `let ${user} run commands there: its sshd_config allows this login file transfers only (ForceCommand internal-sftp)`

@@ -1,4 +1,5 @@
 /** The messages for a login that cannot become root with sudo. */
+import { shell } from '../advised-command.js'
 import { errorChain, Failure, type FailureFacts } from '../failure.js'
 import { visibleLine } from '../text.js'
 
@@ -14,7 +15,7 @@ export const rejectedPasswordFailure = (user: string, where: string): Failure =>
     why: 'sudo rejected sudo-password, which was tried only once to avoid locking the account',
     next:
       `set sudo-password to the password of ${user}; if it is correct, check that it has not expired, that sudo ` +
-      `needs no second factor, and that the account is not locked: faillock --user ${user}`,
+      `needs no second factor, and that the account is not locked: ${shell`faillock --user ${user}`}`,
     cause: new PasswordRejected(),
   })
 
@@ -30,7 +31,7 @@ export const isSudoPasswordRequired = (error: unknown): boolean =>
 export const stalledSudoFailure = (user: string, where: string, why: string, output: string): Failure =>
   sudoFailure(user, where, {
     why: `${why} (${visibleLine(output) || 'no message'})`,
-    next: `log in as ${user}, and check that "sudo -k true" asks for nothing but the password`,
+    next: `log in as ${user}, and check that "${shell`sudo -k true`}" asks for nothing but the password`,
   })
 
 export const isDeniedBySudoers = (output: string): boolean =>
@@ -66,7 +67,7 @@ export const explainSudo = (output: string, user: string, hasPassword = false): 
   if (hasPassword) {
     return {
       why: `sudo failed (${quoted})`,
-      next: `check sudo-password, and that ${user} can run "sudo -k true" there`,
+      next: `check sudo-password, and that ${user} can run "${shell`sudo -k true`}" there`,
     }
   }
   if (/password|interactive authentication is required/i.test(text)) {

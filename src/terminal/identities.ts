@@ -1,4 +1,5 @@
 /** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when needed. */
+import { shell } from '../advised-command.js'
 import { remembered } from '../cluster/remembered.js'
 import { Failure, errorSentence } from '../failure.js'
 import { readTextFile } from '../inputs/source.js'
@@ -179,7 +180,7 @@ const readKeyFile = (
   const check = isEncrypted && passphrase !== '' ? checkPrivateKey(text, passphrase) : plain
   if (check.ok) return { ...file, key: check.key, publicKey: check.key.key.getPublicSSH() }
   if (!isEncrypted) return { ...file, problem: `cannot be used (${check.problem})` }
-  file.problem = `is encrypted, and needs its passphrase or "ssh-add ${file.name}"`
+  file.problem = `is encrypted, and needs its passphrase or "${shell`ssh-add ${path}`}"`
   if (prompt === undefined) return file
   const encrypted = text
   let asking: Promise<void> | undefined

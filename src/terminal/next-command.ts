@@ -1,4 +1,5 @@
 /** Builds a command to paste from the user's own command line and an advised run. */
+import { shell } from '../advised-command.js'
 import { isOperationWord, operationAndMode, type OperationWord } from '../cluster/operations.js'
 import { inputsUsedBy } from '../command-line/inputs-used.js'
 import { INPUT_FLAGS, SWITCHES } from '../command-line/words.js'
@@ -8,7 +9,7 @@ import { looksSecret } from '../inputs/looks-secret.js'
 import type { Source } from '../inputs/source.js'
 import { isInputName, specOf, type GivenFlags, HIDDEN_INPUTS, PLANS_FOR } from '../inputs/table.js'
 import type { CommandFor } from '../report/next-run.js'
-import { inert, shellWord } from '../text.js'
+import { inert } from '../text.js'
 
 export interface Invocation {
   readonly flags: GivenFlags['flags']
@@ -39,7 +40,7 @@ export const commandBuilder =
       values.flatMap((value) => optionWords(name, canShowValue(name, value, redact) ? value : '@FILE')),
     )
     const cluster = source.cluster ? [source.cluster.name] : []
-    return ['etcd-deploy', operation, ...cluster, ...words].map(shellWord).join(' ')
+    return shell`etcd-deploy ${[operation, ...cluster, ...words]}`
   }
 
 /**

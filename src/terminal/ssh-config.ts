@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { hostname, userInfo } from 'node:os'
+import { shell } from '../advised-command.js'
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import type { PartialTarget } from '../inputs/parse-host.js'
@@ -63,7 +64,7 @@ const askOpenSsh = (
       if (error?.code === 'ENOENT') return resolve(undefined)
       if (error) {
         const why = error.killed ? `ssh -G took more than ${TIMEOUT_MS / 1000} s` : visibleLine(stderr)
-        const next = `correct it, until "ssh -G ${words.at(-1)}" works`
+        const next = `correct it, until "${shell`ssh -G ${words.slice(-1)}`}" works`
         return reject(new Failure({ what: `ssh cannot read ${SSH_CONFIG}`, why, next }))
       }
       const options = new Map<string, string[]>()

@@ -26,7 +26,7 @@ test.each<[problem: string, change: Partial<HostObserved>, command: RegExp, call
   [
     'a noexec mount',
     { binDir: { ...bare.binDir, mount: { device: '8:1', point: path, type: 'ext4', noexec: true } } },
-    /\((.*), and in/,
+    /\((.*)\) and in/,
     [['mount', '-o', 'remount,exec', path]],
   ],
   [

@@ -69,7 +69,7 @@ describe('units that depend on etcd', () => {
   ])('that stay down after %s are warned of, unless noted in %j', (stages, notedDependents, warnings) => {
     const service = { idleDependents: ['patroni.service'], notedDependents }
     expect(idleDependentWarnings(stagesOf(stages), [{ member: 'a', service }])).toEqual(
-      Array(warnings).fill(expect.stringMatching(/^a: .*systemctl start: patroni.service$/)),
+      Array(warnings).fill(expect.stringMatching(/^a: .*systemctl start patroni.service$/)),
     )
   })
 

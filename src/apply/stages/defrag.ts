@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { timeForDatabase, inMebibytes } from '../../cluster/sizes.js'
 import { parseAlarms } from '../../cluster/status/alarms.js'
 import { type StatusEntry, stepOnAuthenticationError } from '../../cluster/status/answers.js'
@@ -136,7 +137,7 @@ const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness
       ? RESUME
       : {
           next:
-            'delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run etcdctl alarm disarm and ' +
+            `delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run ${shell`etcdctl alarm disarm`} and ` +
             'deploy with a larger --quota-backend-bytes in etcd-args',
           nextRun: {},
         }),

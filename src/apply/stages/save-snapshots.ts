@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { type Answer, type StatusEntry, stepOnAuthenticationError } from '../../cluster/status/answers.js'
 import { sameRaftMembers } from '../../cluster/status/raft-members.js'
 import { formatVersion, minorOf, parseVersion } from '../../cluster/version.js'
@@ -182,7 +183,7 @@ export const cancelDowngrade = async (
     what: 'a downgrade of the cluster is still enabled',
     why: `this action enabled it, and could not cancel it: ${why}`,
     state: 'the cluster keeps serving, but accepts no new members',
-    next: 'run again, which cancels it first, or run etcdctl downgrade cancel on a member',
+    next: `run again, which cancels it first, or run ${shell`etcdctl downgrade cancel`} on a member`,
     nextRun: {},
   })
 }

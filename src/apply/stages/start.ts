@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { thenRunAgain } from '../../engine/stop.js'
 import { atAddressIn, unitSettings } from '../../etcd/settings/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
@@ -151,7 +152,7 @@ const startFailure = (ended: readonly Started[], hasQuorum: boolean): Failure =>
     why: ended[0]?.why,
     state: KEEP_RUNNING,
     ...thenRunAgain({
-      next: `read the last lines of its journal in the log (journalctl -u ${ended[0]?.host.site.layout.serviceName}) and fix the reported error`,
+      next: `read the last lines of its journal in the log (${shell`journalctl -u ${ended[0]?.host.site.layout.serviceName ?? 'UNIT'}`}) and fix the reported error`,
     }),
     member: ended[0]?.host.member.name,
   })
@@ -162,7 +163,7 @@ const noQuorumFailure = (context: ApplyContext, hosts: readonly HostContext[]): 
     where: namesOfHosts(hosts),
     state: KEEP_RUNNING,
     ...thenRunAgain({
-      next: `read the last lines of the journal in the log (journalctl -u ${hosts[0]?.site.layout.serviceName}), and check that the peer port is open between the hosts`,
+      next: `read the last lines of the journal in the log (${shell`journalctl -u ${hosts[0]?.site.layout.serviceName ?? 'UNIT'}`}), and check that the peer port is open between the hosts`,
     }),
     member: hosts[0]?.member.name,
   })

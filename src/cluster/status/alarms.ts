@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { type NextStep, runOf } from '../../failure.js'
 import type { AlarmEntry } from './answers.js'
 import { DIVERGED_STEP } from './divergence.js'
@@ -42,7 +43,7 @@ export const describeAlarm = (entry: AlarmEntry): string =>
 
 export const alarmAdvice = (alarm: string): string =>
   ALARM_TEXTS[alarm]?.next ??
-  'check the journal of that member, and run etcdctl alarm disarm once the cause is gone'
+  `check the journal of that member, and run ${shell`etcdctl alarm disarm`} once the cause is gone`
 
 export const alarmStep = (alarm: string): NextStep => ({
   next: alarmAdvice(alarm),

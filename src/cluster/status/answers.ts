@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import type { NextStep } from '../../failure.js'
 
 /** The result of a question to etcd: its answer, or the reason why there is none. */
@@ -201,12 +202,12 @@ const LOG_IN = `set etcd-user and etcd-password to a user with the role root and
  */
 export const authenticationAdvice = ({ cause }: AuthenticationRefusal, user: string): string => {
   const name = user === '' ? 'named after the common name (CN) of the client certificate' : user
-  const arg = user === '' ? 'NAME' : quoteForDisplay(user)
+  const arg = user === '' ? 'NAME' : user
   switch (cause) {
     case 'no-user':
-      return `${LOG_IN}; or, as etcd's root user, add the user ${name} and give it that role: etcdctl user add ${arg} --no-password; etcdctl user grant-role ${arg} root`
+      return `${LOG_IN}; or, as etcd's root user, add the user ${name} and give it that role: ${shell`etcdctl user add ${arg} --no-password`}; ${shell`etcdctl user grant-role ${arg} root`}`
     case 'no-role':
-      return `as etcd's root user, give the user ${user || 'in etcd-user, or else in the common name (CN) of the client certificate,'} the role root: etcdctl user grant-role ${arg} root`
+      return `as etcd's root user, give the user ${user || 'in etcd-user, or else in the common name (CN) of the client certificate,'} the role root: ${shell`etcdctl user grant-role ${arg} root`}`
     case 'no-name':
       return LOG_IN
     case 'password':
@@ -226,6 +227,3 @@ export const stepOnAuthenticationError = (text: string): NextStep | undefined =>
 
 export const adviceOnAuthenticationError = (text: string): string | undefined =>
   stepOnAuthenticationError(text)?.next
-
-const quoteForDisplay = (user: string): string =>
-  /^[\w.:@-]+$/.test(user) ? user : `'${user.replaceAll("'", `'\\''`)}'`

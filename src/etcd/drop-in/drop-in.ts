@@ -6,6 +6,7 @@
  * Its comments record what was requested. Each plan derives the drop-in again from these comments and the
  * files that it overrides.
  */
+import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { FLAG_CATALOGUE } from '../flags/catalogue.js'
 import { whyFlagUnknown } from '../flags/check-flag.js'
@@ -243,7 +244,7 @@ const execStartFindings = (
   }
   if (line.path.endsWith('.conf') && line.path.slice(line.path.lastIndexOf('/') + 1) > DROP_IN) {
     const problem = `${line.path} sets ExecStart=, and would override ${DROP_IN}`
-    const next = 'put 10- before the name of that file, then run systemctl daemon-reload'
+    const next = `put 10- before the name of that file, then run ${shell`systemctl daemon-reload`}`
     return [{ kind: 'drop-in-overridden', problem, next }]
   }
   const written = new Set(line.args.flatMap(({ name, value }) => (value === undefined ? [] : [name])))

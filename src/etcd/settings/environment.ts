@@ -1,4 +1,5 @@
 import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net'
+import { shell } from '../../advised-command.js'
 import { assignmentsIn } from '../../cluster/facts/environment-file.js'
 import type { EnvironmentFact, EnvironmentRow } from '../../cluster/facts/service.js'
 import { expandSpecifiers, type Specifiers, splitWords } from '../unit/parse-unit.js'
@@ -30,7 +31,7 @@ export const environmentFile: SettingsFormat<string> = { read: assignmentsIn, na
 /** An environment variable with its source: a line of a file, systemd itself or the running process. */
 export type Variable = GivenSetting
 
-const MANAGER = 'the environment of systemd (systemctl show-environment)'
+const MANAGER = `the environment of systemd (${shell`systemctl show-environment`})`
 
 /** Returns the variables of the running process, or undefined if they could not be read. */
 export const processVariables = ({ process }: EnvironmentFact): readonly Variable[] | undefined =>

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { alarmAdvice, describeAlarm, alarmStep } from '../../cluster/status/alarms.js'
 import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
 import { type HealthRule, uncheckedIfSilent } from '../rule.js'
@@ -18,7 +19,7 @@ export const NO_ALARM: HealthRule = {
       ...alarmStep(entry.alarm),
       ...(entry.alarm === 'NOSPACE' &&
         isOfRemovedMember(entry, state.members) && {
-          next: `if the remaining databases are below their quota, run etcdctl alarm disarm; otherwise ${alarmAdvice(entry.alarm)}`,
+          next: `if the remaining databases are below their quota, run ${shell`etcdctl alarm disarm`}; otherwise ${alarmAdvice(entry.alarm)}`,
         }),
     })),
   unchecked: (input) => {

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type NextStep, runOf } from '../../failure.js'
 import { hostSignal, type LostFile } from '../host-signals.js'
@@ -64,7 +65,7 @@ const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): NextSte
   if (serving.filter((other) => knownLostFiles(other).length === 0).length < quorumOf(voters.length))
     return { next: adviceWithoutIntactQuorum(serving), nextRun: null }
   const next = service
-    ? `run operation: backup, then systemctl stop ${service} on ${name}, and then operation: deploy, which replaces the member`
+    ? `run operation: backup, then ${shell`systemctl stop ${service}`} on ${name}, and then operation: deploy, which replaces the member`
     : `run operation: backup, and then replace ${name} with the tool that manages its container`
   return { next, nextRun: runOf('backup') }
 }

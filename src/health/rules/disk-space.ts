@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { isWithin } from '../../cluster/places.js'
 import { shortSize } from '../../cluster/sizes.js'
 import { type NextStep, runOf } from '../../failure.js'
@@ -50,7 +51,7 @@ export const ROOM_ON_DISK = memberRule({
           members: [member.name],
           cause: `the disk of ${member.name} ${condition}, and etcd stops when it cannot write`,
           evidence,
-          next: crashed ? `${next}; then run systemctl restart ${crashed} there` : next,
+          next: crashed ? `${next}; then run ${shell`systemctl restart ${crashed}`} there` : next,
           nextRun,
           ...(crashed && { isRootCause: true }),
         }
@@ -104,7 +105,7 @@ const lackOfInodes = (
   return {
     condition: 'is running out of inodes',
     evidence: `${count(freeInodes, 'inode is', 'inodes are')} free in ${path}`,
-    next: `delete unneeded files from that file system on ${name} (du --inodes -x finds them)`,
+    next: `delete unneeded files from that file system on ${name} (${shell`du --inodes -x`} finds them)`,
     isFatal,
   }
 }

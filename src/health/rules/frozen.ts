@@ -1,5 +1,5 @@
+import { shell } from '../../advised-command.js'
 import { runOf } from '../../failure.js'
-import { singleQuoted } from '../../text.js'
 import { hostSignal, type ProcessSignals } from '../host-signals.js'
 import { memberRule } from '../rule.js'
 
@@ -33,7 +33,9 @@ export const NOT_FROZEN = memberRule({
 const thawCommand = ({ pid, serviceName, frozen }: ProcessSignals): string => {
   // `systemctl thaw` does nothing unless systemd has frozen the unit itself.
   if (frozen?.by === 'cgroup')
-    return `echo ${frozen.file.endsWith('/freezer.state') ? 'THAWED' : '0'} > ${singleQuoted(frozen.file)}`
-  if (serviceName === undefined) return `kill -CONT ${pid}`
-  return `systemctl ${frozen?.by === 'systemd' ? 'thaw' : 'kill --signal=CONT'} ${serviceName}`
+    return shell`echo ${frozen.file.endsWith('/freezer.state') ? 'THAWED' : '0'} > ${frozen.file}`
+  if (serviceName === undefined) return shell`kill -CONT ${pid}`
+  return frozen?.by === 'systemd'
+    ? shell`systemctl thaw ${serviceName}`
+    : shell`systemctl kill --signal=CONT ${serviceName}`
 }

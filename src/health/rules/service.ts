@@ -1,6 +1,7 @@
 /** The rules on a member's systemd service. */
+import { shell } from '../../advised-command.js'
 import { type NextStep, runOf, stepIn } from '../../failure.js'
-import { count, singleQuoted } from '../../text.js'
+import { count } from '../../text.js'
 import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals, type BootSignals } from '../host-signals.js'
 import { memberRule, type RuleInput } from '../rule.js'
 import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '../service-state.js'
@@ -61,17 +62,19 @@ const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleI
   if (loadState === 'not-found' || isUnlisted)
     return { next: 'operation: plan shows what a deploy would do', nextRun: runOf('plan') }
   if (loadState === 'masked')
-    return { next: `run systemctl unmask ${name} and systemctl start ${name} on ${member}` }
+    return {
+      next: `run ${shell`systemctl unmask ${name}`} and ${shell`systemctl start ${name}`} on ${member}`,
+    }
   if (service.startRefused)
-    return { next: `systemctl status ${name} on ${member} shows what the unit requires to start` }
+    return { next: `${shell`systemctl status ${name}`} on ${member} shows what the unit requires to start` }
   if (service.activeState === 'activating' && !isDownAfterCrash(service))
     return {
-      next: `journalctl -u ${name} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; operation: plan shows what a deploy would repair`,
+      next: `${shell`journalctl -u ${name}`} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; operation: plan shows what a deploy would repair`,
       nextRun: runOf('plan'),
     }
-  if (!isDownAfterCrash(service)) return { next: `run systemctl start ${name} on ${member}` }
+  if (!isDownAfterCrash(service)) return { next: `run ${shell`systemctl start ${name}`} on ${member}` }
   return {
-    next: `fix the cause that journalctl -u ${name} shows on ${member}, and run systemctl reset-failed ${name} and systemctl restart ${name} there; if its data is lost, operation: plan shows how to recover`,
+    next: `fix the cause that ${shell`journalctl -u ${name}`} shows on ${member}, and run ${shell`systemctl reset-failed ${name}`} and ${shell`systemctl restart ${name}`} there; if its data is lost, operation: plan shows how to recover`,
     nextRun: runOf('plan'),
   }
 }
@@ -86,7 +89,7 @@ export const NO_RECENT_RESTARTS = memberRule({
       .filter(({ signal }) => signal.recent > 0)
       .map(({ name, health, signal: { service, recent } }) => {
         const { lastExit } = service
-        const journals = `journalctl -u ${service.name}${lastExit.ended.includes('SIGKILL') ? ', and journalctl -k for the OOM killer,' : ''}`
+        const journals = `${shell`journalctl -u ${service.name}`}${lastExit.ended.includes('SIGKILL') ? ` (and ${shell`journalctl -k`} for the OOM killer)` : ''}`
         return {
           severity: 'warning',
           members: [name],
@@ -140,16 +143,25 @@ const unitObstacles = (member: string, service: ServiceSignals): readonly BootOb
   // A reboot removes a runtime mask.
   if (unitFileState === 'masked-runtime') return []
   if (loadState === 'masked')
-    return [['it is masked', `run systemctl unmask ${name} and systemctl enable ${name} on ${member}`]]
+    return [
+      [
+        'it is masked',
+        `run ${shell`systemctl unmask ${name}`} and ${shell`systemctl enable ${name}`} on ${member}`,
+      ],
+    ]
   if (loadState === 'not-found') return fileObstacles(member, ['its unit file'])
   if (loadState !== 'loaded')
-    return [['its unit is invalid', `fix the error that systemctl status ${name} shows on ${member}`]]
+    return [
+      ['its unit is invalid', `fix the error that ${shell`systemctl status ${name}`} shows on ${member}`],
+    ]
   if (unitFileState === 'transient')
     return [['it is a transient unit', `install and enable a unit file on ${member}`]]
   // The links that pull in a unit which is enabled only at runtime are in /run.
   if (isEnabledAtBoot(service) || (pulledInBy.length > 0 && unitFileState !== 'enabled-runtime')) return []
-  const enable = unitFileState === 'static' ? 'add-wants multi-user.target' : 'enable'
-  return [[`it is ${unitFileState || 'not enabled'}`, `run systemctl ${enable} ${name} on ${member}`]]
+  const enable = unitFileState === 'static' ? ['add-wants', 'multi-user.target'] : 'enable'
+  return [
+    [`it is ${unitFileState || 'not enabled'}`, `run ${shell`systemctl ${enable} ${name}`} on ${member}`],
+  ]
 }
 
 const fileObstacles = (member: string, missing: readonly string[]): readonly BootObstacle[] =>
@@ -165,5 +177,5 @@ const fileObstacles = (member: string, missing: readonly string[]): readonly Boo
 const ownerObstacles = (member: string, foreign: BootSignals['foreign']): readonly BootObstacle[] =>
   foreign.map(({ path, uid }) => [
     `another user owns ${path}, so etcd cannot write there and may crash at any time`,
-    `run chown -R ${uid} ${singleQuoted(path)} on ${member}`,
+    `run ${shell`chown -R ${uid} ${path}`} on ${member}`,
   ])

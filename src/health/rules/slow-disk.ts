@@ -125,6 +125,6 @@ const adviceOnSlowDisks = (
   const fast = members.find((one) => one.signal.role === 'follower' && !slowDiskEvidence(one, input))
   // A check without root does not know the client URLs.
   return fast && input.from !== 'metrics'
-    ? `first move the leadership to ${fast.name}, whose disk keeps up: ${commandFor(input, 'etcdctl')} -- --endpoints=${leader.health.endpoint} move-leader ${fast.signal.id}; then ${cure}`
+    ? `first move the leadership to ${fast.name}, whose disk keeps up: ${commandFor(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${cure}`
     : `${cure}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`
 }

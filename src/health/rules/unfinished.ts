@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { minorOf } from '../../cluster/version.js'
 import type { HealthRule } from '../rule.js'
 
@@ -10,8 +11,7 @@ export const CLUSTER_VERSION: HealthRule = {
     const finding = { kind: 'cluster-version', severity: 'warning', members: [] } as const
     if (downgradeTo !== undefined) {
       const cause = `a downgrade to etcd ${downgradeTo} is enabled, and the cluster accepts no new members until it is finished${heldAt === undefined ? '' : `; ${held}`}`
-      const next =
-        'to finish it, deploy that minor with allow-downgrade; to undo it, deploy the later one, after etcdctl downgrade cancel if a person enabled it'
+      const next = `to finish it, deploy that minor with allow-downgrade; to undo it, deploy the later one, after ${shell`etcdctl downgrade cancel`} if a person enabled it`
       return [{ ...finding, cause, next }]
     }
     const next =

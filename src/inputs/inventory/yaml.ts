@@ -1,4 +1,5 @@
 /** Ansible's YAML format (ansible/plugins/inventory/yaml.py). */
+import { shell } from '../../advised-command.js'
 import { yaml } from '../../etcd/settings/yaml.js'
 import { type LineFault, readYamlTree, type TreeEntry } from '../yaml-tree.js'
 import { addHostEntry } from './host-pattern.js'
@@ -13,7 +14,7 @@ import {
   type Variables,
 } from './model.js'
 
-export const EXPORT_ADVICE = 'use the output of: ansible-inventory -i FILE --list --yaml'
+export const EXPORT_ADVICE = `use the output of: ${shell`ansible-inventory -i FILE --list --yaml`}`
 
 export const parseYamlInventory = (text: string): Inventory => {
   const inventory = emptyInventory()

@@ -2,6 +2,7 @@
  * Our drop-in repeats the other tool's ExecStart=, or names a copy of its config file, and so hides later
  * edits of those. Whoever has made one because a refusal asked for it must learn why it has not helped.
  */
+import { shell } from '../../advised-command.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths } from '../../cluster/places.js'
 import { planDropIn } from '../../etcd/drop-in/drop-in.js'
@@ -11,7 +12,9 @@ import { servedVersion } from '../state/versions.js'
 
 export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
   const { dropIn, config } = overridePaths(adopted.layout)
-  const where = adopted.override.config ? `${config} too` : `${dropIn} too, run systemctl daemon-reload`
+  const where = adopted.override.config
+    ? `${config} too`
+    : `${dropIn} too, run ${shell`systemctl daemon-reload`} there`
   return `make them in ${where}, and run operation: restart`
 }
 

@@ -1,4 +1,5 @@
 /** Says what stays as another tool made it, and which input would change it. */
+import { shell } from '../../advised-command.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
@@ -92,7 +93,7 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
     ...rootInOpenDataFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
     ...when(
       host.service.unitFileState === 'disabled',
-      `${unitName(layout)} does not start at boot; run systemctl enable ${layout.serviceName} there`,
+      `${unitName(layout)} does not start at boot; run ${shell`systemctl enable ${layout.serviceName}`} there`,
     ),
     ...when(
       binDir !== theirBinDir || caDir !== layout.caDir,

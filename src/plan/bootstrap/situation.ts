@@ -1,10 +1,11 @@
+import { inSequence, shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { walFolder } from '../../cluster/places.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
-import { count, shellWord } from '../../text.js'
+import { count } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
 import { deletedDataFindings } from '../checks/database.js'
 import type { KindWithoutRun } from '../finding-kind.js'
@@ -120,12 +121,12 @@ const adviceToHostWithoutData = (
   const { serviceName } = layout
   if (evidence.kind === 'unlinked') {
     return remaining === 'quorum'
-      ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run systemctl stop ${serviceName} there, and run again: the member is replaced`
+      ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run ${shell`systemctl stop ${serviceName}`} there, and run again: the member is replaced`
       : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/backup.md#restore-a-snapshot'
   }
   if (runs) return 'leave it running and check its journal: it may be about to create its log; then run again'
   const mayBeNew = evidence.kind !== 'lost' && listed === undefined
-  const back = `bring its disk back (is it mounted?) and run systemctl start ${serviceName} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
+  const back = `bring its disk back (is it mounted?) and run ${shell`systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
   if (remaining === 'none') {
     return `${back}; otherwise restore a snapshot (docs/backup.md#restore-a-snapshot); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`
   }
@@ -143,7 +144,7 @@ const adviceToHostWithData = (
   if (unusable?.next !== undefined) return `${keep}, and ${unusable.next}`
   if (remaining !== 'quorum' || unusable !== undefined)
     return `${keep}: it may be the only copy of what was written`
-  return runs ? 'no action is needed there' : `run systemctl start ${layout.serviceName} there`
+  return runs ? 'no action is needed there' : `run ${shell`systemctl start ${layout.serviceName}`} there`
 }
 
 const whyDataIsUnusable = (
@@ -275,9 +276,12 @@ const unfitNewHosts = (
 const adviceOnFormerMember = (layout: Desired['layout']): string => {
   const folders = [`${layout.dataDir}/member`, walFolder(layout)].filter((path) => path !== '')
   // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
-  const ending = 'old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)'
-  const renames = [ending, ...folders.map(shellWord).map((path) => `mv ${path} ${path}.$old`)].join(' && ')
-  return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`
+  const setAside = inSequence(
+    shell`systemctl disable --now ${layout.serviceName}`,
+    shell`old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)`,
+    ...folders.map((path) => shell`mv ${path} ${path}.$old`),
+  )
+  return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: ${setAside}`
 }
 
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { describeCluster } from '../../cluster/desired.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
@@ -383,6 +384,6 @@ const membershipFindings = (desired: TargetState, observed: Observed): readonly 
               kind,
               about,
               problem: detail,
-              next: next ?? 'make hosts match the member list (etcdctl member list)',
+              next: next ?? `make hosts match the member list (${shell`etcdctl member list`})`,
             },
       )

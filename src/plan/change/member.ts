@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { desiredFor } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -167,7 +168,7 @@ const dropInFindings = (
     : flags.map((detail) => ({
         kind: 'drop-in-sets-flags',
         problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
-        next: 'move what is set there to etcd-args, delete the file and run systemctl daemon-reload',
+        next: `move what is set there to etcd-args, delete the file and run ${shell`systemctl daemon-reload`}`,
       }))
 
 const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>

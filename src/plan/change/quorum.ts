@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { desiredFor, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, hasPeerAddress, isPlainUrl, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -36,7 +37,7 @@ export const differentCaCause = (
   return {
     kind: 'different-ca',
     problem: 'uses a different CA than all other members, so they reject each other',
-    next: `replace ${tlsFilePaths(layout).ca} there with a copy from another member and run systemctl restart ${layout.serviceName} there; then run again: it gets a new certificate`,
+    next: `replace ${tlsFilePaths(layout).ca} there with a copy from another member and run ${shell`systemctl restart ${layout.serviceName}`} there; then run again: it gets a new certificate`,
   }
 }
 
@@ -80,7 +81,7 @@ const adviceToBringBack = (
 ): string =>
   process !== undefined && ['active', 'activating'].includes(service.activeState)
     ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
-    : `bring the members back first (systemctl start ${layoutOf(desired, member).serviceName})`
+    : `bring the members back first (${shell`systemctl start ${layoutOf(desired, member).serviceName}`})`
 
 export interface QuorumCheck {
   readonly quorum: QuorumPlan

@@ -3,6 +3,7 @@
  * `deploy` would. Each check names the work that it blocks: a member is never stopped if it could not start
  * again.
  */
+import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import { clocksAgree, describeSkew, MAX_SKEW_MS } from '../../cluster/facts/clock.js'
 import type { ExposedFact } from '../../cluster/facts/files.js'
@@ -14,7 +15,6 @@ import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.j
 import { databaseQuota } from '../../etcd/flags/flags.js'
 import { archOfMachine } from '../../etcd/releases/release.js'
 import { casMissingFrom } from '../../pki/trust.js'
-import { shellWord } from '../../text.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { separateCaDir } from '../other-etcds/neighbours.js'
 import { aboutMembers, type Finding } from '../plan.js'
@@ -52,7 +52,7 @@ export const accountCheck: Check = {
       ...when(!groupExists, {
         kind: 'group-missing',
         problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
-        next: `run groupadd --system ${user} there, or choose another service-user`,
+        next: `run ${shell`groupadd --system ${user}`} there, or choose another service-user`,
       }),
       ...when(nameOfUid !== '' && nameOfUid !== user, {
         kind: 'uid-shared',
@@ -70,7 +70,7 @@ export const accountCheck: Check = {
 const missingUserFinding = (user: string, dataDir: string): HostFinding => ({
   kind: 'user-missing',
   problem: `there is no user ${user} any more, so its member cannot start`,
-  next: `create it again with the UID that owns ${dataDir} (stat -c %u ${shellWord(dataDir)}): useradd --system --user-group --uid ID ${user}`,
+  next: `create it again with the UID that owns ${dataDir} (${shell`stat -c %u ${dataDir}`}): ${shell`useradd --system --user-group --uid ID ${user}`}`,
 })
 
 /** Reports databases near the requested quota, which would fail a rolling restart's health check. */
@@ -165,7 +165,7 @@ export const maskedUnitCheck: Check = {
     when(service.loadState === 'masked', {
       kind: 'unit-masked',
       problem: `${layout.serviceName}.service is masked`,
-      next: `run systemctl unmask ${layout.serviceName} there${works.has('bootstrap') ? ', or choose another service-name' : ''}`,
+      next: `run ${shell`systemctl unmask ${layout.serviceName}`} there${works.has('bootstrap') ? ', or choose another service-name' : ''}`,
     }),
 }
 
@@ -221,7 +221,7 @@ const unsafeDirectoryAdvice = ({ path, how, isEtcds }: ExposedFact, input: strin
   if (hasStickyBit(how))
     return `leave that directory as it is, and put ${input} in one that only root can write to`
   // chmod comes first, so that the former owner never loses access.
-  return `make it writable only by root: chmod a+x,go-w ${shellWord(path)} && chown root ${shellWord(path)}`
+  return `make it writable only by root: ${shell`chmod a+x,go-w ${path} && chown root ${path}`}`
 }
 
 /** Checks whether a mode such as `drwxrwxrwt` marks a directory that all users share. */

@@ -1,4 +1,5 @@
 /** A member keeps serving from data files that were deleted, but it cannot start again without them. */
+import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -33,7 +34,7 @@ const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, hos
       hasMemberData && !deleted && cluster?.statuses?.some((status) => status.member === member),
   )
   const { serviceName } = layoutOf(desired, { name: host.member })
-  const replace = `run operation backup, then systemctl stop ${serviceName} on that host, then operation deploy, which replaces the member`
+  const replace = `run operation backup, then ${shell`systemctl stop ${serviceName}`} on that host, then operation deploy, which replaces the member`
   const isReplaceable = intact.length >= quorumOf(voters)
   if (!host.deleted?.isRewritable) {
     return isReplaceable

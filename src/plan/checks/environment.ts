@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { EnvironmentFact } from '../../cluster/facts/service.js'
 import type { Member } from '../../cluster/member.js'
@@ -139,7 +140,7 @@ const forceFlagFindingsIn = (settings: Settings | undefined): readonly HostFindi
   return when(/^(?:1|t|true)$/i.test(value), {
     kind: 'force-flag-left',
     problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
-    next: 'remove that setting there, then run systemctl daemon-reload',
+    next: `remove that setting there, then run ${shell`systemctl daemon-reload`}`,
   })
 }
 
@@ -153,7 +154,7 @@ export const settingsCheck: Check = {
   ],
 }
 
-const RELOAD = 'then run systemctl daemon-reload'
+const RELOAD = `then run ${shell`systemctl daemon-reload`}`
 
 /** ETCD_CONFIG_FILE makes etcd ignore all flags. */
 const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] => {
@@ -273,7 +274,7 @@ export const tlsPolicyWarnings = (
     const policy = settings.get(name) ?? ''
     return when(
       policy !== '' && !(values as readonly string[]).includes(policy),
-      `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run systemctl daemon-reload`,
+      `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${shell`systemctl daemon-reload`}`,
     )
   })
   if (settings.get('tlsauth') !== 'no256ecc') return unknown
@@ -283,11 +284,11 @@ export const tlsPolicyWarnings = (
     ...unknown,
     ...when(
       REJECTED_KEY_TYPES.includes(certificates.key),
-      `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
+      `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${shell`systemctl daemon-reload`}`,
     ),
     ...when(
       REJECTED_KEY_TYPES.includes(ca),
-      `${refuses} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run systemctl daemon-reload`,
+      `${refuses} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${shell`systemctl daemon-reload`}`,
     ),
   ]
 }

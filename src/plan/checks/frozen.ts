@@ -1,4 +1,5 @@
 /** Decides how `restart` revives frozen members: those whose process exists but does not answer. */
+import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -76,10 +77,10 @@ const manualRevival = (
   const { serviceName } = layoutOf(desired, { name: host.member })
   const suspended = host.process?.suspended
   if (suspended === 'signal')
-    return `run systemctl kill --signal=CONT ${serviceName} on that host to resume it`
+    return `run ${shell`systemctl kill --signal=CONT ${serviceName}`} on that host to resume it`
   if (suspended === 'freezer') return 'thaw its cgroup; operation health prints the command'
   if (host.deleted) return 'check its journal, and do not restart it: its data files were deleted'
-  const byHand = `run systemctl restart ${serviceName} on that host`
+  const byHand = `run ${shell`systemctl restart ${serviceName}`} on that host`
   if (isBusy(observed, host))
     return `it is defragmenting or receiving a snapshot, so wait for that to finish; if its journal shows no progress, ${byHand}`
   return canRevive

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -211,7 +212,7 @@ export const foreignDataFindings = (
       return report(
         'data-of-incompletely-listed-member',
         `${entry} has no client URL: etcd ${minorOf(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`,
-        `if the cluster was only being upgraded, start the member on the release that it has (systemctl start ${layout.serviceName}) and run again; otherwise ${replaceAdvice}`,
+        `if the cluster was only being upgraded, start the member on the release that it has (${shell`systemctl start ${layout.serviceName}`}) and run again; otherwise ${replaceAdvice}`,
       )
     }
     return report(

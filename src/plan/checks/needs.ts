@@ -3,11 +3,11 @@
  * docs/hosts.md states it. A host is asked only for what the planned work needs, so an old one keeps the
  * cluster that it has.
  */
+import { inSequence, shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf } from '../../cluster/places.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
-import { shellWord } from '../../text.js'
 import { when } from '../findings.js'
 import type { Check, Work, WorkOnHost } from './space.js'
 
@@ -220,7 +220,7 @@ const closedFoldersCheck: Check = {
       .map(([path, how]) => ({
         kind: 'folder-closed',
         problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${how}`,
-        next: `run chmod o+x ${shellWord(path)} there, or choose a directory outside of it`,
+        next: `run ${shell`chmod o+x ${path}`} there, or choose a directory outside of it`,
       }))
   },
 }
@@ -252,11 +252,11 @@ const selinuxCheck: Check = {
   stops: ['bootstrap', 'install'],
   find: ({ desired, host }) => {
     const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout]
-    const pattern = shellWord(`${binDir}(/.*)?`)
+    const relabel = shell`install -d ${binDir} && semanage fcontext -a -t bin_t ${`${binDir}(/.*)?`} && restorecon -R ${binDir}`
     return when(NOT_FOR_PROGRAMS.has(type) && !runsFromBinDir(desired, host), {
       kind: 'selinux-type',
       problem: `SELinux is enforcing, and systemd may not start binaries in ${binDir}, whose path has the type ${type}`,
-      next: `choose a bin-dir below /opt or /usr/local, or run there: install -d ${shellWord(binDir)} && semanage fcontext -a -t bin_t ${pattern} && restorecon -R ${shellWord(binDir)}`,
+      next: `choose a bin-dir below /opt or /usr/local, or run there: ${relabel}`,
     })
   },
 }
@@ -272,13 +272,13 @@ const fapolicydCheck: Check = {
     if (host.offers?.fapolicyd === undefined) return []
     const { binDir, nearest, allowed } = host.offers.fapolicyd
     const allows = (folder: string): boolean => allowed.some((start) => `${folder}/`.startsWith(start))
-    const create = `install -d ${shellWord(binDir)}`
-    const rule = shellWord(`allow perm=any all : dir=${binDir}/`)
+    const create = shell`install -d ${binDir}`
+    const rule = `allow perm=any all : dir=${binDir}/`
     return [
       ...when(works.has('install') && !allows(binDir), {
         kind: 'fapolicyd-denies',
         problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
-        next: `run there: ${create} && echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`,
+        next: `run there: ${inSequence(create, shell`echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`)}`,
       }),
       ...when(works.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
         kind: 'fapolicyd-denies',

@@ -1,9 +1,9 @@
+import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { spaceForSnapshot } from '../../cluster/sizes.js'
-import { shellWord } from '../../text.js'
 import { type HostFinding, when } from '../findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
 import { unmountedDataDisk, unmountedDisk } from './unmounted.js'
@@ -264,7 +264,7 @@ const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }: TotalNeed): 
     {
       kind: 'no-inodes',
       problem: `${has} ${free.availableInodes} inodes free, and ${inodes} are needed${because}`,
-      next: 'delete files there that nobody needs (df -i), or choose another directory',
+      next: `delete files there that nobody needs (${shell`df -i`}), or choose another directory`,
     },
   ]
 }
@@ -286,7 +286,7 @@ export const noexecCheck: Check = {
     when(binDir.mount?.noexec, {
       kind: 'noexec',
       problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
-      next: `mount it without noexec (mount -o remount,exec ${shellWord(binDir.mount?.point ?? '')}, and in /etc/fstab), or choose another bin-dir`,
+      next: `mount it without noexec, now (${shell`mount -o remount,exec ${binDir.mount?.point ?? ''}`}) and in /etc/fstab, or choose another bin-dir`,
     }),
 }
 

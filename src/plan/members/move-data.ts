@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import { type Member, hasPeerUrl, isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -8,7 +9,6 @@ import { lowestVersion } from '../../cluster/version.js'
 import { listensAt, runningSettings, serviceSettings } from '../../etcd/settings/settings.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
 import type { AdvisedRun } from '../../failure.js'
-import { shellWord } from '../../text.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { reworkFindings } from '../checks/checks.js'
 import { flagValueFindings } from '../checks/environment.js'
@@ -267,7 +267,7 @@ const moveTargetExistsFindings = (
       kind: 'move-target-exists',
       about: aboutMembers(member.name),
       problem: `${to} already exists, so ${from} cannot be moved there`,
-      next: `choose another directory, or rename what is in the way: mv -T ${shellWord(to)} ${shellWord(to)}.kept-1`,
+      next: `choose another directory, or rename what is in the way: ${shell`mv -T ${to} ${to}.kept-1`}`,
     }))
 }
 

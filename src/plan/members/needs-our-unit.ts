@@ -1,4 +1,5 @@
 /** Refuses the changes of members that cannot be made under the unit of another tool. */
+import { shell } from '../../advised-command.js'
 import { type Desired, isGiven, layoutOf } from '../../cluster/desired.js'
 import { hasUrlWithPort, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -109,7 +110,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
       ...(allFitOwnLayout(observed.hosts)
         ? { next: OWN_FIRST, advice: OWN_LAYOUT_FIRST }
         : {
-            next: `put the listed address back into its settings and into hosts; or, to finish the move, run etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`,
+            next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${shell`etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`}`,
           }),
     })),
     ...(survivor && why

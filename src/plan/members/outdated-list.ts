@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -135,7 +136,7 @@ const notInHostsFinding = (row: MemberListed): Finding => ({
   kind: 'not-in-hosts',
   about: { kind: 'listed', row },
   problem: 'is in the member list but not in hosts, and a repair must check all members',
-  next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run etcdctl member remove ${row.id}`,
+  next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run ${shell`etcdctl member remove ${row.id}`}`,
 })
 
 /** The manual steps are for a cluster in which no correct member answers. */
@@ -147,7 +148,7 @@ const manualRepairFindings = (desired: Desired, old: readonly AtOdds[]): readonl
       about: aboutMembers(member),
       problem: says,
       next:
-        `on one of them, run systemctl stop ${serviceName}, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
+        `run ${shell`systemctl stop ${serviceName}`} on one of them, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
         '(if it does not start, put that file back); once it uses the current member list, deploy repairs the others',
     }
   })

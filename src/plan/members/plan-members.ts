@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
@@ -146,7 +147,7 @@ const stayingMemberFindings = (desired: Desired, observed: Observed, member: Mem
       kind: 'member-down',
       about,
       problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-      next: `check its journal and start it (systemctl start ${layoutOf(desired, member).serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+      next: `check its journal and start it (${shell`systemctl start ${layoutOf(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
       ...differentCaCause(desiredFor(desired, member), host, observed.hosts),
       down: true,
     },
@@ -297,7 +298,7 @@ export const planMembers = (
         ...leaving.flatMap(({ member, up, reached }) =>
           when(
             up && !reached,
-            `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${layoutOf(desired, member).serviceName} there)`,
+            `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${shell`systemctl disable --now ${layoutOf(desired, member).serviceName}`} there)`,
           ),
         ),
       ],

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import {
   type Desired,
   desiredFor,
@@ -255,7 +256,7 @@ const leavingHostFindings = (desired: Desired, observed: Observed): readonly Fin
         kind: 'leave-without-cluster',
         about: aboutMembers(member.name),
         problem: `is marked to leave, and ${left.clause}`,
-        next: `start etcd there (systemctl start ${layoutOf(desired, member).serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
+        next: `start etcd there (${shell`systemctl start ${layoutOf(desired, member).serviceName}`}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
       },
     ]
   })

@@ -1,4 +1,5 @@
 /** Finds what keeps a member from getting a new layout. */
+import { shell } from '../../advised-command.js'
 import { peerAddressOf, withAddress } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { hasPeerAddress, withScheme, hasPeerUrl, isPlainUrl, type Member } from '../../cluster/member.js'
@@ -194,7 +195,7 @@ const dependentObstacles = (
   return when(former !== layout.serviceName && service.dependents !== undefined, {
     kind: 'dependent-of-former-service',
     problem: `${listUnits(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
-    next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run systemctl daemon-reload`,
+    next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run ${shell`systemctl daemon-reload`}`,
   })
 }
 
@@ -279,7 +280,7 @@ const renameObstacles = (
     ...localDropIns(adopted).map(({ path }) => ({
       kind: 'drop-in-left-behind' as const,
       problem: `${path} would no longer apply to it`,
-      next: `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
+      next: `move it to ${layout.serviceName}.service.d and run ${shell`systemctl daemon-reload`}`,
     })),
   ]
 }

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
 import type { EtcdPlaces } from '../../etcd/unit/found-start.js'
@@ -67,7 +68,7 @@ const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
   'ports in use': () => `${LEAVE}; choose another host, or another client-port and peer-port`,
   'name in use': () => `${LEAVE}; choose another service-name, or another host`,
   'member at rest': (desired, facts) =>
-    `${KEEP}; if that is the cluster you mean, start it there (systemctl start ${facts.unit}) and ${
+    `${KEEP}; if that is the cluster you mean, start it there (${shell`systemctl start ${facts.unit}`}) and ${
       facts.places.configFile === '' ? `${inputAdvice(desired, facts)} ${PLAN}` : `${LET_FIND} ${PLAN}`
     }; otherwise use other hosts`,
   'another at rest': () => `${KEEP}; choose another host, or another data-dir, client-port and peer-port`,

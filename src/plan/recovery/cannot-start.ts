@@ -1,8 +1,8 @@
+import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
-import { shellWord } from '../../text.js'
 import { blockedIfAny } from '../blocked.js'
 import { routableAddresses, unbindableAddresses } from '../checks/addresses.js'
 import { when } from '../findings.js'
@@ -53,16 +53,16 @@ const unwritableDataFindings = (
 ): readonly Finding[] => {
   if (locked === undefined) return []
   const { path, user, owner } = locked
-  const folders = [dataDir, ...when(walDir !== '', walDir)].map(shellWord).join(' ')
+  const folders = [dataDir, ...when(walDir !== '', walDir)]
   const cause =
     owner === user
       ? {
           problem: `etcd runs as ${user}, who owns ${path} but cannot read or write it`,
-          next: `check that its file system is not read-only, and run chmod -R u+rwX ${folders} there`,
+          next: `check that its file system is not read-only, and run ${shell`chmod -R u+rwX ${folders}`} there`,
         }
       : {
           problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
-          next: `run chown -R ${user}: ${folders} there`,
+          next: `run ${shell`chown -R ${user}: ${folders}`} there`,
         }
   return [{ kind: 'data-not-writable', about: aboutMembers(member), ...cause }]
 }

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, quorumOf, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -174,7 +175,7 @@ const missingUnitOrBinaryFindings = (
   ...when(service.loadState === 'not-found', {
     kind: 'unit-missing',
     problem: `has no ${unitName(layout)}, so nothing there can start its member`,
-    next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run systemctl daemon-reload`,
+    next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run ${shell`systemctl daemon-reload`}`,
   }),
   ...when(binaries.etcd === undefined, {
     kind: 'binary-missing',

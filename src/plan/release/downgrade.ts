@@ -4,6 +4,7 @@
  * have raft snapshots saved. A downgrade without a marker file was enabled by a person, and is never
  * cancelled.
  */
+import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
 import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
@@ -41,7 +42,7 @@ export const enabledDowngradeFindings = ({ cluster }: Observed, work?: string): 
     kind: 'downgrade-enabled',
     about: ABOUT_CLUSTER,
     problem: `has a downgrade to ${minorOf(to ?? '')} enabled, which must end first${work ? `: ${work}` : ''}`,
-    next: 'finish the downgrade, or run etcdctl downgrade cancel',
+    next: `finish the downgrade, or run ${shell`etcdctl downgrade cancel`}`,
   })
 }
 

@@ -1,4 +1,5 @@
 /** Finds what would keep a member from coming back. A restart changes no file, so no revert could help. */
+import { shell } from '../../advised-command.js'
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
@@ -145,7 +146,7 @@ const bootStartFindings = ({ layout }: Desired, { service }: HostObserved): read
   when(!isEnabledAtBoot(service) && service.loadState !== 'masked', {
     kind: 'unit-not-enabled',
     problem: `${unitName(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
-    next: `run systemctl enable ${layout.serviceName} there`,
+    next: `run ${shell`systemctl enable ${layout.serviceName}`} there`,
   })
 
 const MOVE_IT = 'move that to a disk'

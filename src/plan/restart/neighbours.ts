@@ -1,4 +1,5 @@
 /** What else a reboot takes down: the other services of a host, and the members of other clusters. */
+import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -52,7 +53,7 @@ export const unwantedServicesFile = (serviceName: string): string =>
   `${STATE_DIR}/${serviceName}/reboot-without`
 
 export const adviceOnServicesDown = (serviceName: string): string =>
-  `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, run there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`
+  `read the journal of each there (${shell`journalctl -b -u UNIT`}) and start it, and enable it if it is not; if one is not wanted any more, run there as root: ${shell`echo UNIT >>${unwantedServicesFile(serviceName)}`}`
 
 const isStartedByRun = ({ service }: HostObserved, unit: string): boolean =>
   [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit)
@@ -73,7 +74,7 @@ export const strandedServiceFindings = (
     kind: 'service-not-enabled',
     about: aboutMembers(host.member),
     problem: `these services run, and would not come back, because they are not enabled: ${listUnits(units)}`,
-    next: 'enable each there (systemctl enable UNIT), or stop it if it is not wanted, or start it in after-member',
+    next: `enable each there (${shell`systemctl enable UNIT`}), or stop it if it is not wanted, or start it in after-member`,
   })
 }
 

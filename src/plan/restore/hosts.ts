@@ -1,4 +1,5 @@
 /** Decides which release and files the hosts of a restore get, and checks that they can take the data. */
+import { shell } from '../../advised-command.js'
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import { type Desired, desiredFor, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -14,7 +15,6 @@ import { unitSettings } from '../../etcd/settings/settings.js'
 import { directoriesIn } from '../../etcd/unit/found-start.js'
 import { hasAddressesOf, inputsFromUnit, settingsIn } from '../../etcd/unit/read-unit.js'
 import { readCertificate } from '../../pki/certificate.js'
-import { shellWord } from '../../text.js'
 import { rootInOpenDataFindings } from '../adopted/remarks.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
 import { dormantEvidence, evidenceOf, hasRetiredUnit } from '../bootstrap/evidence.js'
@@ -324,7 +324,7 @@ const restoreFolderFindings = (
     ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
       kind: 'not-writable' as const,
       problem: `the user ${serviceUser} cannot write to ${path}`,
-      next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${shellWord(path)} there`,
+      next: `mount its disk, or run ${shell`install -d -m 700 -o ${serviceUser} ${path}`} there`,
     })),
   ]
 }

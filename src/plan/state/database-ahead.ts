@@ -3,9 +3,9 @@
  * then panics and leaves the log unreadable, or is refused by newer releases (etcd pull request 22686). The
  * database itself is intact, so a restore from it keeps every key.
  */
+import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import type { OfflineData } from '../../cluster/observed.js'
-import { shellWord } from '../../text.js'
 import { aboutMembers, type Finding } from '../plan.js'
 
 interface Rebuild {
@@ -46,6 +46,6 @@ export const databaseAheadFinding = (
     kind: 'database-ahead-of-log',
     about: aboutMembers(member),
     problem: `its database has applied index ${appliedBy(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
-    next: `restore from that database, without force-new-cluster: as root, run systemctl stop ${serviceName} && cp ${shellWord(dataDir)}/member/snap/db ${copy} there, then run ${inputs.join(', ')}`,
+    next: `restore from that database, without force-new-cluster: as root, run ${shell`systemctl stop ${serviceName} && cp ${dataDir}/member/snap/db ${copy}`} there, then run ${inputs.join(', ')}`,
   }
 }

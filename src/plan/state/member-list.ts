@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
@@ -74,7 +75,7 @@ const entryDifferences = (
   ...when(peerUrls.length > 1 && !layoutOf(desired, member).adopted, {
     kind: 'several-peer-urls',
     detail: `has several peer URLs in the member list: ${peerUrls.join(', ')}`,
-    next: `this action's layout has one: etcdctl member update ${id} --peer-urls=${member.peerUrl}`,
+    next: `this action's layout has one: ${shell`etcdctl member update ${id} --peer-urls=${member.peerUrl}`}`,
   }),
 ]
 

@@ -1,4 +1,5 @@
 /** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
+import { shell } from '../../advised-command.js'
 import type { ServiceFact } from '../../cluster/facts/service.js'
 import { visibleLine } from '../../text.js'
 import { when } from '../findings.js'
@@ -103,7 +104,7 @@ export const idleDependentWarnings = (
   hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
     const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit))
     return idle.length > 0 && startedIn(stages).includes(member)
-      ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with systemctl start: ${listUnits(idle)}`
+      ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with ${shell`systemctl start ${idle.toSorted()}`}`
       : []
   })
 

@@ -1,6 +1,6 @@
 /** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
+import { shell } from '../../advised-command.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { visibleLine } from '../../text.js'
 import { allStages, type Plan, type StepPlan } from '../plan.js'
 import { membersIn, type Stage } from '../stage.js'
 import { withDependentEffects } from './dependents.js'
@@ -17,7 +17,7 @@ export const healthBaselineWarnings = (
   const discarded = membersIn(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open')
   return hosts.flatMap(({ member, service: { healthBaselineFile } }) =>
     healthBaselineFile && !discarded.includes(member)
-      ? `${member}: an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: rm ${visibleLine(healthBaselineFile, 1000)}`
+      ? `${member}: an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${shell`rm ${healthBaselineFile}`}`
       : [],
   )
 }

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Discovery, MemberPems } from '../../cluster/places.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
@@ -58,7 +59,7 @@ const runningWarnings = (
 }
 
 const forcedStartWarning = (source: string): string =>
-  `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run systemctl daemon-reload; if members are already missing, operation: deploy then adds them again`
+  `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, operation: deploy then adds them again`
 
 /** The signals of a member whose host cannot be read. */
 export const withoutHostSignals = (reason: string): MemberSignals => {
