@@ -151,6 +151,7 @@ describe('readInitRequest', () => {
     ['--wave=1001', 'from 1 to 1000'],
     ['--json', 'does not apply to init'],
     ['--client-port=x', 'client-port'],
+    ['--hosts=10.0.0.8,,10.0.0.9', 'hosts is incomplete: item'],
     ['--data-dri=/srv', '--data-dir'],
   ])('refuses %s', async (words, message) => {
     await expect(request([...FLAGS, ...words.split(' ')])).rejects.toThrow(message)

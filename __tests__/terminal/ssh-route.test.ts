@@ -19,6 +19,11 @@ const withConfig = (config: string, more: Readonly<Record<string, string>> = {})
   homeWith({ '.ssh/config': config, '.ssh/id_ed25519': key, ...more })
 
 describe('logins', () => {
+  it('keep the empty items of hosts', async () => {
+    const { source } = await withConfig('User bob').find({ hosts: '192.0.2.1,,192.0.2.2' })
+    expect(source.read('hosts')).toBe('192.0.2.1 ssh=bob@192.0.2.1:22\n""\n192.0.2.2 ssh=bob@192.0.2.2:22')
+  })
+
   it.each([
     ['nothing for these hosts', 'Host other\n User bob', {}, undefined],
     [

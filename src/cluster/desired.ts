@@ -276,6 +276,8 @@ export interface Desired extends Asked {
   readonly leaving?: readonly Member[]
   /** Members that are not in `hosts` are removed; absent: they are reported, and stay. */
   readonly prune?: true
+  /** The empty items of `hosts`, as a clause: "item 2 of 3 is empty". Absent if there are none. */
+  readonly emptyHosts?: string
   /** The slowest log write (p99, milliseconds) that the disk of a new member may have; absent: any. */
   readonly maxFsyncMs?: number
   /** Absent: no cluster is forced. */

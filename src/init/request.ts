@@ -7,6 +7,7 @@ import { Failure, errorSentence } from '../failure.js'
 import { realPath, repositoryRoot } from '../git.js'
 import { looksSecret } from '../inputs/looks-secret.js'
 import { isFileKey } from '../inputs/clusters-file.js'
+import { describeEmptyItems, EMPTY_ITEM_ADVICE } from '../inputs/empty-items.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine, parseLoginName } from '../inputs/parse-host.js'
 import { type Inputs, readInputs } from '../inputs/read.js'
@@ -284,6 +285,10 @@ const checkHostsAnswer = (text: string): void => {
   if (faults.length > 0) throw faultsFailure('hosts', faults)
   if (values.length === 0)
     throw new Failure({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' })
+  // The file that init writes would no longer show them.
+  const empty = describeEmptyItems('hosts', text)
+  if (empty !== undefined)
+    throw new Failure({ what: `hosts is incomplete: ${empty}`, next: EMPTY_ITEM_ADVICE })
   const twice = values.find(
     ({ address }, index) => values.findIndex((one) => one.address === address) < index,
   )

@@ -1,3 +1,4 @@
+import { joinItems } from './list.js'
 import { looksSecret } from './looks-secret.js'
 import {
   CLUSTER_NAME,
@@ -233,7 +234,7 @@ const textOfEntry = ({ key, line, value }: TreeEntry, complain: Complain): strin
       return undefined
     }
   }
-  return items.join('\n')
+  return isInputName(key) && specOf(key).type === 'list' ? joinItems(items) : items.join('\n')
 }
 
 const mappingProblem = (key: string): readonly [rule: string, example?: string] => {

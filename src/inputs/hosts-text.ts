@@ -4,7 +4,7 @@
  */
 import { convertInventory, isAnsibleInventory } from './inventory/inventory.js'
 import type { GivenInput } from './inventory/member-line.js'
-import { hasTooManyItems, MAX_ITEMS } from './list.js'
+import { hasTooManyItems, joinItems, MAX_ITEMS } from './list.js'
 import type { InputProblem } from './table.js'
 import type { LineFault } from './yaml-tree.js'
 
@@ -45,7 +45,7 @@ export const hostsAsList = (
     warnings.push(...converted.warnings.map((warning) => `${label} ${located(warning)}`))
     return converted.text
   })
-  const text = lists.join('\n')
+  const text = joinItems(lists)
   if (hasTooManyItems(text)) rules.push(`has more than ${MAX_ITEMS} items, the limit for a list`)
   return {
     text: rules.length > 0 ? REJECTED : text,

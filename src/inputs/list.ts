@@ -78,6 +78,17 @@ const STRINGIFIED_OBJECT = /^(?:Array|Object|\[object \w+\](?:,\[object \w+\])*|
 /** Lines that only frame a list: a Markdown fence, YAML's document markers, Excel's `sep=`. */
 export const MARK = /^\s*(?:`{3,}[\w-]*|~{3,}[\w-]*|---|\.{3}|sep=.?)\s*$/i
 
+/** An empty item in a list that has one item per line. A blank line is only formatting. */
+export const EMPTY_ITEM = '""'
+
+/** Writes one item per line, and keeps the empty ones visible. Returns a blank text if all are empty. */
+export const joinItems = (items: readonly string[]): string =>
+  (items.every(isBlank) ? items : items.map(markIfEmpty)).join('\n')
+
+const isBlank = (item: string): boolean => withoutEnds(item, BLANK) === ''
+
+const markIfEmpty = (item: string): string => (isBlank(item) ? EMPTY_ITEM : item)
+
 /**
  * Converts a list in JSON (`toJSON(...)`, `terraform output -json`), Terraform's form or YAML's `[a, b]` to
  * plain text. Other JSON and texts like `[object Object]` are errors. Any other text is returned without
@@ -96,11 +107,11 @@ export const unpackList = (given: string): Parsed<string> => {
       EXAMPLE,
     )
   }
-  if (!/^[[{]/.test(whole)) return good(text)
+  if (!/^[[{]/.test(whole)) return unpackListPerLine(whole) ?? good(text)
   const value = tryParseJson(whole.replace(/,\s*\]$/, ']'))
   if (value === undefined) return unpackListPerLine(whole) ?? good(withoutBrackets(whole) ?? text)
   return Array.isArray(value) && value.every((item) => typeof item === 'string' || typeof item === 'number')
-    ? good(value.join('\n'))
+    ? good(value.map(String).map(markIfEmpty).join('\n'))
     : bad(whole, 'is JSON, but not a list of strings', EXAMPLE)
 }
 
@@ -110,7 +121,9 @@ export const unpackList = (given: string): Parsed<string> => {
  */
 const unpackListPerLine = (text: string): Parsed<string> | undefined => {
   const lists = text.split('\n').map((line) => line.trim())
-  if (lists.length < 2 || !lists.every((list) => list.startsWith('[') && list.endsWith(']'))) return undefined
+  const isList = (line: string): boolean =>
+    line === EMPTY_ITEM || (line.startsWith('[') && line.endsWith(']'))
+  if (lists.length < 2 || !lists.every(isList)) return undefined
   const plain = lists.map(unpackList)
   const faults = plain.flatMap((one) => (one.ok ? [] : one.faults))
   return faults.length > 0
@@ -277,6 +290,30 @@ export const listRows = (text: string): readonly (readonly string[])[] => {
     .map((line) => splitItems(withoutComment(line), BETWEEN_ITEMS))
     .filter((row) => row.length > 0)
 }
+
+/**
+ * Returns the unparsed items of a list, including the empty ones that `parseList` skips. Blank lines, one
+ * separator at a line break or at the end, and the unused columns of a spreadsheet are formatting, not items.
+ */
+export const itemsWithEmpty = (text: string, between: RegExp = BETWEEN_ITEMS): readonly string[] => {
+  const plain = unpackList(text)
+  const rows = nonEmptyLines(plain.ok ? plain.value : text)
+    .map(withoutComment)
+    .filter((line) => line !== '')
+    .map((line) => (QUOTED_LINE.exec(line)?.[2] ?? line).split(between).map(withoutPaddingAndQuotes))
+  const filled = rows.map((cells) => cells.filter((cell) => cell !== ''))
+  const counts = filled.map(({ length }) => length).filter((length) => length > 0)
+  const isColumn = counts.length > 1 && counts.every((length) => length === 1)
+  return rows.flatMap((cells, row) => {
+    if (isColumn && filled[row]!.length > 0) return filled[row]!
+    if (cells.length === 1) return cells
+    const hasLeadingSeparator = row > 0 && cells[0] === '' && cells[1] !== ''
+    const hasTrailingSeparator = cells.at(-1) === '' && (cells.at(-2) !== '' || row < rows.length - 1)
+    return cells.slice(hasLeadingSeparator ? 1 : 0, hasTrailingSeparator ? -1 : undefined)
+  })
+}
+
+const QUOTED_LINE = /^(["'`])([^"'`]*)\1$/
 
 const BLANK = /[\s\p{Cf}]/u
 

@@ -22,6 +22,7 @@ import type { Issuer } from '../pki/issuer.js'
 import type { Keyring } from '../ssh/keyring.js'
 import { checkCaNames, readCertificateInputs } from './certificates.js'
 import { checkSnapshotDownload, type WorkspaceEnvironment } from './destinations.js'
+import { reportEmptyItems } from './empty-items.js'
 import { readEtcdUser } from './etcd-login.js'
 import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
 import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
@@ -344,6 +345,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     members,
     ...(hosts?.leaving && { leaving: hosts.leaving }),
     ...optional,
+    ...reportEmptyItems(form),
     ...readInputsLeftToCluster(form, asked),
     ...readTlsRequest(form, asked),
     endpoints,

@@ -1,6 +1,7 @@
 /** Keeps an empty variable from silently disabling an input that protects the cluster or its data. */
 import type { Asked } from '../cluster/operations.js'
 import type { Form } from './form.js'
+import { itemsWithEmpty } from './list.js'
 import { bad, type Parser } from './table.js'
 
 /**
@@ -15,8 +16,14 @@ export const reportEmptySafetyFlags = (form: Form, asked: Asked | undefined): vo
   ] as const
   for (const [input, applies, otherwise] of guards) {
     const rule = `is given, but empty, so ${otherwise}; if that is what you want, omit it`
-    if (applies && form.isGivenEmpty(input)) form.fault(input, { value: '', rule, example: '' })
+    if (applies && (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input))))
+      form.fault(input, { value: '', rule, example: '' })
   }
+}
+
+const hasOnlyEmptyItems = (text: string): boolean => {
+  const items = itemsWithEmpty(text)
+  return items.length > 0 && items.every((item) => item === '')
 }
 
 /**

@@ -197,7 +197,7 @@ const startNoticing = ({ commandLine, readFile }: SourceOptions): Noticed => {
     try {
       const text = readFile(path)
       if (text.trim() === '') blanks.push({ name, warning: `${label} refers to an empty file: ${path}` })
-      if (name === 'hosts' && text !== '') hostsParts.push({ text, path })
+      if (name === 'hosts') hostsParts.push({ text, path })
       return text
     } catch (error) {
       const { code = String(error) } = error as NodeJS.ErrnoException

@@ -5,7 +5,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { SourceCompared } from '../cluster/data/snapshots.js'
-import type { Member } from '../cluster/member.js'
+import { hasPeerAddress, type Member } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
 import { timeForDatabase } from '../cluster/sizes.js'
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/status/answers.js'
@@ -51,6 +51,18 @@ export const memberQueriesAt = (
     return hashKvAnswer(await runEtcdctl(site, endpointHashKv(access, revision)), clientUrl)
   },
 })
+
+/** Returns the queries for the listed members that are not in `reached`. They run on the host of `site`. */
+export const queriesForUnreached = (
+  cluster: ClusterObserved,
+  reached: readonly Pick<Member, 'peerUrl'>[],
+  site: Site,
+): readonly DataSource[] =>
+  cluster.members
+    .filter((row) => !reached.some(({ peerUrl }) => hasPeerAddress(row, peerUrl)))
+    .flatMap(({ name, clientUrls: [clientUrl] }) =>
+      clientUrl === undefined ? [] : memberQueriesAt({ name, clientUrl }, site),
+    )
 
 /**
  * Moves the members that did not answer in the last observation to the end, because each of them costs a

@@ -8,6 +8,7 @@ import type { TargetState, Target } from '../cluster/target.js'
 import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
 import { withHiddenEdits } from './adopted/hidden-edits.js'
 import { describeFinding } from './blocked.js'
+import { blockEmptyHosts } from './checks/empty-hosts.js'
 import { refusalByGuards } from './guards/guards.js'
 import { withUnfinishedRestore } from './guards/unfinished-restore.js'
 import { membersWithOutdatedList } from './members/outdated-list.js'
@@ -60,7 +61,8 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
     target: first.target,
     observed,
   }
-  return { ...first, plan: withHiddenEdits(planToTheEnd(asked, step, options), observed) }
+  const whole = blockEmptyHosts(planToTheEnd(asked, step, options), asked)
+  return { ...first, plan: withHiddenEdits(whole, observed) }
 }
 
 const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): ReadyPlan => {

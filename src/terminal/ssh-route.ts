@@ -2,7 +2,7 @@
 import type { SshTarget } from '../cluster/member.js'
 import { Failure } from '../failure.js'
 import { knownHostsFor } from '../init/log-in.js'
-import { parseList } from '../inputs/list.js'
+import { EMPTY_ITEM, itemsWithEmpty, parseList } from '../inputs/list.js'
 import { parseHostLine, parseLoginName, parseSshTarget, type PartialTarget } from '../inputs/parse-host.js'
 import { portParser } from '../inputs/parse.js'
 import type { ReadInput } from '../inputs/source.js'
@@ -75,7 +75,10 @@ export const findRoute = async (read: ReadInput, env: NodeJS.ProcessEnv): Promis
     written.length === stops.length && written.every((login, at) => isAsWritten(login, stops[at]!))
   const texts = {
     ...(!areAsWritten(logins, hosts) && {
-      hosts: lines.values.map(({ text }, at) => withLogin(text, hosts[at]!.target)).join('\n'),
+      hosts: replaceItems(
+        read('hosts'),
+        lines.values.map(({ text }, at) => withLogin(text, hosts[at]!.target)),
+      ),
     }),
     ...(!areAsWritten(givenJumps.values, jumps) && {
       'ssh-jump': jumps.map(({ target }) => formatTarget(target)).join('\n'),
@@ -83,6 +86,14 @@ export const findRoute = async (read: ReadInput, env: NodeJS.ProcessEnv): Promis
     ...(approach.command !== '' && { 'ssh-proxy-command': approach.command }),
   }
   return { stops: [...jumps, ...hosts], texts }
+}
+
+/** Keeps the list's empty items in their places, so that they are still reported. */
+const replaceItems = (list: string, replacements: readonly string[]): string => {
+  let next = 0
+  return itemsWithEmpty(list)
+    .map((item) => (item === '' ? EMPTY_ITEM : replacements[next++]))
+    .join('\n')
 }
 
 const withLogin = (line: string, target: SshTarget): string => {

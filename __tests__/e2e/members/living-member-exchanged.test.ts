@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { run } from '../../../lab/runner.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { kindsOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { putKeys } from '../support/lost-disks.js'
 import { etcdctl } from '../support/roll-faults.js'
@@ -40,6 +41,19 @@ describe('a member that serves and is exchanged for another host, with prune alo
       'sed -i "s|--listen-client-urls=[^ ]*|--listen-client-urls=https://127.0.0.1:2379|" /etc/systemd/system/etcd.service && systemctl daemon-reload && systemctl restart etcd',
     )
     await exchanged()
+  })
+
+  test('is not removed for an empty item in hosts, and has its data compared before a removal', async () => {
+    const { lab, options } = cluster
+    const { address } = lab.hosts[0]!
+    const pruneTo = async (hosts: readonly string[]) =>
+      run(await cluster.inputs(VERSION, { hosts: JSON.stringify(hosts), prune: 'true' }), options)
+    expect(kindsOf(await pruneTo([address, '', '']))).toEqual(['ruled-out-by-inputs'])
+    expect((await lab.on(1, `${etcdctl(lab, 1)} member list`)).trim().split('\n')).toHaveLength(3)
+
+    const removal = await pruneTo([address])
+    passed(removal)
+    expect(shownLog(removal)).toContain(`etcd-${address} had the same data as etcd-`)
   })
 
   test('and one that is off goes first', async () => {

@@ -1,6 +1,6 @@
 import { parseProgramArguments } from '../../../src/command-line/words.js'
 import { openForm } from '../../../src/inputs/form.js'
-import { listParser, parseList, listRows } from '../../../src/inputs/list.js'
+import { itemsWithEmpty, listParser, parseList, listRows } from '../../../src/inputs/list.js'
 import { readMembers } from '../../../src/inputs/members.js'
 import {
   parseHostLine,
@@ -82,6 +82,7 @@ export const INPUTS: readonly Parser[] = [
   input(
     {
       rowsOf: (text) => ({ ok: true, value: listRows(text) }),
+      itemsWithEmpty: (text) => ({ ok: true, value: itemsWithEmpty(text) }),
       listOf: listParser(parseAddress),
       parseList: (text) => ({ ok: true, value: parseList(text, parseSan) }),
     },

@@ -126,6 +126,14 @@ describe('force-new-cluster', () => {
       now: w.now,
     })
 
+  it('is refused if hosts has empty items', () => {
+    const force = { member: one, clusterId, gone: [] }
+    const plan = makePlan({ ...w.desired, force, emptyHosts: 'item 4 of 4 is empty' }, oneIsLeft, {
+      now: w.now,
+    })
+    expect(plan.summary).toBe(`hosts has empty items, and this run would remove every member except ${one}`)
+  })
+
   it('disarms the other hosts before anything else, and has the rest planned anew', () => {
     const plan = readyOf(planFor(oneIsLeft))
     expect(plan.stages.map(({ kind, items }) => [kind, ...items.map(({ member }) => member)])).toEqual([

@@ -4,7 +4,12 @@ import type { SourceCompared } from '../../cluster/data/snapshots.js'
 import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
 import { Failure, retryAfter } from '../../failure.js'
 import { fetchFile } from '../../host/snapshot.js'
-import { answeringFirst, compareSnapshotSource, memberQueriesAt } from '../../observe/snapshot-source.js'
+import {
+  answeringFirst,
+  compareSnapshotSource,
+  memberQueriesAt,
+  queriesForUnreached,
+} from '../../observe/snapshot-source.js'
 import { membersIn, type StageItems } from '../../plan/stage.js'
 import { v2KeysNotInSnapshot } from '../../plan/warnings/v2-keys.js'
 import { formatByteProgress } from '../../time/format.js'
@@ -29,19 +34,25 @@ export const takePlannedSnapshots = async (
 }
 
 /**
- * Compares the data of the member `name` with the other members' before its snapshot, and returns the result.
+ * Compares the data of a member with the other members' before its snapshot, and returns the result.
  * Throws Failure if they differ, even if that member is in the majority. A backup has already compared the
  * data during its observation, and gets that result instead.
  */
 const requireSameDataAsOthers = async (
-  { observed, hosts, plan }: ApplyContext,
-  name: string,
+  { desired, observed, hosts, plan }: ApplyContext,
+  { member: { name }, site: sourceSite }: HostContext,
 ): Promise<SourceCompared> => {
   if (observed.source) return observed.source
   const joining = membersIn(plan.stages, 'join')
-  const witnesses = hosts
-    .filter(({ member }) => !joining.includes(member.name))
-    .map(({ currentMember, site }) => memberQueriesAt(currentMember, site))
+  // After a restore, `observed` is about the cluster that is gone.
+  const cluster = desired.operation === 'restore' ? undefined : observed.cluster
+  const reached = hosts.map(({ currentMember }) => currentMember)
+  const witnesses = [
+    ...hosts
+      .filter(({ member }) => !joining.includes(member.name))
+      .map(({ currentMember, site }) => memberQueriesAt(currentMember, site)),
+    ...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
+  ]
   const others = witnesses.filter((witness) => witness.name !== name)
   const compared = await compareSnapshotSource(
     witnesses.find((witness) => witness.name === name)!,
@@ -60,11 +71,12 @@ const requireSameDataAsOthers = async (
 
 const takeAndLogSnapshot = async (
   context: ApplyContext,
-  { member, currentMember, site }: HostContext,
+  host: HostContext,
   { deletes = [], keeps }: StageItems['snapshot'],
 ): Promise<Snapshot> => {
   const { desired, say, live, startedAt } = context
-  const compared = await requireSameDataAsOthers(context, member.name)
+  const { member, currentMember, site } = host
+  const compared = await requireSameDataAsOthers(context, host)
   const access = { endpoint: currentMember.clientUrl }
   const answer = await readStatusOn(site, access)
   if (!answer.ok) {

@@ -55,6 +55,7 @@ const PART_OF_FIELD = {
   etcdUser: 'every',
   operation: 'every',
   mode: 'every',
+  emptyHosts: 'every',
   force: 'every',
   restore: 'every',
   reboot: 'every',

@@ -13,6 +13,7 @@ import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { nameListFindings, peerNameFindings } from '../certificates/common-name.js'
+import { blockEmptyHosts } from '../checks/empty-hosts.js'
 import { directoryDifferences } from '../differences/differences.js'
 import { when } from '../findings.js'
 import { networkFindings, withSourcesKept } from '../members/networks.js'
@@ -137,7 +138,7 @@ export const planRestore = (situation: RestoreSituation, proven: VerifiedSnapsho
   const clusterId = oldClusterId(situation)
   const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
   const effects = clientEffects(proven.clients, situation.asked, isServing)
-  return {
+  const plan = {
     ...readyRestorePlan(situation, hosts, {
       sha256: snapshot.sha256,
       revokesLeases: situation.asked.leases === 'revoke',
@@ -153,6 +154,7 @@ export const planRestore = (situation: RestoreSituation, proven: VerifiedSnapsho
     notes: [...lossNotes(situation, proven, now), ...inputNotes(situation, hosts)],
     warnings: restoreWarnings(situation, proven),
   }
+  return blockEmptyHosts(plan, desired)
 }
 
 /**

@@ -2,12 +2,16 @@ import { carryOut } from '../../apply/carry-out.js'
 import type { Observed } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import type { Site } from '../../host/site.js'
-import { answeringFirst, compareSnapshotSource, memberQueriesAt } from '../../observe/snapshot-source.js'
+import {
+  answeringFirst,
+  compareSnapshotSource,
+  memberQueriesAt,
+  queriesForUnreached,
+} from '../../observe/snapshot-source.js'
 import { describeStateBeforeStep } from '../../plan/blocked.js'
 import { agreeingMajority } from '../../plan/data/backup.js'
 import { makePlan } from '../../plan/make-plan.js'
 import { membersIn } from '../../plan/stage.js'
-import { listedAt } from '../../plan/state/member-list.js'
 import { createApplyContext } from '../context/context.js'
 import { decideNextStep } from '../deploy/decide.js'
 import { findOldData, withGivenDirectories } from '../locate/old-data.js'
@@ -62,14 +66,14 @@ const withSourceCompared = async (
   const agreeing = agreeingMajority(cluster)
   if (agreeing && cluster.divergence?.shownBy === 'hashes')
     return { ...observed, source: { kind: 'same', members: agreeing } }
-  const beyond = cluster.members
-    .filter((row) => !reached.some(({ member }) => listedAt(cluster, member.peerUrl) === row))
-    .flatMap(({ name, clientUrls: [clientUrl] }) =>
-      clientUrl === undefined ? [] : { member: { name, clientUrl }, site: source.site },
-    )
-  const others = [...reached.filter((one) => one !== source), ...beyond]
-    .filter(({ member }) => agreeing?.includes(member.name) ?? true)
-    .map(({ member, site }) => memberQueriesAt(member, site))
+  const others = [
+    ...reached.filter((one) => one !== source).map(({ member, site }) => memberQueriesAt(member, site)),
+    ...queriesForUnreached(
+      cluster,
+      reached.map(({ member }) => member),
+      source.site,
+    ),
+  ].filter((other) => agreeing?.includes(other.name) ?? true)
   const compared = await compareSnapshotSource(
     memberQueriesAt(source.member, source.site),
     answeringFirst(others, cluster),
