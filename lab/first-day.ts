@@ -26,13 +26,13 @@ export interface FirstDay {
 /** Words of a question, and what is typed when they appear. */
 type Answer = readonly [question: string, answer: string]
 
-const YES: Answer = ['[y/N]', 'y']
+export const YES: Answer = ['[y/N]', 'y']
 
 /** A command that has not ended by then waits for an answer that it does not get. */
 const LIMIT_MS = 240_000
 
 /** Gives a home what a person has before the first day: the command, an SSH key and an empty repository. */
-const moveIn = ({ lab, from, to, home }: FirstDay) => {
+export const moveIn = ({ lab, from, to, home }: FirstDay) => {
   for (const folder of ['bin', '.ssh', 'infra']) mkdirSync(join(home, folder), { mode: 0o700 })
   const command = `#!/bin/sh\nexec '${process.execPath}' '${BUNDLE}' "$@"\n`
   writeFileSync(join(home, 'bin/etcd-deploy'), command, { mode: 0o755 })
@@ -54,12 +54,13 @@ const moveIn = ({ lab, from, to, home }: FirstDay) => {
 
 /**
  * Runs a command line in a pseudo-terminal, and types each answer when its question appears. Throws unless it
- * has asked them all and ends with status 0.
+ * has asked them all and ends with status 0. The question of `recurring` may appear any number of times.
  */
-const typeInTerminal = async (
+export const typeInTerminal = async (
   place: ReturnType<typeof moveIn>,
   typed: string,
   answers: readonly Answer[],
+  recurring?: Answer,
 ): Promise<Scene> => {
   const line = `stty cols ${COLUMNS} rows 50; ${typed}`
   const child = spawn('script', ['-qec', line, '/dev/null'], { ...place, timeout: LIMIT_MS })
@@ -68,9 +69,11 @@ const typeInTerminal = async (
   let answeredAt = 0
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     written += text
-    if (open[0] === undefined || !written.includes(open[0][0], answeredAt)) return
+    const next = open[0] ?? recurring
+    if (next === undefined || !written.includes(next[0], answeredAt)) return
     answeredAt = written.length
-    child.stdin.write(`${open.shift()![1]}\r`)
+    open.shift()
+    child.stdin.write(`${next[1]}\r`)
   })
   const status = await new Promise((resolve, reject) => child.on('close', resolve).on('error', reject))
   const screen = screenAfter(written)
@@ -79,23 +82,25 @@ const typeInTerminal = async (
   throw new Error(`${typed}: status ${String(status)}, ${open.length} answers left over\n${shown}`)
 }
 
+/** Answers `init` for a new cluster named production, and accepts every default. */
+export const initAnswers = ({ lab, hosts }: FirstDay): readonly Answer[] => [
+  ['Name of the cluster', 'production'],
+  ['Addresses', hosts.map((host) => lab.hosts[host - 1]?.address).join(', ')],
+  ['SSH user', ''],
+  ['private key', ''],
+  ['Workflows', ''],
+  ['this action', ''],
+  ['Label of a runner', ''],
+  ['Directory for keys', ''],
+  ['(yes/no)', 'yes'],
+]
+
 /** Plays the day, and returns each command with its screen. Throws at the first one that fails. */
 export const playFirstDay = async (day: FirstDay) => {
-  const { lab, hosts, from, to } = day
+  const { from, to } = day
   const place = moveIn(day)
   const type = (typed: string, ...answers: readonly Answer[]) => typeInTerminal(place, typed, answers)
-  const init = await type(
-    `etcd-deploy init --version ${from}`,
-    ['Name of the cluster', 'production'],
-    ['Addresses', hosts.map((host) => lab.hosts[host - 1]?.address).join(', ')],
-    ['SSH user', ''],
-    ['private key', ''],
-    ['Workflows', ''],
-    ['this action', ''],
-    ['Label of a runner', ''],
-    ['Directory for keys', ''],
-    ['(yes/no)', 'yes'],
-  )
+  const init = await type(`etcd-deploy init --version ${from}`, ...initAnswers(day))
   return {
     init,
     create: await type('etcd-deploy deploy', YES),

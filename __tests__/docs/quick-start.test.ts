@@ -9,7 +9,7 @@ import { newRepository } from '../init/setting.js'
 import { describedInputs } from '../workflows/described.js'
 import { environmentOf, type Context, example, inputsOf, namesUsed, ourSteps } from '../workflows/workflow.js'
 import { projectPages, textOf } from './pages.js'
-import { addFiles, commandsOf, firstCluster, firstFile, setupCommandsOf, workflowsOn } from './quick-start.js'
+import { commandsOf, firstCluster, firstFile, workflowsOn } from './quick-start.js'
 
 /** Folders with other programs named openssl, such as LibreSSL's and 1.1.1's, to be tried as well; separated by colons. */
 const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '')
@@ -17,82 +17,79 @@ const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '')
   .filter((folder) => folder !== '')
 
 /** Pages with the commands that create the secrets, and with the first file that uses them. */
-const PAGES = ['docs/secrets.md', 'docs/secrets.zh-CN.md']
+const PAGES = ['docs/manual-setup.md', 'docs/manual-setup.zh-CN.md']
 const shells = ['sh', 'bash', 'zsh'].filter((shell) => spawnSync(shell, ['-c', 'exit']).status === 0)
 const cases = PAGES.flatMap((path) =>
   [undefined, ...OTHER_OPENSSL].map((openssl) => [path, openssl ?? 'the openssl on PATH', openssl] as const),
 )
 
-describe.each(cases)(
-  'the commands in %s, in an empty folder that is no repository, with %s',
-  (path, _, openssl) => {
-    const root = mkdtempSync(join(tmpdir(), 'etcd-deploy-quick start-'))
-    const [folder, bin, github] = ['here', 'bin', 'github'].map((name) => join(root, name)) as [
-      string,
-      string,
-      string,
-    ]
-    const made = (name: string): string => readFileSync(join(folder, name), 'utf8')
-    const calls = (): readonly string[] => readFileSync(join(root, 'calls'), 'utf8').trim().split('\n')
+describe.each(cases)('the commands in %s, in an empty repository, with %s', (path, _, openssl) => {
+  const root = mkdtempSync(join(tmpdir(), 'etcd-deploy-quick start-'))
+  const [folder, bin, github] = ['here', 'bin', 'github'].map((name) => join(root, name)) as [
+    string,
+    string,
+    string,
+  ]
+  const keys = join(root, '.config/etcd-deploy/192.168.1.1')
+  const made = (name: string): string => readFileSync(join(keys, name), 'utf8')
+  const calls = (): readonly string[] => readFileSync(join(root, 'calls'), 'utf8').trim().split('\n')
 
-    beforeAll(() => {
-      for (const each of [folder, bin, github]) mkdirSync(each)
-      writeFileSync(join(bin, 'gh'), textOf('__tests__/docs/stub-gh.sh'), { mode: 0o755 })
-      const stub = (name: string, body: string): void =>
-        writeFileSync(join(bin, name), `#!/bin/sh\necho "${name} $*" >>"${root}/calls"\n${body}\n`, {
-          mode: 0o755,
-        })
-      stub('ssh-copy-id', '[ -s "$2" ]')
-      stub('ssh-keyscan', `for host; do echo "# $host:22" >&2; echo "$host ${knownHost('').trim()}"; done`)
-      execFileSync('sh', ['-ec', commandsOf(path)], {
-        cwd: folder,
-        stdio: 'pipe',
-        env: {
-          PATH: [bin, ...(openssl === undefined ? [] : [openssl]), process.env['PATH']].join(delimiter),
-          HOME: root,
-          STUB_GH: github,
-          GIT_CEILING_DIRECTORIES: root,
-        },
+  beforeAll(() => {
+    for (const each of [folder, bin, github]) mkdirSync(each)
+    writeFileSync(join(bin, 'gh'), textOf('__tests__/docs/stub-gh.sh'), { mode: 0o755 })
+    const stub = (name: string, body: string): void =>
+      writeFileSync(join(bin, name), `#!/bin/sh\necho "${name} $*" >>"${root}/calls"\n${body}\n`, {
+        mode: 0o755,
       })
+    stub('ssh-copy-id', '[ -s "$3" ]')
+    stub('ssh-keyscan', `for host; do echo "# $host:22" >&2; echo "$host ${knownHost('').trim()}"; done`)
+    execFileSync('sh', ['-ec', commandsOf(path)], {
+      cwd: folder,
+      stdio: 'pipe',
+      env: {
+        PATH: [bin, ...(openssl === undefined ? [] : [openssl]), process.env['PATH']].join(delimiter),
+        HOME: root,
+        STUB_GH: github,
+        GH_REPO: 'owner/repo',
+      },
     })
-    afterAll(() => rmSync(root, { recursive: true }))
+  })
+  afterAll(() => rmSync(root, { recursive: true }))
 
-    it('make a CA that signs, with each extension once and without a word against it', () => {
-      const check = checkAuthority(made('ca.pem'), made('ca-key.pem'), new Date())
-      expect(check).toMatchObject({ problems: [], warnings: [] })
-      expect(check.authority).toBeDefined()
-    })
+  it('make a CA that signs, with each extension once and without a word against it', () => {
+    const check = checkAuthority(made('ca.pem'), made('ca-key.pem'), new Date())
+    expect(check).toMatchObject({ problems: [], warnings: [] })
+    expect(check.authority).toBeDefined()
+  })
 
-    it('make keys that nobody else may read', () => {
-      for (const name of ['ca-key.pem', 'etcd-deploy'])
-        expect((statSync(join(folder, name)).mode & 0o777).toString(8)).toBe('600')
-    })
+  it('make keys that nobody else may read', () => {
+    for (const name of ['ca-key.pem', 'etcd-deploy'])
+      expect((statSync(join(keys, name)).mode & 0o777).toString(8)).toBe('600')
+  })
 
-    it.each(['plan', 'deploy'])('set all that the job %s uses, in the environment that it names', (id) => {
-      const job = example('deploy').jobs[id]!
-      const there = join(github, environmentOf(job) ?? '.repository')
-      const names = namesUsed(job, 'secrets')
-      expect(readdirSync(there).sort()).toEqual(names.toSorted())
-      const context: Context = {
-        ...Object.fromEntries(names.map((name) => [name, readFileSync(join(there, name), 'utf8')])),
-        'needs.plan.outputs.digest': 'a'.repeat(64),
-      }
-      const described = describedInputs(addFiles(folder, firstFile(path)))
-      const [step] = ourSteps(job)
-      expect(problemsIn({ ...defaults, ...described, ...inputsOf(step!, context) }, {}, new Date())).toEqual(
-        [],
-      )
-    })
+  it.each(['plan', 'deploy'])('set all that the job %s uses, in the environment that it names', (id) => {
+    const job = example('deploy').jobs[id]!
+    const there = join(github, environmentOf(job) ?? '.repository')
+    const names = namesUsed(job, 'secrets')
+    expect(readdirSync(there).sort()).toEqual(names.toSorted())
+    const context: Context = {
+      ...Object.fromEntries(names.map((name) => [name, readFileSync(join(there, name), 'utf8')])),
+      'needs.plan.outputs.digest': 'a'.repeat(64),
+    }
+    writeFileSync(join(folder, 'etcd-clusters.yml'), firstFile(path))
+    const described = describedInputs(join(folder, 'etcd-clusters.yml'))
+    const [step] = ourSteps(job)
+    expect(problemsIn({ ...defaults, ...described, ...inputsOf(step!, context) }, {}, new Date())).toEqual([])
+  })
 
-    it('go to the hosts of the first file', () => {
-      const hosts = firstCluster(path)['hosts']!.split('\n')
-      expect(calls()).toEqual([
-        ...hosts.map((host) => `ssh-copy-id -i etcd-deploy.pub root@${host}`),
-        `ssh-keyscan ${hosts.join(' ')}`,
-      ])
-    })
-  },
-)
+  it('go to the hosts of the first file', () => {
+    const hosts = firstCluster(path)['hosts']!.split('\n')
+    expect(calls()).toEqual([
+      ...hosts.map((host) => `ssh-copy-id -f -i etcd-deploy.pub root@${host}`),
+      `ssh-keyscan ${hosts.join(' ')}`,
+    ])
+  })
+})
 
 describe('the commands of the quick start', () => {
   it.each(PAGES)('%s: can be pasted into any shell: no comments, which zsh takes for words', (path) => {
@@ -107,19 +104,22 @@ describe('the commands of the quick start', () => {
     }
   })
 
-  it('are the same in both languages, and so is the first file', () => {
+  it('are the same in both languages, and so is the workflow', () => {
     const [english, chinese] = PAGES.map((path) => commandsOf(path))
     expect(chinese).toBe(english)
-    const [first, other] = PAGES.map((path) => firstFile(path).replace(/ #.*$/gm, ''))
-    expect(other).toBe(first)
+    const [first, other] = PAGES.map((path) => workflowsOn(path))
+    expect(other).toEqual(first)
   })
 
-  it('end in the file that init writes for blank hosts', async () => {
-    const { root, init } = newRepository()
-    await init(['production'])
-    const written = describedInputs(join(root, 'etcd-clusters.yml'), 'production', (path) => `@${path}`)
-    expect(written).toEqual(firstCluster('docs/secrets.md'))
-  })
+  it.each([...PAGES, 'README.md', 'README.zh-CN.md'])(
+    '%s: shows the file that init writes for blank hosts',
+    async (page) => {
+      const { root, init } = newRepository()
+      await init(['production'])
+      const written = describedInputs(join(root, 'etcd-clusters.yml'), 'production', (path) => `@${path}`)
+      expect(written).toEqual(firstCluster(page))
+    },
+  )
 
   it('run on a runner that can reach the hosts, and no page sends anybody to one that cannot', () => {
     for (const [path, { blocks }] of projectPages())
@@ -132,7 +132,10 @@ describe('the commands of the quick start', () => {
 it('the Chinese README has the setup commands and the three workflows of the English one', () => {
   expect(workflowsOn('README.md')).toHaveLength(3)
   expect(workflowsOn('README.zh-CN.md')).toEqual(workflowsOn('README.md'))
-  expect(setupCommandsOf('README.zh-CN.md')).toBe(setupCommandsOf('README.md'))
+  const [chinese, english] = ['README.zh-CN.md', 'README.md'].map((path) =>
+    commandsOf(path).replace(/ #.*/g, ''),
+  )
+  expect(chinese).toBe(english)
 })
 
 /** Options that only the tools of one system know. */

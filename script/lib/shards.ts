@@ -63,7 +63,10 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   ],
 
   // Pages and examples whose commands are run on hosts.
-  [/^(README\.md|docs\/secrets\.md|docs\/examples\/|__tests__\/(docs|workflows)\/)/, ['bootstrap']],
+  [
+    /^(README\.md|docs\/(manual-setup|secrets)\.md|docs\/examples\/|__tests__\/(docs|workflows)\/)/,
+    ['bootstrap'],
+  ],
   [/^docs\/secrets\.md/, ['tls-health']],
   [/^docs\/examples\//, ['data']],
   [/^docs\/least-privilege\.md/, ['bootstrap', 'health', 'tls-health']],

@@ -10,7 +10,7 @@ import { expandTilde } from '../inputs/tilde.js'
 import type { InputName } from '../inputs/table.js'
 import { isTaken } from './files.js'
 
-/** The names of the files in a folder of keys, as docs/secrets.md has them. */
+/** The names of the files in a folder of keys, as docs/manual-setup.md has them. */
 export const KEY_FILE_NAMES = {
   'ssh-private-key': 'etcd-deploy',
   'ssh-certificate': 'etcd-deploy-cert.pub',

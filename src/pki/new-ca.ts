@@ -24,8 +24,8 @@ const VALID_DAYS = 3650
 const CA_KEY_USAGE = 0b0000_0110
 
 /**
- * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/secrets.md creates with
- * openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
+ * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/manual-setup.md creates
+ * with openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
  * machine's.
  */
 export const createCa = async (

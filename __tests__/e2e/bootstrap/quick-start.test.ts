@@ -1,126 +1,153 @@
-import { execFile } from 'node:child_process'
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+/** Follows the README's setup once, and then runs the examples of the README and the guides as written. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
-import { promisify } from 'node:util'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { join } from 'node:path'
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
+import { parse, parseDocument } from 'yaml'
+import { initAnswers, moveIn, typeInTerminal, YES } from '../../../lab/first-day.js'
 import type { Lab } from '../../../lab/lab.js'
-import { run, type RunResult } from '../../../lab/runner.js'
-import { textOf } from '../../docs/pages.js'
-import { addFiles, commandsOf, firstFile, setupCommandsOf, workflowsOn } from '../../docs/quick-start.js'
-import { type Context, example, inputsOf, type Job, ourSteps } from '../../workflows/workflow.js'
-import { blankHosts, e2eLab, LATEST, VERSION } from '../support/lab.js'
-import { passed, shownLog } from '../support/shape.js'
+import { textOfLine } from '../../../lab/screen.js'
+import { projectPages, textOf } from '../../docs/pages.js'
+import { blocksOf, firstCliExample, workflowsOn } from '../../docs/quick-start.js'
+import { describedInputs } from '../../workflows/described.js'
+import type { Context, Job, Step } from '../../workflows/workflow.js'
+import { blankHosts, e2eLab, LATEST, missingIn } from '../support/lab.js'
+import { passed } from '../support/shape.js'
 import { type JobResult, runJob, secretsOf } from '../support/workflow-job.js'
 
 const HOSTS = [1, 2, 3]
-const PASSWORD = 'typed once'
-/** Root may log in by password, as on hosts that somebody has just installed. */
-const NEW_HOST =
-  `echo 'root:${PASSWORD}' | chpasswd; ` +
-  "printf 'PermitRootLogin yes\\nPasswordAuthentication yes\\n' >/etc/ssh/sshd_config.d/00-new.conf; systemctl reload ssh"
-const AS_BEFORE =
-  'rm /etc/ssh/sshd_config.d/00-new.conf; passwd -q -l root; sed -i "/ etcd-deploy$/d" /root/.ssh/authorized_keys; systemctl reload ssh'
+const [, RECOMMENDED, NEWER] = LATEST
 
-let lab: Lab
-let root: string
-
-beforeEach(async () => {
-  lab = await e2eLab()
-  await blankHosts(lab)
-  root = await mkdtemp(join(tmpdir(), 'quick start-'))
-  await Promise.all(HOSTS.map((host) => lab.on(host, NEW_HOST)))
-})
-afterEach(async () => {
-  await Promise.all(HOSTS.map((host) => lab.on(host, AS_BEFORE)))
-  await rm(root, { recursive: true, force: true })
-})
-
-const own = (text: string): string =>
-  text.replace(/\b192\.168\.1\.(\d)\b/g, (_, host) => lab.hosts[Number(host) - 1]!.address)
-
-/** Runs a page's commands in an empty directory. Returns that directory and the one with the stored secrets. */
-const paste = async (commands: string): Promise<{ here: string; github: string }> => {
-  const [here, bin, github] = ['here', 'bin', 'github'].map((name) => join(root, name)) as [
-    string,
-    string,
-    string,
-  ]
-  for (const folder of [here, bin, github]) await mkdir(folder)
-  const program = (name: string, text: string) => writeFile(join(bin, name), text, { mode: 0o755 })
-  await program('gh', textOf('__tests__/docs/stub-gh.sh'))
-  // Whoever runs the tests keeps the known hosts that they have. Unquoted, ssh takes a path with a blank for two.
-  await program('ssh', `#!/bin/sh\nexec /usr/bin/ssh -o 'UserKnownHostsFile="${root}/known_hosts"' "$@"\n`)
-  await program('answer', `#!/bin/sh\ncase $1 in *'(yes/no'*) echo yes ;; *) echo '${PASSWORD}' ;; esac\n`)
-  await promisify(execFile)('sh', ['-ec', own(commands)], {
-    cwd: here,
-    env: {
-      PATH: [bin, process.env['PATH']].join(delimiter),
-      HOME: root,
-      STUB_GH: github,
-      SSH_ASKPASS: join(bin, 'answer'),
-      SSH_ASKPASS_REQUIRE: 'force',
-    },
-  })
-  return { here, github }
+/** Guides whose first CLI example does not follow the README's setup directly, with the reason. */
+const NOT_RUN: Readonly<Record<string, string>> = {
+  'docs/ansible-inventory.md': 'replaces the setup',
+  'docs/authentication.md': 'deletes a user that the reader has declared',
+  'docs/ca-rotation.md': "needs the path of the reader's new CA",
+  'docs/existing-clusters.md': 'replaces the setup',
+  'docs/secrets.md': 'repeats the setup',
+  'docs/tutorial.md': 'replaces the setup',
 }
 
-test('docs/secrets.md: the manual setup ends in a healthy cluster', async () => {
-  const { here, github } = await paste(commandsOf('docs/secrets.md'))
-  const { 'download-base-url': mirror = '', 'archive-sha256': digest = '' } = await lab.inputs(HOSTS, VERSION)
-  const config = addFiles(here, own(firstFile('docs/secrets.md')))
-  const runStep = (id: string, context: Context = {}): Promise<RunResult> => {
-    const job = example('deploy').jobs[id]!
-    const asked = inputsOf(ourSteps(job)[0]!, { ...secretsOf(job, github), ...context })
-    return run({ version: VERSION, 'download-base-url': mirror, 'archive-sha256': digest, ...asked, config })
-  }
-  const plan = await runStep('plan')
-  const result = await runStep('deploy', { 'needs.plan.outputs.digest': plan.outputs['plan-digest']! })
-  passed(result)
-  for (const host of HOSTS) {
-    const endpoint = `https://${lab.hosts[host - 1]!.address}:2379`
-    expect(result.log, shownLog(result)).toContain(
-      `${endpoint} is healthy: successfully committed proposal: took = `,
-    )
-  }
+const GUIDES = [...projectPages().keys()].filter(
+  (path) => /^docs\/[\w-]+\.md$/.test(path) && !(path in NOT_RUN) && firstCliExample(path) !== undefined,
+)
+
+const README_JOBS = new Map(workflowsOn('README.md').flatMap(({ jobs }) => Object.entries(jobs)))
+
+const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-quick-start-'))
+const github = join(home, 'github')
+let lab: Lab
+let place: ReturnType<typeof moveIn>
+
+const withLabAddresses = (text: string): string =>
+  text.replace(/\b192\.168\.1\.(\d)\b/g, (_, host) => lab.hosts[Number(host) - 1]!.address)
+
+/** Pastes commands into a terminal and confirms each plan. Throws if one of the commands fails. */
+const paste = async (commands: string): Promise<string> => {
+  const { screen } = await typeInTerminal(place, `set -e\n${withLabAddresses(commands)}`, [], YES)
+  return screen.map(textOfLine).join('\n')
+}
+
+const clusterFile = (): string => join(place.cwd, 'etcd-clusters.yml')
+
+const setInClusterFile = (input: string, value: unknown): void => {
+  const file = parseDocument(readFileSync(clusterFile(), 'utf8'))
+  file.setIn(['clusters', 'production', input], value)
+  writeFileSync(clusterFile(), file.toString())
+}
+
+/** The lab cannot reach GitHub's releases, so the job gets its mirror. No other input is added. */
+const start = (job: Job, context: Context = {}): Promise<JobResult> =>
+  runJob(
+    job,
+    place.cwd,
+    { ...secretsOf(job, github), ...context },
+    {
+      'download-base-url': place.env.ETCD_DEPLOY_DOWNLOAD_BASE_URL,
+      'archive-sha256': place.env.ETCD_DEPLOY_ARCHIVE_SHA256,
+    },
+  )
+
+/** Replaces `gh`, and makes `ssh` use this home directory, which it would otherwise ignore. */
+const installStubs = (): void => {
+  const install = (name: string, text: string): void =>
+    writeFileSync(join(home, 'bin', name), text, { mode: 0o755 })
+  mkdirSync(github)
+  install('stub-gh', textOf('__tests__/docs/stub-gh.sh'))
+  install('gh', `#!/bin/sh\nGH_REPO=owner/repo STUB_GH=${github} exec stub-gh "$@"\n`)
+  const options = `-i ${home}/.ssh/id_ed25519 -o UserKnownHostsFile=${lab.ssh.knownHostsFile}`
+  install('ssh', `#!/bin/sh\nexec /usr/bin/ssh ${options} "$@"\n`)
+}
+
+beforeAll(async () => {
+  lab = await e2eLab()
+  if (missingIn(lab, [RECOMMENDED, NEWER]).length > 0) return
+  await blankHosts(lab)
+  const day = { lab, hosts: HOSTS, from: RECOMMENDED, to: NEWER, home }
+  place = moveIn(day)
+  installStubs()
+  const [init = '', create = ''] = blocksOf('README.md', 'sh').filter((text) =>
+    text.startsWith('etcd-deploy '),
+  )
+  await typeInTerminal(place, `${init} >~/steps`, initAnswers(day))
+  await paste(create)
+  await paste(
+    readFileSync(join(home, 'steps'), 'utf8')
+      .match(/^ {5}\S.*/gm)!
+      .join('\n'),
+  )
+})
+beforeEach(({ skip }) => {
+  const missing = missingIn(lab, [RECOMMENDED, NEWER])
+  skip(missing.length > 0, `the lab's mirror lacks ${missing.join(' and ')}`)
+})
+afterAll(async () => {
+  const removeKey = 'sed -i "/ etcd-deploy$/d" /root/.ssh/authorized_keys'
+  await Promise.all([...HOSTS, 4].map((host) => lab.on(host, removeKey)))
+  rmSync(home, { recursive: true })
 })
 
-test('README.md: the setup and the three workflows deploy, check and upgrade a cluster', async ({ skip }) => {
-  const [, recommended, newer] = LATEST
-  const { url, archives } = lab.mirror
-  skip(!archives[recommended] || !archives[newer], `the lab's mirror lacks ${recommended} or ${newer}`)
-  const { github } = await paste(setupCommandsOf('README.md'))
-  // The lab cannot reach GitHub's releases. No other input is added to the workflows.
-  const mirror = {
-    'download-base-url': url,
-    'archive-sha256': [recommended, newer]
-      .map((version) => `${version} ${archives[version]!.sha256}`)
-      .join('\n'),
-  }
-  const jobs = new Map<string, Job>(
-    workflowsOn('README.md').flatMap((workflow) => Object.entries(workflow.jobs)),
-  )
-  const start = (id: string, context: Context = {}): Promise<JobResult> =>
-    runJob(
-      jobs.get(id)!,
-      { ...secretsOf(jobs.get(id)!, github), 'inputs.version': newer, ...context },
-      mirror,
-    )
-  const latencies = Object.fromEntries(
-    HOSTS.map((host) => [own(`https://192.168.1.${host}:2379`), expect.any(Number) as unknown]),
-  )
+test.each(GUIDES)('%s: the first CLI example succeeds', async (path) => {
+  await expect(paste(firstCliExample(path)!)).resolves.not.toContain('Error:')
+})
 
-  for (const id of ['deploy', 'health']) {
-    const job = await start(id)
-    passed(job.action!)
-    expect(job.action!.outputs['version']).toBe(recommended)
-    expect(JSON.parse(job.stdout)).toEqual(latencies)
-  }
+test('the guides for the emergency, applications and backups are among those that run', () => {
+  expect(GUIDES).toEqual(
+    expect.arrayContaining(['docs/emergency.md', 'docs/applications.md', 'docs/backup.md']),
+  )
+})
 
-  const plan = await start('plan')
+test("docs/health.md: the first steps pass in the README's health job", async () => {
+  const steps = parse(blocksOf('docs/health.md', 'yaml')[0]!) as readonly Step[]
+  passed((await start({ ...README_JOBS.get('health')!, steps })).action!)
+})
+
+test('docs/members.md: the first example replaces a member, after docs/secrets.md has added its host', async () => {
+  await paste(blocksOf('docs/secrets.md', 'sh').find((text) => text.includes('192.168.1.4'))!)
+  const { hosts } = parse(withLabAddresses(blocksOf('docs/members.md', 'yaml')[0]!)) as { hosts: string }
+  setInClusterFile('hosts', hosts)
+  onTestFinished(() => setInClusterFile('hosts', hosts.replace(/.* leave\n/, '')))
+  const { action } = await start(README_JOBS.get('deploy')!)
+  passed(action!)
+  expect(action!.outputs['latencies']).toContain(withLabAddresses('192.168.1.4'))
+  expect(action!.outputs['latencies']).not.toContain(withLabAddresses('192.168.1.3'))
+})
+
+test.each(['deploy', 'health'])("README.md: the %s job prints each member's latency", async (id) => {
+  const job = await start(README_JOBS.get(id)!)
+  passed(job.action!)
+  const hosts = describedInputs(clusterFile())['hosts']!.trim().split('\n')
+  expect(JSON.parse(job.stdout)).toEqual(
+    Object.fromEntries(hosts.map((host) => [`https://${host}:2379`, expect.any(Number) as unknown])),
+  )
+})
+
+test('README.md: the upgrade job applies only the approved plan', async () => {
+  setInClusterFile('version', NEWER)
+  const plan = await start(README_JOBS.get('plan')!)
   expect(plan.action!.outputs).toMatchObject({ failure: '', changed: 'false', 'plan-kind': 'change' })
   const approve = (digest: string): Promise<JobResult> =>
-    start('upgrade', { 'needs.plan.outputs.digest': digest })
+    start(README_JOBS.get('upgrade')!, { 'needs.plan.outputs.digest': digest })
   for (const unapproved of ['', '0'.repeat(64)]) {
     const refused = await approve(unapproved)
     expect(refused).toMatchObject({ failed: true, action: { outputs: { changed: 'false' } } })
@@ -128,8 +155,8 @@ test('README.md: the setup and the three workflows deploy, check and upgrade a c
   }
   const upgrade = await approve(plan.outputs['digest']!)
   passed(upgrade.action!)
-  expect(upgrade.action!.outputs['version']).toBe(newer)
+  expect(upgrade.action!.outputs['version']).toBe(NEWER)
 
-  const again = await start('deploy')
-  expect(again.action!.outputs).toMatchObject({ failure: '', changed: 'false', version: newer })
+  const again = await start(README_JOBS.get('deploy')!)
+  expect(again.action!.outputs).toMatchObject({ failure: '', changed: 'false', version: NEWER })
 })

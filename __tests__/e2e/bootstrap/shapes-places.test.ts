@@ -66,8 +66,8 @@ test('other ports, names, users and paths, all at once', async () => {
   passed(await run(health, cache.options))
 })
 
-test('the usual paths, with the lines of docs/secrets.md that give them', async () => {
-  const first = firstCluster('docs/secrets.md')
+test('the usual paths, with the lines of docs/manual-setup.md that give them', async () => {
+  const first = firstCluster('docs/manual-setup.md')
   const names = ['bin-dir', 'ca-dir', 'certificate-subject']
   const given = Object.fromEntries(names.map((name) => [name, first[name] ?? '']))
   expect(Object.values(given)).not.toContain('')

@@ -34,18 +34,31 @@ export const secretsOf = (job: Job, github: string): Context =>
 const expandAll = (values: Context | undefined, context: Context): Context =>
   Object.fromEntries(Object.entries(values ?? {}).map(([name, text]) => [name, filledIn(text, context)]))
 
-/** Runs a job's steps in order. Throws on any other action, and on any condition except `always()`. */
-export const runJob = async (job: Job, given: Context, extraInputs: Context): Promise<JobResult> => {
+/**
+ * Runs a job's steps in order. A checkout makes the cluster file in `repository` available to later steps.
+ * Throws on any other action, and on any condition except `always()`.
+ */
+export const runJob = async (
+  job: Job,
+  repository: string,
+  given: Context,
+  extraInputs: Context,
+): Promise<JobResult> => {
   const context = { ...given }
+  let checkedOut: Context = {}
   let failed = false
   let stdout = ''
   let action: RunResult | undefined
   for (const step of job.steps) {
+    if (step.uses?.startsWith('actions/checkout@')) {
+      checkedOut = { config: join(repository, 'etcd-clusters.yml') }
+      continue
+    }
     if ((step.uses ?? OUR_ACTION) !== OUR_ACTION || (step.if ?? 'always()') !== 'always()')
       throw new Error(`unsupported step: ${JSON.stringify(step)}`)
     if (failed && step.if === undefined) continue
     if (step.run === undefined) {
-      action = await run({ ...extraInputs, ...inputsOf(step, context) })
+      action = await run({ ...extraInputs, ...checkedOut, ...inputsOf(step, context) })
       for (const [name, value] of Object.entries(action.outputs))
         context[`steps.${step.id}.outputs.${name}`] = value
       if (action.exitCode !== 0) failed = true
