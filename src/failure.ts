@@ -52,11 +52,20 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly causes?: readonly string[] | undefined
   /** The facts behind the texts in `each`, by text. The log lays them out and merges them. */
   readonly problems?: ReadonlyMap<string, Problem> | undefined
+  /** The hosts that `where` or the beginnings of `causes` name. The log merges problems that they share. */
+  readonly hosts?: readonly NamedHost[] | undefined
   /** The parts of a `what` that also contains the state and a list, as released reports have it. */
   readonly whatInParts?:
     | { readonly what: string; readonly state: string; readonly items: readonly string[] }
     | undefined
   readonly cause?: unknown
+}
+
+export interface NamedHost {
+  /** How the message names it: "etcd-1 (root@10.0.0.1:22)". */
+  readonly where: string
+  readonly name: string
+  readonly address: string
 }
 
 /** One of several things that have failed. */
@@ -151,10 +160,15 @@ export const kindsAndAdviceOf = (
   return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) }
 }
 
+export interface ProblemList {
+  readonly each: readonly string[]
+  readonly problems: ReadonlyMap<string, Problem>
+}
+
 /** Returns the `each` and `problems` for one problem of each of several members or hosts. */
 export const listOfProblems = (
   items: readonly { readonly where: string; readonly what: string }[],
-): { readonly each: readonly string[]; readonly problems: ReadonlyMap<string, Problem> } => {
+): ProblemList => {
   const entries = items.map(
     ({ where, what }) => [`${where}: ${what}`, { where, what: withoutStop(what) }] as const,
   )
@@ -178,7 +192,7 @@ export const errorClause = (error: unknown): string => {
 /** The facts of a failure that are shown and reported. */
 export type ReportedFailure = Omit<
   FailureFacts,
-  'cause' | 'causes' | 'problems' | 'isDiagnosed' | 'nextRun' | 'fixFirst' | 'whatInParts'
+  'cause' | 'causes' | 'problems' | 'hosts' | 'isDiagnosed' | 'nextRun' | 'fixFirst' | 'whatInParts'
 >
 
 export const failureFacts = (error: unknown): ReportedFailure => {

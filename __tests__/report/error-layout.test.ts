@@ -30,6 +30,9 @@ const refusal = (...findings: Finding[]): Failure =>
 const unreachable = (number: number, why = `refused by 10.0.0.${number}:22`): Failure =>
   new Failure({
     where: `n${number} (root@10.0.0.${number}:22)`,
+    hosts: [
+      { where: `n${number} (root@10.0.0.${number}:22)`, name: `n${number}`, address: `10.0.0.${number}` },
+    ],
     what: 'cannot connect',
     why,
     next: 'start sshd',
@@ -99,12 +102,26 @@ describe('the layout of an error', () => {
 
   it('merges health problems, and keeps a cause that was added later', () => {
     const causes = ['n1 is unhealthy: timeout', 'n2 is unhealthy: timeout', 'there is no leader']
+    const hosts = ['n1', 'n2'].map((name) => ({ where: name, name, address: '' }))
     const why = `${causes.join('; ')}; n1 was stopped`
-    expect(shown(new Failure({ what: 'not healthy', causes, why }))).toMatchInlineSnapshot(`
+    expect(shown(new Failure({ what: 'not healthy', causes, why, hosts }))).toMatchInlineSnapshot(`
       "Error: not healthy.
         Cause: n1, n2: each is unhealthy: timeout.
                there is no leader.
                n1 was stopped."
+    `)
+  })
+
+  it('does not take the first word of a line for a host', () => {
+    const lines = ['read: timed out', 'write: timed out']
+    expect(
+      shown(new Failure({ what: 'no answer', why: lines.join('; '), causes: lines, each: lines })),
+    ).toMatchInlineSnapshot(`
+      "Error: no answer.
+        Cause: read: timed out.
+               write: timed out.
+        - read: timed out
+        - write: timed out"
     `)
   })
 

@@ -108,6 +108,12 @@ describe('openAll', () => {
     expect(failure.message).not.toContain('etcd-1')
     await none(good)
   })
+
+  it('records the name and address of a host that fails, for merging', async () => {
+    const [known, unknown] = [await serve(), await serve()]
+    const { facts } = await failureOf(openAll(members(unknown), optionsFor(known)))
+    expect(facts.hosts).toEqual([{ where: facts.where, name: 'etcd-1', address: '127.0.0.1' }])
+  })
 })
 
 describe('a first command', () => {

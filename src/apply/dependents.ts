@@ -4,7 +4,7 @@ import { STATE_DIR } from '../cluster/places.js'
 import type { Engine } from '../engine/engine.js'
 import { thenRunAgain } from '../engine/stop.js'
 import { DEPENDENTS_DOWN } from '../engine/turns.js'
-import { Failure } from '../failure.js'
+import { Failure, listOfProblems } from '../failure.js'
 import { forgetDependents, resumeDependents } from '../host/dependents.js'
 import type { Site } from '../host/site.js'
 import type { Stage } from '../plan/stage.js'
@@ -104,10 +104,14 @@ export const resumeDependentsAfterStages = async (
   await context.part('Check the units that depend on etcd', async () => {
     const down = await Promise.all(
       hosts.map(async (host) =>
-        (await startDependentUnits(context, host)).map((one) => `${host.site.member}: ${one}`),
+        (await startDependentUnits(context, host)).map((what) => ({ where: host.site.member, what })),
       ),
     )
     if (down.flat().length > 0)
-      throw new Failure({ ...DEPENDENTS_DOWN, state: 'etcd runs on those hosts', each: down.flat() })
+      throw new Failure({
+        ...DEPENDENTS_DOWN,
+        state: 'etcd runs on those hosts',
+        ...listOfProblems(down.flat()),
+      })
   })
 }

@@ -3,7 +3,7 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import { unitName } from '../cluster/places.js'
 import { RECOMMENDED } from '../etcd/releases/release.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
-import { Failure, withoutStop } from '../failure.js'
+import { Failure } from '../failure.js'
 import { readFacts } from '../host/facts.js'
 import { parseVersionInput } from '../inputs/parse-release.js'
 import type { Inputs } from '../inputs/read.js'
@@ -207,11 +207,10 @@ const parseAfterLogin = (parse: () => Inputs): Inputs => {
     return parse()
   } catch (cause) {
     if (!(cause instanceof Failure)) throw cause
-    const [, ...each] = withoutStop(cause.message).split('\n- ')
     throw new Failure({
       what: 'a deploy would reject the inputs for these hosts',
       next: 'set other values with flags',
-      each,
+      each: cause.facts.whatInParts?.items ?? cause.facts.each,
       cause,
     })
   }

@@ -2,7 +2,7 @@
 import { punctuate } from '../advised-command.js'
 import { FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
 import { advisedRunOf, type CommandFor, withoutOperationLabels } from './next-run.js'
-import { errorParts, mergeCauses, mergeProblems } from './problems.js'
+import { errorParts } from './problems.js'
 
 /**
  * Returns what failed, followed by lines for the cause, the state and the next step. The caller adds
@@ -14,8 +14,7 @@ export const layOutError = (
   commandFor?: CommandFor,
 ): string => {
   const parts = errorParts(error, redact)
-  const causes = mergeCauses(parts.causes)
-  const items = mergeProblems(parts.items)
+  const { causes, items } = parts
   const [only] = items
   const lines =
     items.length === 1 && only?.next

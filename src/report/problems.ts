@@ -1,7 +1,7 @@
 /** Takes an error apart into its problems, and merges those that several hosts share. */
 import { editProse } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
-import { Failure, failureFacts, type Problem, withoutStop } from '../failure.js'
+import { errorChain, Failure, failureFacts, type NamedHost, type Problem, withoutStop } from '../failure.js'
 import { redactAll } from './redact.js'
 
 export interface ErrorParts extends Problem {
@@ -16,15 +16,20 @@ export const errorParts = (error: unknown, redact: (text: string) => string): Er
   const { what, where, why = '', state, next, nextRun, advice, each = [] } = masked(shownFacts(error))
   const parts = error instanceof Failure ? masked(error.facts.whatInParts) : undefined
   const known = new Map(masked(problemsByText(error)))
+  const hosts = masked(errorChain(error).flatMap((one) => (one instanceof Failure && one.facts.hosts) || []))
+  const causes = splitCauses(why, error instanceof Failure ? masked(error.facts.causes) : undefined)
+  const items = [...(parts?.items ?? []), ...each].map(
+    (text) => known.get(text) ?? { what: withoutStop(text) },
+  )
   return {
     what: parts?.what ?? what,
     where,
-    causes: splitCauses(why, error instanceof Failure ? masked(error.facts.causes) : undefined),
+    causes: mergeCauses(causes, hosts),
     state: state ?? parts?.state,
     next,
     nextRun,
     advice,
-    items: [...(parts?.items ?? []), ...each].map((text) => known.get(text) ?? splitSubject(text)),
+    items: mergeProblems(items, hosts),
   }
 }
 
@@ -48,39 +53,28 @@ const problemsByText = (error: unknown): readonly (readonly [string, Problem])[]
   return [...own, ...problems, ...problemsByText(cause)]
 }
 
-/** A name, with or without an address in parentheses, and then a colon or a verb. */
-const SUBJECT = /^(\S*[^\s:](?: \([^()]*\))?)(:?) (.+)$/s
-
-/** Lets lines without known facts merge. A line that merges with no other is printed as it was. */
-const splitSubject = (text: string): Problem => {
-  const [, where, colon, what = ''] = SUBJECT.exec(text) ?? []
-  return colon ? { where, what: withoutStop(what) } : { what: withoutStop(text) }
-}
-
 /** Merges problems that are equal, or that differ only in the name and address of their host. */
-export const mergeProblems = (problems: readonly Problem[]): readonly Problem[] => {
+const mergeProblems = (problems: readonly Problem[], hosts: readonly NamedHost[]): readonly Problem[] => {
   const keyOf = ({ where, what, why, state, next, nextRun, advice }: Problem): string =>
     JSON.stringify([where === undefined, what, why, state, next, nextRun, advice])
   const merged = (all: readonly Problem[], generalize: (problem: Problem) => Problem): readonly Problem[] =>
     groupBy(all, (problem) => keyOf(generalize(problem))).map((group) => {
-      const hosts = new Set(group.map(({ where }) => where))
-      return hosts.size === 1 ? group[0] : { ...generalize(group[0]), where: [...hosts].join(', ') }
+      const places = new Set(group.map(({ where }) => where))
+      return places.size === 1 ? group[0] : { ...generalize(group[0]), where: [...places].join(', ') }
     })
   return merged(
     merged(problems, (problem) => problem),
-    withHostPlaceholders,
+    (problem) => withHostPlaceholders(problem, hosts),
   )
 }
 
-/** `etcd-1`, `etcd-1 (root@10.0.0.1:22)` or `etcd-1 (https://[::1]:2379)`. */
-const NAME_AND_ADDRESS = /^([^\s,]+)(?:$| \((?:\w+:\/\/|[^\s@]+@)?(\[[^\]]+\]|[^\s:)[]+))/
-
-const withHostPlaceholders = (problem: Problem): Problem => {
-  const [, name, address] = NAME_AND_ADDRESS.exec(problem.where ?? '') ?? []
+/** Commands keep their real values, so problems with different commands stay apart. */
+const withHostPlaceholders = (problem: Problem, hosts: readonly NamedHost[]): Problem => {
+  const { name = problem.where, address } = hosts.find(({ where }) => where === problem.where) ?? {}
   const general = (text: string): string =>
     editProse(text, (prose) =>
       prose.replace(/\[[\da-f:]+\]|\w+(?:[.-]\w+)*/g, (word) =>
-        word === address ? '<host>' : word === name ? '<member>' : word,
+        word === address || word === `[${address}]` ? '<host>' : word === name ? '<member>' : word,
       ),
     )
   const { what, why, next } = problem
@@ -88,12 +82,15 @@ const withHostPlaceholders = (problem: Problem): Problem => {
 }
 
 /** Merges "etcd-1 is down" and "etcd-2 is down" into "etcd-1, etcd-2: each is down". */
-export const mergeCauses = (causes: readonly string[]): readonly string[] => {
-  const original = new Map(
-    causes.map((text): readonly [Problem, string] => {
-      const [, where, colon, rest] = SUBJECT.exec(text) ?? []
-      return [rest === undefined ? { what: text } : { where, what: colon ? rest : `each ${rest}` }, text]
-    }),
+const mergeCauses = (causes: readonly string[], hosts: readonly NamedHost[]): readonly string[] => {
+  const asProblem = (text: string): Problem => {
+    const host = hosts.find(({ where }) => text.startsWith(`${where} `) || text.startsWith(`${where}: `))
+    if (host === undefined) return { what: text }
+    const rest = text.slice(host.where.length)
+    return { where: host.where, what: rest.startsWith(':') ? rest.slice(2) : `each${rest}` }
+  }
+  const original = new Map(causes.map((text) => [asProblem(text), text]))
+  return mergeProblems([...original.keys()], hosts).map(
+    (one) => original.get(one) ?? `${one.where}: ${one.what}`,
   )
-  return mergeProblems([...original.keys()]).map((one) => original.get(one) ?? `${one.where}: ${one.what}`)
 }

@@ -311,12 +311,17 @@ export const openReachable = async (
     ),
   )
   const sessions = outcomes.flatMap((outcome) => (outcome.status === 'fulfilled' ? [outcome.value] : []))
-  const failures = outcomes.flatMap((outcome) =>
-    outcome.status === 'rejected' ? [outcome.reason as unknown] : [],
+  const failures = outcomes.flatMap((outcome, index) =>
+    outcome.status === 'rejected' ? [withHost(outcome.reason, members[index]!)] : [],
   )
   if (sessions.length === 0) await jumps.close()
   return { sessions: withSharedCleanup(sessions, () => jumps.close()), failures }
 }
+
+const withHost = (error: unknown, { name, ssh }: Pick<Member, 'name' | 'ssh'>): unknown =>
+  error instanceof Failure && error.facts.where !== undefined
+    ? error.withFacts({ hosts: [{ where: error.facts.where, name, address: ssh.host }] })
+    : error
 
 /**
  * Opens a session for each member, in their order. If any fails, closes the others and throws one Failure

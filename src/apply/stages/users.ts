@@ -2,7 +2,7 @@
 import { type Credential, roleOfUser } from '../../cluster/auth/users.js'
 import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/api/replies.js'
 import { grantWords, revokeWords } from '../../etcd/api/users.js'
-import { errorClause, Failure, retryAfter, retryWithOtherInputs } from '../../failure.js'
+import { errorClause, Failure, retryAfter, retryWithOtherInputs, listOfProblems } from '../../failure.js'
 import { removeUsersNote, writeUsersNote } from '../../host/files.js'
 import { describeHost } from '../../host/refusal.js'
 import { type Call, endSwitch, runEtcdctlCalls, switchOnWithTimer } from '../../host/users.js'
@@ -205,16 +205,21 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
   )
   signal.throwIfAborted()
   const lending = tried.flatMap(({ name, lendsName }) =>
-    lendsName ? `${name}: ${SERVES_WITHOUT_LOGIN}` : [],
+    lendsName ? { where: name, what: SERVES_WITHOUT_LOGIN } : [],
   )
-  const each = [
-    ...tried.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`)),
+  const failed = [
+    ...tried.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
     // A cluster that was open in this way before must still be able to change its passwords.
     ...(membersIn(context.plan.stages, 'authentication').length > 0 ? lending : []),
   ]
-  if (each.length > 0) {
+  if (failed.length > 0) {
     const step = retryAfter("look for the cause in these members' settings and journals")
-    throw new Failure({ what: 'not every login works as declared', ...step, each, kinds: ['login-failed'] })
+    throw new Failure({
+      what: 'not every login works as declared',
+      ...step,
+      ...listOfProblems(failed),
+      kinds: ['login-failed'],
+    })
   }
   const untried = tried.filter(({ gatewayUntried }) => gatewayUntried !== undefined)
   if (untried.length > 0) {
@@ -224,7 +229,7 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     )
   }
   const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ')
-  for (const warning of lending) context.warn(warning)
+  for (const { where, what } of lending) context.warn(`${where}: ${what}`)
   const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : ''
   context.say(`logins and permissions are as declared on ${count(hosts.length, 'member')}: ${who}${but}`)
 }

@@ -1,3 +1,4 @@
+import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import type { UpgradeFacts, V2Fact } from '../../cluster/observed.js'
 import {
@@ -176,7 +177,7 @@ export const judgeV2 = (
         `${memberNames(found)} ${found.length === 1 ? 'holds' : 'hold'} data of the v2 API, on which etcd 3.6 does not start ` +
         `(${[...new Set(found.map(({ reason }) => reason))].join('; ')})`,
       next: found.some(hasV2DataInStore)
-        ? `delete the keys of the v2 API with their directories, and its users and roles (ETCDCTL_API=2 etcdctl ls, then rm --recursive; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args), then ${NEW_SNAPSHOT}`
+        ? `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args), then ${NEW_SNAPSHOT}`
         : NEW_SNAPSHOT,
     }
   }
@@ -232,7 +233,7 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeCheck => {
   if (downgrading?.downgradeTo !== undefined) {
     return refuseUpgrade(
       `a downgrade to ${minorOf(downgrading.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`,
-      `run etcdctl downgrade cancel, or set version to a release of ${minorOf(downgrading.downgradeTo)}`,
+      `run ${shell`etcdctl downgrade cancel`} or set version to a release of ${minorOf(downgrading.downgradeTo)}`,
     )
   }
   const changing = known.filter(({ version }) => version !== to)

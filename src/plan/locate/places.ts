@@ -19,7 +19,7 @@ import { QUOTA_FLAG } from '../../etcd/settings/quota.js'
 import { listensAt, resolveSettings } from '../../etcd/settings/settings.js'
 import { startsContainer, startSettings } from '../../etcd/unit/found-start.js'
 import { inputsFromUnit, settingsIn } from '../../etcd/unit/read-unit.js'
-import type { FailureFacts } from '../../failure.js'
+import { type FailureFacts, listOfProblems, type ProblemList } from '../../failure.js'
 
 /**
  * Returns the value of an etcd's `--quota-backend-bytes`, or 0 if it is not set. `quotaFor` turns that into
@@ -138,20 +138,20 @@ export const chooseCluster = (
     const next = isNowhere
       ? "an etcd that advertises 0.0.0.0 needs its host's address in advertise-client-urls and initial-advertise-peer-urls, and a restart; list that address in hosts"
       : 'list the addresses that the members advertise in hosts, as ADDRESS ssh=HOST if the login is elsewhere, and check service-name, client-port and peer-port if they are set'
-    return { kind: 'none', facts: { what, next, each: describeHosts(hosts) } }
+    return { kind: 'none', facts: { what, next, ...describeHosts(hosts) } }
   }
   const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === USUAL_PEER_PORT)
   const running = filterEtcds(meant, (etcd) => etcd.running !== undefined)
   if (meant.every(({ etcds }) => etcds.length === 0) || running.some(({ etcds }) => etcds.length > 1)) {
     const what = 'the hosts have several etcd clusters'
     const next = 'choose one with peer-port, client-port or service-name'
-    return { kind: 'several', facts: { what, next, each: describeHosts(fitting) } }
+    return { kind: 'several', facts: { what, next, ...describeHosts(fitting) } }
   }
   const [model] = [...running, ...(state === 'running' ? [] : meant)].flatMap(({ etcds }) => etcds)
   if (model === undefined) {
     const areServices = meant.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName))
     const next = `start its members${areServices ? ' (operation deploy does that)' : ''}, or check their logs if they do not stay up`
-    return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, each: describeHosts(meant) } }
+    return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, ...describeHosts(meant) } }
   }
   return {
     kind: 'found',
@@ -235,14 +235,19 @@ const hasGivenPlaces = (etcd: EtcdCandidate, given: GivenPlaces): boolean =>
   matchesGivenPort(clientUrls(etcd), given.clientPort) &&
   (given.serviceName === undefined || given.serviceName === etcd.serviceName)
 
-const describeHosts = (hosts: readonly HostEtcds[]): readonly string[] =>
-  filterEtcds(hosts, (etcd) => startSettings(etcd) !== undefined).map(({ member, etcds }) => {
-    const names = etcds.map(
-      (etcd) =>
-        `${etcd.owner} at ${[...peerUrlsOfEtcd(etcd), ...clientUrls(etcd)].map((url) => originOf(url))[0] ?? 'localhost'}`,
-    )
-    return `${member.name}: ${[...new Set(names)].join(', ') || 'no systemd service or container has an etcd'}`
-  })
+const describeHosts = (hosts: readonly HostEtcds[]): ProblemList =>
+  listOfProblems(
+    filterEtcds(hosts, (etcd) => startSettings(etcd) !== undefined).map(({ member, etcds }) => {
+      const names = etcds.map(
+        (etcd) =>
+          `${etcd.owner} at ${[...peerUrlsOfEtcd(etcd), ...clientUrls(etcd)].map((url) => originOf(url))[0] ?? 'localhost'}`,
+      )
+      return {
+        where: member.name,
+        what: [...new Set(names)].join(', ') || 'no systemd service or container has an etcd',
+      }
+    }),
+  )
 
 const LOCAL_HOSTNAMES = ['0.0.0.0', '[::]', '127.0.0.1', 'localhost']
 

@@ -1,5 +1,5 @@
 import { CANNOT_BE_JUDGED } from '../../cluster/status/answers.js'
-import { Failure, kindsOf } from '../../failure.js'
+import { Failure, kindsOf, type NamedHost } from '../../failure.js'
 import {
   cannotBeJudged,
   distinctProblems,
@@ -8,7 +8,7 @@ import {
   healthNextStep,
 } from '../../health/advice.js'
 import { causeWithEvidence, findingMessage } from '../../health/finding.js'
-import { type HealthVerdict, problemTexts } from '../../health/verdict.js'
+import { describeEndpoint, type HealthVerdict, problemTexts } from '../../health/verdict.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
@@ -35,6 +35,7 @@ export const unhealthyFailure = (
         : what,
     why: causes.join('; '),
     causes,
+    hosts: namedHosts(verdict),
     state:
       divergence !== undefined
         ? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
@@ -61,6 +62,15 @@ export const unhealthyFailure = (
     ? failure.withFacts({ what: CANNOT_BE_JUDGED, state: 'it may still serve its own clients' })
     : failure
 }
+
+/** Rules name a member with or without its endpoint. The longer form comes first. */
+const namedHosts = ({ endpoints }: HealthVerdict): readonly NamedHost[] =>
+  endpoints.flatMap(({ name, endpoint }) => {
+    const address = URL.canParse(endpoint) ? new URL(endpoint).hostname : ''
+    return [describeEndpoint({ name, endpoint }), name]
+      .filter(Boolean)
+      .map((where) => ({ where, name, address }))
+  })
 
 /** Throws Failure if `fail-on` is `warning` and a health rule has warned. */
 export const enforceFailOn = ({ inputs: { desired }, progress }: Run): void => {

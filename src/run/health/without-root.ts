@@ -2,7 +2,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import { USUAL_PEER_PORT } from '../../cluster/places.js'
 import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../../etcd/flags/flags.js'
-import { errorSentence, Failure } from '../../failure.js'
+import { Failure, failureText, listOfProblems, type ProblemList } from '../../failure.js'
 import { healthAdvice } from '../../health/advice.js'
 import { isUnasked, NO_FORWARDING, NO_LISTENER } from '../../health/metrics-port.js'
 import type { HealthVerdict } from '../../health/verdict.js'
@@ -23,7 +23,16 @@ export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession
   const { desired } = run.inputs
   const metricsUrl = namedMetricsUrl(desired) ?? METRICS_URL
   const sites = sessions.map((session) => ({ ...makeSite(session, desired), metricsUrl }))
-  const refusals = sessions.map(({ whyNotRoot }) => errorSentence(whyNotRoot))
+  const refusals = listOfProblems(
+    sessions.flatMap(({ member, whyNotRoot }) =>
+      whyNotRoot
+        ? {
+            where: whyNotRoot.facts.where ?? member,
+            what: failureText({ ...whyNotRoot.facts, where: undefined }),
+          }
+        : [],
+    ),
+  )
   requireNoNeedOfRoot(run, sites, refusals)
   for (const { member, whyNotRoot } of sessions)
     run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is queried`)
@@ -59,7 +68,7 @@ const namedMetricsUrl = ({ etcd }: Desired): string | undefined => {
 const requireNoNeedOfRoot = (
   { inputs: { desired } }: Run,
   sites: readonly Site[],
-  refusals: readonly string[],
+  refusals: ProblemList,
 ): void => {
   const { health, maxSnapshotAgeMs, etcd } = desired
   const inputs = Object.entries({
@@ -88,7 +97,7 @@ const requireNoNeedOfRoot = (
     what: 'this check cannot be done without root',
     why: obstacles.map(({ why }) => why).join('; '),
     next: `${obstacles.map(({ next }) => next).join(' and ')}, or use a login that becomes root`,
-    each: refusals,
+    ...refusals,
     kinds: ['needs-root'],
   })
 }
@@ -97,7 +106,7 @@ const requireNoNeedOfRoot = (
 const failureByMetrics = (
   failure: Failure,
   verdict: HealthVerdict,
-  { metricsUrl, refusals }: { readonly metricsUrl: string; readonly refusals: readonly string[] },
+  { metricsUrl, refusals }: { readonly metricsUrl: string; readonly refusals: ProblemList },
 ): Failure => {
   const unasked = notAsked(verdict)
   const { host } = new URL(metricsUrl)
@@ -109,7 +118,7 @@ const failureByMetrics = (
       next: isForbidden
         ? `let the login forward to ${host} (AllowTcpForwarding and PermitOpen in sshd_config, port-forwarding and permitopen="${host}" in authorized_keys), or let it become root`
         : 'check the hosts named here: without root, a member can be queried only on its own host',
-      ...(isForbidden && { each: refusals }),
+      ...(isForbidden && refusals),
       kinds: [isForbidden ? 'no-forwarding' : 'down'],
     })
   }
@@ -119,6 +128,6 @@ const failureByMetrics = (
     what: `the cluster is stopped, or serves no metrics at ${metricsUrl}`,
     state: 'its health cannot be checked',
     next: `${advice}; if they run, set metrics-urls to the URL on 127.0.0.1 in their --listen-metrics-urls, add one by a deploy with metrics-urls: ${METRICS_URL}, or use a login that becomes root`,
-    each: refusals,
+    ...refusals,
   })
 }
