@@ -16,7 +16,8 @@ export interface WaitOptions {
   /**
    * The effect of a cancel.
    * - `stop` (default): stops observing.
-   * - `finish`: continues while the check can still pass within `cancelGraceMs`.
+   * - `finish`: continues while the check can still pass within `cancelGraceMs`, unless the cancel came during
+   *   the soak. Whoever cancels then may have seen something that the check does not.
    * - `shorten`: continues for at most `cancelGraceMs`.
    */
   readonly onCancel?: 'stop' | 'finish' | 'shorten'
@@ -25,6 +26,7 @@ export interface WaitOptions {
 }
 
 export interface WaitResult {
+  /** Passes only if the check has passed for the whole `steadyMs`. */
   readonly verdict: Verdict
   /** The last observation that succeeded, if any. */
   readonly view: ClusterView | undefined
@@ -86,9 +88,11 @@ export const waitFor = async (
     return Math.min(until, from + policy.cancelGraceMs)
   }
   const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0)
+  const isCancelledInSoak = () => Boolean(steadyMs) && (since ?? Infinity) < (work.cancelledAt ?? -Infinity)
   for (;;) {
     const cancelled = work.cancelledAt !== undefined && onCancel !== 'shorten'
-    if (cancelled && (onCancel === 'stop' || earliestPass() > deadline())) return { verdict, view, cancelled }
+    if (cancelled && (onCancel === 'stop' || isCancelledInSoak() || earliestPass() > deadline()))
+      return { verdict: verdict.ok ? notYet('its soak was not over') : verdict, view, cancelled }
     const started = driver.now()
     try {
       const seen = await observe(work, closely)
