@@ -1,6 +1,6 @@
 version: 2
 updates:
-  # What runs in people's jobs comes one by one; dist/ is built again (script/build) before such a change lands.
+  # Bundled dependencies are updated individually. Run script/build before you merge such an update.
   - package-ecosystem: npm
     directory: /
     schedule:
@@ -9,7 +9,7 @@ updates:
       default-days: 7
     groups:
       development:
-        # All but the packages that dist/ holds.
+        # Every package that is not bundled in dist/.
         exclude-patterns:
           [
             '@actions/*',
@@ -37,7 +37,7 @@ updates:
       actions:
         patterns: ['*']
 
-  # The linters of workflows and of the scripts for hosts.
+  # The linters of workflows and host scripts.
   - package-ecosystem: pip
     directory: /.github
     schedule:
@@ -45,7 +45,7 @@ updates:
     cooldown:
       default-days: 7
 
-  # The campaign's checker of histories.
+  # The campaign's linearizability checker.
   - package-ecosystem: gomod
     directory: /campaign/linearizable
     schedule:

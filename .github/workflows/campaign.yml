@@ -33,14 +33,14 @@ jobs:
         uses: ./.github/actions/set-up
         with:
           full: true
-      - name: Play
+      - name: Run the campaign
         env:
           SEED: ${{ github.run_id }}.${{ github.run_attempt }}.${{ matrix.number }}
         run: script/campaign --minutes 270 --seed "$SEED"
-      - name: Take the results from root
+      - name: Change the owner of the results
         if: ${{ !cancelled() }}
         run: sudo chown -R "$USER" .cache/campaign
-      - name: Keep the result, and the chains and logs of harms
+      - name: Upload results and failure logs
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
@@ -53,7 +53,7 @@ jobs:
             .cache/campaign/*/*/*.journal
 
   sum:
-    name: Operations and harms of this commit
+    name: Operations and failures of this commit
     needs: play
     if: ${{ !cancelled() && needs.play.result != 'skipped' }}
     runs-on: ubuntu-24.04
@@ -71,7 +71,7 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - name: Add them up
+      - name: Sum up the results
         env:
           GH_TOKEN: ${{ github.token }}
         run: |

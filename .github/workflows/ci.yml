@@ -12,7 +12,7 @@ on:
 permissions: {}
 
 concurrency:
-  # The weekly run takes hours: no push ends it, and it ends none.
+  # Weekly runs take hours. They and the runs for pushes do not cancel each other.
   group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 

@@ -37,58 +37,58 @@ on:
         description: How long the job of one cluster may take.
         type: number
         default: 60
-      # What holds for one run only, and so is not in the file.
+      # Inputs for a single run, which do not belong in the cluster file.
       confirm:
-        description: The input of the action.
+        description: Passed to the action's `confirm` input.
         type: string
       restore-from:
-        description: The input of the action.
+        description: Passed to the action's `restore-from` input.
         type: string
       restore-keys:
-        description: The input of the action.
+        description: Passed to the action's `restore-keys` input.
         type: string
       force-new-cluster:
-        description: The input of the action.
+        description: Passed to the action's `force-new-cluster` input.
         type: string
       remove-data:
-        description: The input of the action.
+        description: Passed to the action's `remove-data` input.
         type: boolean
         default: false
       allow-downgrade:
-        description: The input of the action.
+        description: Passed to the action's `allow-downgrade` input.
         type: boolean
         default: false
-      # Commands. The file may have them only if no pull request is planned with it.
+      # Shell commands. Runs for pull requests reject them in the cluster file.
       before-member:
-        description: The input of the action.
+        description: Passed to the action's `before-member` input.
         type: string
       after-member:
-        description: The input of the action.
+        description: Passed to the action's `after-member` input.
         type: string
       ca-sign-command:
-        description: The input of the action.
+        description: Passed to the action's `ca-sign-command` input.
         type: string
       ssh-proxy-command:
-        description: The input of the action.
+        description: Passed to the action's `ssh-proxy-command` input.
         type: string
     # The caller names the ones it uses. Each job then gets their values from its cluster's environment.
     secrets:
       SSH_PRIVATE_KEY:
-        description: For ssh-private-key.
+        description: Passed to the action's `ssh-private-key` input.
       SSH_PASSPHRASE:
-        description: For ssh-passphrase.
+        description: Passed to the action's `ssh-passphrase` input.
       SUDO_PASSWORD:
-        description: For sudo-password.
+        description: Passed to the action's `sudo-password` input.
       CA_KEY:
-        description: For ca-key. Only the jobs that change a cluster use it.
+        description: Passed to the action's `ca-key` input. Only the jobs that change a cluster use it.
       CLIENT_KEY:
-        description: For client-key.
+        description: Passed to the action's `client-key` input.
       ETCD_PASSWORD:
-        description: For etcd-password.
+        description: Passed to the action's `etcd-password` input.
       USER_PASSWORDS:
-        description: For user-passwords. Without it, a plan has to assume that every password differs.
+        description: Passed to the action's `user-passwords` input. Without it, a plan has to assume that every password differs.
       SNAPSHOT_IDENTITY:
-        description: For snapshot-identity.
+        description: Passed to the action's `snapshot-identity` input.
       ACTION_TOKEN:
         description: A token that can read the repository of this workflow, if that is another private one.
 
