@@ -48,7 +48,7 @@ describe('the shards', () => {
     ],
     [['src/health/rules.ts'], ['health', 'slow', 'tls-health']],
     [['action.yml'], ['bootstrap', 'compat', 'fleet']],
-    [['docs/existing-clusters.md'], ['adopted']],
+    [['docs/enable-tls.md'], ['adopted']],
     [['docs/hosts.md', '__tests__/plan/checks/checks.test.ts'], []],
     [['__tests__/e2e/roll/cancel.test.ts'], ['roll']],
     [['__tests__/simulation/scenario.ts'], ['slow']],

@@ -71,7 +71,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^docs\/examples\//, ['data']],
   [/^docs\/least-privilege\.md/, ['bootstrap', 'health', 'tls-health']],
   [/^docs\/authentication\.md/, ['tls-health']],
-  [/^docs\/existing-clusters\.md/, ['adopted']],
+  [/^docs\/enable-tls\.md/, ['adopted']],
 
   ...SHARDS.map((shard) => [new RegExp(`^${folderOf(shard)}`), [shard]] as const),
   // The slow tests share the fixtures of the unit tests, and repeat those of the scripts for hosts under bash.

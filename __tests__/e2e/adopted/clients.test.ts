@@ -1,5 +1,5 @@
 /**
- * Follows "Enable TLS and authentication" in docs/existing-clusters.md, using its code blocks as written.
+ * Follows docs/enable-tls.md, using its code blocks as written.
  * @module-tag long
  */
 import { execFile } from 'node:child_process'
@@ -22,7 +22,7 @@ import { waysIn } from '../support/ways-in.js'
 type Texts = Readonly<Record<string, string>>
 
 const HOSTS = [1, 2, 3]
-const PAGE = textOf('docs/existing-clusters.md')
+const PAGE = textOf('docs/enable-tls.md')
 const { missing, ...programs } = findPatroni()
 
 let lab: Lab
