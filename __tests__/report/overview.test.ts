@@ -44,6 +44,8 @@ describe('the first screen of a plan', () => {
       **What clients will notice:**
 
       - each restart closes the connections to that member
+      - from etcd 3.6.0 on, errors of the JSON gateway have a message field but no error field, which Patroni before 4.1.1 needs to recognize them
+      - from etcd 3.6.0 on, scripts must use etcdutl for snapshot status, snapshot restore and defrag --data-dir; etcdctl snapshot status checks nothing and exits with 0
 
       ### Warnings
 

@@ -1,5 +1,6 @@
 import { FLAG_CATALOGUE } from '../../src/etcd/flags/catalogue.js'
 import { findRemoval } from '../../src/etcd/flags/check-flag.js'
+import { KNOWN_CHANGES } from '../../src/etcd/releases/known-changes.js'
 import { pinnedDigest } from '../../src/etcd/releases/release.js'
 import { BAD_RELEASES, FIXES, HOPS, type OldLog, BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 import { pathBetween } from '../../src/etcd/releases/upgrade.js'
@@ -10,8 +11,9 @@ const MADE = 'made from src/etcd/releases/upgrade-rules.ts by script/generate'
 const filled = (page: string, contents: Readonly<Record<string, () => string>>): string =>
   Object.entries(contents).reduce((text, [name, content]) => between(text, name, MADE, content()), page)
 
-/** The users' page on upgrades with its table of paths made again from the rules that the action itself follows. */
-export const withUpgradePaths = (page: string): string => filled(page, { paths })
+/** The users' page on upgrades with its tables made again from the rules that the action itself follows. */
+export const withUpgradePaths = (page: string): string =>
+  between(filled(page, { paths }), 'changes', MADE.replace('upgrade-rules', 'known-changes'), changes())
 
 /** The developers' page with these rules themselves. */
 export const withUpgradeRules = (page: string): string => filled(page, { hops, releases, fixes, flags })
@@ -62,6 +64,16 @@ const paths = (): string => {
     ]),
   )
 }
+
+const changes = (): string =>
+  table(
+    ['Since', 'Applies if', 'Change'],
+    KNOWN_CHANGES.map(({ since, only, effect }) => [
+      since.join(', '),
+      only?.clusters ?? 'Always',
+      `${effect.charAt(0).toUpperCase()}${effect.slice(1)}.`,
+    ]),
+  )
 
 const releases = (): string =>
   table(

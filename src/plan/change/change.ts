@@ -50,6 +50,7 @@ import { stagesFor } from '../stages/planners.js'
 import { isAdopted } from '../state/adopted.js'
 import { membershipDifferences } from '../state/member-list.js'
 import type { Moved } from '../state/moved-members.js'
+import { knownChangesFor } from '../warnings/known-changes.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { memberChange } from './member.js'
 import { judgeReadiness, judgeQuorum, type QuorumCheck, type Readiness } from './quorum.js'
@@ -329,12 +330,14 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
 const notesAndWarnings = (
   change: Assessment,
   stages: readonly Stage[],
-): Pick<ReadyPlan, 'notes' | 'warnings'> => {
+): Pick<ReadyPlan, 'notes' | 'warnings' | 'clientEffects'> => {
   const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change
   const ours = changes.flatMap(({ member, override }) => (override ? [] : member))
   const environment = environmentRemarks({ ...desired, members: ours }, observed)
+  const { clientEffects, ...known } = knownChangesFor(desired, observed, change.rolling)
   const notes = [
     ...(release?.ok === true ? release.notes : []),
+    ...known.notes,
     ...snapshotCountNotes(desired, change.releases),
     ...caNotes(desired, waypoints, change.trust),
     ...change.trust.notes,
@@ -345,6 +348,7 @@ const notesAndWarnings = (
     ...otherEtcdNotes(desired, observed),
   ]
   const warnings = [
+    ...known.warnings,
     ...(staleAdvice === undefined || enablesDowngrade(change)
       ? []
       : [
@@ -360,7 +364,11 @@ const notesAndWarnings = (
     ...ours.flatMap((member) => proxyWarnings(desired, observed, member)),
     ...change.deadLinks.map(({ about, problem, next }) => `${subjectName(about)} ${problem}: ${next}`),
   ]
-  return { ...(notes.length > 0 && { notes }), ...(warnings.length > 0 && { warnings }) }
+  return {
+    ...(notes.length > 0 && { notes }),
+    ...(warnings.length > 0 && { warnings }),
+    ...(clientEffects.length > 0 && { clientEffects }),
+  }
 }
 
 /**

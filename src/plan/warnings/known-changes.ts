@@ -1,0 +1,53 @@
+import { desiredFor, type EtcdFlag } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { TargetState } from '../../cluster/target.js'
+import { memberFlags } from '../../etcd/flags/flags.js'
+import { changesBetween, type KnownChange } from '../../etcd/releases/known-changes.js'
+import { serviceSettings, type Setting } from '../../etcd/settings/settings.js'
+import { settingsAfterRun } from '../adopted/differences.js'
+import type { MemberChange } from '../changes.js'
+import { isAdopted } from '../state/adopted.js'
+
+/** Returns the known changes of etcd that the restarts bring to this cluster, by the part of the plan. */
+export const knownChangesFor = (
+  desired: TargetState,
+  observed: Observed,
+  rolling: readonly MemberChange[],
+): Record<KnownChange['shownIn'], readonly string[]> => {
+  const authentication = isAuthenticationOn(observed)
+  const changes = rolling
+    // An unknown version would report every change that etcd has ever made.
+    .filter(({ version }) => version !== '' && version !== desired.release.version)
+    .flatMap((change) => {
+      const settings = settingsAfter(desired, change)
+      return changesBetween(change.version, desired.release.version, {
+        authentication,
+        usesConfigFile: serviceSettings(change.host)?.configFile !== undefined,
+        setting: (name) => settings.findLast((flag) => flag.name === name)?.value,
+      })
+    })
+  const textsIn = (part: KnownChange['shownIn']): readonly string[] => [
+    ...new Set(changes.filter(({ shownIn }) => shownIn === part).map(({ text }) => text)),
+  ]
+  return { warnings: textsIn('warnings'), clientEffects: textsIn('clientEffects'), notes: textsIn('notes') }
+}
+
+const settingsAfter = (
+  desired: TargetState,
+  { member, host, version }: MemberChange,
+): readonly EtcdFlag[] => {
+  const own = desiredFor(desired, member)
+  return isAdopted(host)
+    ? settingsAfterRun(own, member, host, version)
+    : [...(serviceSettings(host)?.all ?? []).flatMap(asVariable), ...memberFlags(own, member)]
+}
+
+/** Our unit replaces a member's flags, and leaves its variables as they are. */
+const asVariable = ({ name, value = '', from }: Setting): readonly EtcdFlag[] =>
+  from === 'variable' ? [{ name, value }] : []
+
+/** A deploy reads the users unless the metrics, which also list the peers, show that there never were any. */
+const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }: Observed): boolean | undefined =>
+  users?.isOn ??
+  upgrade?.authentication ??
+  (usersUnread === undefined && hosts.some(({ peers }) => peers !== undefined) ? false : undefined)
