@@ -7,7 +7,7 @@ export interface DesiredChanges {
   readonly etcd?: Partial<DesiredEtcd>
 }
 
-/** What the document asks for: three members, its paths, its ports; changed where a test says so. */
+/** kubeasz's settings: three members, its paths, its ports; changed where a test says so. */
 export const desiredOf = ({ addresses, layout, etcd }: DesiredChanges = {}): Desired => {
   const clientPort = etcd?.clientPort ?? 2379
   const peerPort = etcd?.peerPort ?? 2380

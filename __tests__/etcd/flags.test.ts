@@ -12,7 +12,7 @@ const flagsOf = (changes: DesiredChanges = {}) => {
 const linesOf = (changes?: DesiredChanges) => flagsOf(changes).map(({ name, value }) => `--${name}=${value}`)
 
 describe('memberFlags', () => {
-  it("gives the document's flags in its order with its values, then ours", () =>
+  it("gives kubeasz's flags in its order with its values, then ours", () =>
     expect(linesOf()).toEqual([
       '--name=etcd-192.168.1.1',
       '--cert-file=/etc/kubernetes/ssl/etcd.pem',
@@ -42,7 +42,7 @@ describe('memberFlags', () => {
 
   it.each<{ title: string; changes: DesiredChanges; has: string[] }>([
     {
-      title: "the document's plain listener, on the client port",
+      title: "kubeasz's plain listener, on the client port",
       changes: { etcd: { localHttpListener: true, clientPort: 12379 } },
       has: [
         '--listen-client-urls=https://192.168.1.1:12379,http://127.0.0.1:12379',
@@ -81,7 +81,7 @@ describe('memberFlags', () => {
     },
   ])('$title', ({ changes, has }) => expect(linesOf(changes)).toEqual(expect.arrayContaining(has)))
 
-  it("puts etcd-args in place of the document's tuning, and others at the end; the last of two counts", () => {
+  it("puts etcd-args in place of kubeasz's tuning, and others at the end; the last of two counts", () => {
     const args = [
       { name: 'snapshot-count', value: '1' },
       { name: 'heartbeat-interval', value: '200' },

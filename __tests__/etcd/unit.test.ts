@@ -27,7 +27,7 @@ const DOCUMENT_FORM: DesiredChanges = {
 }
 
 describe('renderUnit', () => {
-  it("is the document's unit, with the three flags that are ours and a start that is never cut short and goes by no proxy", () =>
+  it("is kubeasz's unit, with the three flags that are ours and a start that is never cut short and goes by no proxy", () =>
     expect(linesOf(DOCUMENT_FORM).filter((line) => !line.startsWith('#'))).toEqual([
       '[Unit]',
       'Description=Etcd Server',

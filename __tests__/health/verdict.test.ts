@@ -37,7 +37,7 @@ describe('a cluster with nothing wrong', () => {
       { name: nameOf(2), memberId: IDS[2], isLeader: false },
     ]))
 
-  it("prints the document's lines", () =>
+  it('prints the lines of etcdctl endpoint health', () =>
     expect(healthLines(verdict)).toEqual(
       [0, 1, 2].map((i) => `${urlOf(i)} is healthy: successfully committed proposal: took = 2.210885ms`),
     ))
@@ -61,7 +61,7 @@ describe('a cluster with something wrong', () => {
   it('gives the lowest version that is served', () =>
     expect(judgeClusterHealth(withStatus(1, { version: '3.5.9' }), expected).version).toBe('3.5.9'))
 
-  it("prints the document's lines, the unhealthy ones too", () => {
+  it('prints the lines of etcdctl endpoint health, the unhealthy ones too', () => {
     const answers = withEndpoint(1, (from) =>
       unhealthy(from, 'context deadline exceeded', 'dial tcp: refused'),
     )

@@ -4,7 +4,7 @@ import { finalSentence, planLines, verdictLines } from '../../src/report/lines.j
 import { problemsOfKind, blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'
 
 describe('verdictLines', () => {
-  it("speaks the document's words, in order", () => {
+  it('prints the lines of etcdctl endpoint health, in order', () => {
     const endpoints = [endpoint(1, { took: '2.210885ms' }), sick(2, 'context deadline exceeded')]
     expect(
       verdictLines(

@@ -23,7 +23,7 @@ systemctl daemon-reload
 systemctl enable -q etcd
 systemctl start --no-block etcd`
 
-/** Files and processes as the playbook of the document leaves them: its unit to the letter, one certificate, a key that all can read. */
+/** Files and processes as kubeasz's playbook leaves them: its unit to the letter, one certificate, a key that all can read. */
 const asThePlaybook = async (lab: Lab, version: string): Promise<void> => {
   const addresses = lab.hosts.slice(0, 3).map(({ address }) => address)
   const cluster = addresses.map((address) => `etcd-${address}=https://${address}:2380`).join(',')

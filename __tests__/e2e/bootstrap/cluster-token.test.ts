@@ -56,7 +56,7 @@ describe('a cluster whose token nobody gives', () => {
     for (const { log } of planned) expect(log).not.toContain(token)
   })
 
-  test('keeps it: a further run changes nothing, with the token of the document neither', async () => {
+  test('keeps the cluster ID when cluster-token is omitted or changed', async () => {
     const before = await worldOf(lab, HOSTS)
     for (const token of ['', 'etcd-cluster-0']) {
       const again = await run({ ...inputs, 'cluster-token': token }, cache.options)

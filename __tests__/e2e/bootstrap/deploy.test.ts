@@ -43,7 +43,7 @@ describe('three bare hosts', () => {
     expect(first.post).toEqual({ exitCode: 0, log: 'Nothing was left on this machine.\n' })
   })
 
-  test('the log has the lines of the document, in the order of hosts', () => {
+  test("the log has kubeasz's lines, in the order of hosts", () => {
     const lines = first.log.split('\n').filter((line) => line.includes(' is healthy: '))
     expect(lines).toHaveLength(3)
     lines.forEach((line, index) => {
@@ -92,7 +92,7 @@ describe('three bare hosts', () => {
     )
   })
 
-  test('the unit has the lines of the document, but no listener without TLS', async () => {
+  test("the unit has kubeasz's lines, but no listener without TLS", async () => {
     const unit = await lab.on(2, 'cat /etc/systemd/system/etcd.service')
     const peers = lab.hosts.slice(0, 3).map((h) => `etcd-${h.address}=https://${h.address}:2380`)
     const lines = documentUnit(lab.hosts[1]!.address, peers.join(',')).map((line) =>

@@ -11,8 +11,8 @@ import { worldOf } from '../support/world.js'
 
 const HOSTS = [1, 2, 3]
 
-/** `shared`, the plain listener, root and no sandbox: what the document describes, to the letter. */
-describe("three members in the document's own form", () => {
+/** `shared`, the plain listener, root and no sandbox: exactly what kubeasz installs. */
+describe("three members with kubeasz's settings", () => {
   let lab: Lab
   let cache: Awaited<ReturnType<typeof makeToolCache>>
   let inputs: Record<string, string>
@@ -33,7 +33,7 @@ describe("three members in the document's own form", () => {
   })
   afterAll(() => cache.remove())
 
-  test("each unit is the document's, line by line, with what makes it safe and nothing else", async () => {
+  test("each unit is kubeasz's, line by line, with what makes it safe and nothing else", async () => {
     const addresses = lab.hosts.slice(0, 3).map(({ address }) => address)
     const cluster = addresses.map((address) => `etcd-${address}=https://${address}:2380`).join(',')
     for (const [index, address] of addresses.entries()) {

@@ -1,5 +1,5 @@
 /**
- * The unit of the document (kubeasz, docs/setup/02-install_etcd.md) for one member, line by line, without blank lines and
+ * kubeasz's unit (docs/setup/02-install_etcd.md) for one member, line by line, without blank lines and
  * continuation signs: its own form, with the plain listener on loopback.
  */
 export const documentUnit = (address: string, cluster: string): readonly string[] => [
@@ -52,7 +52,7 @@ export const unitText = (lines: readonly string[]): string =>
     .concat('\n')
 
 /**
- * What a unit of ours has besides the document's lines where hardening is off: TLS on both sides, metrics, no start limit, no start
+ * What a unit of ours has besides kubeasz's lines where hardening is off: TLS on both sides, metrics, no start limit, no start
  * without the log, and no proxy between members.
  */
 const OURS = [
@@ -65,7 +65,7 @@ const OURS = [
   'UnsetEnvironment=HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy',
 ]
 
-/** A unit's lines that the document has to have, in their order; throws where one of our own additions is missing. */
+/** A unit's lines that kubeasz's unit must also have, in their order; throws where one of our own additions is missing. */
 export const documentPart = (unit: string): readonly string[] => {
   const lines = unit
     .split('\n')

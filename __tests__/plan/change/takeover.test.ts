@@ -11,7 +11,7 @@ import { finding } from '../findings.js'
 import * as w from '../world.js'
 import { changed, planOf } from './worlds.js'
 
-/** The document's settings, which the inputs can ask for. */
+/** kubeasz's settings, which the inputs can ask for. */
 const asTheDocument: Desired = {
   ...w.desired,
   layout: { ...w.desired.layout, serviceUser: 'root' },
@@ -32,7 +32,7 @@ const shared = await issueForMembers({
   now: w.now,
 })
 
-/** A host as the document's playbook leaves it: run by root, one shared certificate, a readable key. */
+/** A host as kubeasz's playbook leaves it: run by root, one shared certificate, a readable key. */
 const made =
   (index: number) =>
   (host: HostObserved): Partial<HostObserved> => {
@@ -57,7 +57,7 @@ const stepsOf = (desired: Desired): readonly string[] =>
   actsOf(planOf(observed, desired)).map((step) => shortly(step).replace('etcd-10.0.0.', ''))
 
 /** The first plan of a take-over by inputs, without `layout: own`. */
-describe('a cluster that was made as the document says', () => {
+describe('a cluster that kubeasz installed', () => {
   it('is restarted once, expected in its own form: six lines are new in its unit', () => {
     expect(stepsOf(asTheDocument)).toEqual([...each('correct'), ...each('staging'), ...rolls])
     const plan = planOf(observed, asTheDocument)

@@ -139,7 +139,7 @@ describe('a host that is asked before something is done there', () => {
     ])
   })
 
-  it('words each fault', () =>
+  it('formats each finding', () =>
     expectWording(
       'checks',
       FAULTS.flatMap(([, change, , stops]) => stops.flatMap((work) => checkHost(asked(work, change)))),

@@ -314,7 +314,7 @@ describe('refusals', () => {
     expect(certifiedIn(readyOf(planFor(w.desired, {}, changed({ 1: broken }))).stages)).toEqual([two])
   })
 
-  it('words each fault', () =>
+  it('formats each finding', () =>
     expectWording(
       'restarts',
       FAULTS.flatMap(([, change, boot]) => findingsFor(ALWAYS, change, boot)),
