@@ -118,6 +118,7 @@ const READS = [
   'readBootFacts',
   'readBootState',
   'readFacts',
+  'readMemberHistory',
   'readMemberRows',
   'readPublicFile',
   'readRaftNow',

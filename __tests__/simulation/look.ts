@@ -62,6 +62,7 @@ const memberView = (cluster: Cluster, host: Host): MemberView => {
     status,
     reason: isCut ? 'the connection is lost' : status ? '' : 'connection refused',
     armed: !isCut && host.timerAt !== undefined,
+    ...(status && { startedAt: host.process!.startedAt }),
     // Members of one network, where each has a connection to all that serve.
     ...(isCut ? {} : { peers: cluster.hosts.filter(({ process }) => process?.voting).map(idIn) }),
   }

@@ -74,7 +74,7 @@ export const readMetrics = async (
   member: Member,
 ): Promise<MemberMetrics | undefined> => {
   const ask = metricsClientFor(hosts, member)
-  return ask && readMetricsPort(ask, COMMAND_MS)
+  return ask && readMetricsPort(ask, COMMAND_MS, { withStart: true })
 }
 
 /** Returns undefined if there is no session to the member's host. */

@@ -181,7 +181,7 @@ const observeMemberOnce = async (
     readMetrics(hosts, member),
   ])
   const service = state.ok ? state.value : undefined
-  const { peers, clusterVersion } = reported ?? {}
+  const { peers, clusterVersion, startedAt } = reported ?? {}
   return {
     why: state.ok ? '' : state.reason,
     clusterVersion,
@@ -196,6 +196,7 @@ const observeMemberOnce = async (
       status: status.ok ? status.value : undefined,
       reason: status.ok ? '' : status.reason,
       ...(peers === undefined ? {} : { peers }),
+      ...(startedAt !== undefined && { startedAt }),
     },
   }
 }

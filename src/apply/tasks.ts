@@ -8,7 +8,9 @@ import { linksMendedBy } from '../plan/checks/links.js'
 import { membersWithOutdatedList } from '../plan/members/outdated-list.js'
 import { bringsMembersBack } from '../plan/plan.js'
 import { stoppedMembersToMove } from '../plan/recovery/start-elsewhere.js'
+import { versionBeforeUpgrade } from '../plan/release/crashes.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
+import { hostOf } from '../plan/state/hosts.js'
 import { listedAt } from '../plan/state/member-list.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/state/moved-members.js'
 import { fullDatabases } from '../plan/warnings/risks.js'
@@ -36,6 +38,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
     const to = peerUrlsAfterMove(move)
     return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } }
   }
+  const upgradesFrom = plan.upgrade && versionBeforeUpgrade(plan.upgrade)
   return {
     members: desired.members.map((member) => ({
       ...addressChange(member),
@@ -48,7 +51,11 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
       ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
       ...outdatedListField(observed, member.name),
+      ...(upgradesFrom !== undefined &&
+        !rolling.includes(member.name) &&
+        restartsField(observed, member.name, plan)),
     })),
+    upgradesFrom,
     clusterId: cluster?.clusterId ?? '',
     full: fullDatabases(observed),
     minorUpgrade: plan.upgrade?.minor ?? false,
@@ -159,6 +166,16 @@ export const memberTask = (
     minorUpgrade: false,
   }
 }
+
+/** The plan has judged the restarts of an upgraded member up to now, and the engine watches for more. */
+const restartsField = (
+  observed: Observed,
+  name: string,
+  { upgrade }: TaskInput['plan'],
+): Pick<RollTask['members'][number], 'restartsAtPlan'> =>
+  upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
+    ? { restartsAtPlan: hostOf(observed, { name }).service.restarts }
+    : {}
 
 /** A member whose raft uses an outdated member list must not lead. */
 const outdatedListField = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>

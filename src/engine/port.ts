@@ -42,6 +42,8 @@ export interface MemberView {
    * did not respond.
    */
   readonly armed: boolean
+  /** The start time of its process, from its metrics; absent if unknown. */
+  readonly startedAt?: number
   /** IDs of the members that it has an outgoing connection to; absent if unknown. */
   readonly peers?: readonly string[]
   /**
@@ -241,6 +243,8 @@ export interface RollTask {
      * the roll begins, and the host then undoes what this task relies on.
      */
     readonly unconfirmed?: boolean
+    /** systemd's count of its automatic restarts, if an earlier run has upgraded it. More stop this run. */
+    readonly restartsAtPlan?: number
     /** True if all others reject its certificate. It is down already, so a new one cannot do harm. */
     readonly cutOff?: boolean
     /** The missing peer connections that its restart is expected to repair, if any. */
@@ -268,6 +272,8 @@ export interface RollTask {
   readonly clusterId: string
   /** Members whose database is so near its quota that the action must not write. */
   readonly full?: readonly string[]
+  /** The version that a rollback of the whole upgrade returns to; absent unless the roll is an upgrade. */
+  readonly upgradesFrom?: string | undefined
   /** True if the roll changes the minor version. The last member is then the point of no return. */
   readonly minorUpgrade: boolean
 }

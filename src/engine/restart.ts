@@ -1,4 +1,5 @@
 /** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
+import { RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { checkBeforeOutage, DEFRAGMENT_RULES } from './defragment.js'
@@ -91,7 +92,7 @@ const restartAsItIs =
     await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid)
     work.rolled.push(member)
     await driver
-      .audit(member, `${done}, and healthy again`)
+      .audit(member, isReboot ? 'rebooted, and healthy again' : RESTARTED_ENTRY)
       .catch((error: unknown) =>
         driver.say(`${member}: could not write the audit line to its journal: ${errorClause(error)}`),
       )

@@ -1,6 +1,8 @@
 import { isPlainUrl } from '../cluster/member.js'
+import { ROLLED_ENTRY } from '../cluster/roll/history.js'
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
+import { crashStop } from './crash-gate.js'
 import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
 import { type MemberRequirements, whyCannotGoBack } from './gates.js'
 import { retryRequest, chooseCoordinator } from './members.js'
@@ -146,6 +148,12 @@ const checkBeforeRestart = async (work: EngineState, turn: Turn, pending: Pendin
       why: describeRefusal(verdict),
       blames: verdict.member,
     })
+  const crash = crashStop(work, turn)
+  if (crash) {
+    const { why, blames, kinds, next, nextRun } = crash
+    const failure = await revertAndExplain(work, pending, { ...trouble, why, blames })
+    throw failure.withFacts({ kinds, next, nextRun })
+  }
   if (
     voterNames(task).length > 1 &&
     view &&
@@ -190,7 +198,7 @@ const gateAndConfirm = async (
   // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
   if (!isLast && !turn.sick.includes(member)) await revertIfRegressed(work, pending)
 
-  const send = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`)
+  const send = () => confirmSwap(work, pending, `${ROLLED_ENTRY} ${targetVersion(work, member)}`)
   await (isLast ? send() : callKeepingCachedView(work, send))
   if (!isLast) return noteConfirmed(work, member)
   const wait = { until: driver.now() + policy.timeoutMs, steadyMs: policy.soakMs }

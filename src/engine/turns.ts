@@ -4,6 +4,7 @@
 import { errorClause, retryAfter, runOf } from '../failure.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
+import { requireNoCrash, watchForCrashes } from './crash-gate.js'
 import { withMembershipCheck } from './old-members.js'
 import { PASSED, type Verdict, type ClusterView, type Successor, refusalFacts } from './port.js'
 import {
@@ -175,6 +176,7 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
     stopIfCancelledOrWritesStalled(work)
     const turn = await chooseNext(work)
     if (!turn) return
+    requireNoCrash(work, turn)
     // A repair takes nothing down that runs, and must not wait for other services.
     if (turn.sick.length === 0) {
       await requireNoEarlierRegression(work, { next: turn.member })
@@ -234,10 +236,12 @@ export const actBetweenGates = async (work: EngineState, turn: Turn, act: Act): 
   const { member } = turn
   const host = await sampleHostBeforeRestart(work, member)
   const view = await transferLeadership(work, member, await gateBefore(work, turn))
+  requireNoCrash(work, turn)
   if (host) await recordBaseline(work, member, view, host)
   if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
   await withMembershipCheck(work, member, async () => {
     await act(work, turn, view)
+    watchForCrashes(work, turn)
     await gateAfter(work, turn)
     await requireNoRegression(work, turn.sick)
   })

@@ -2,6 +2,7 @@ import type { RollPhase } from '../cluster/roll/phase.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { HealthFinding } from '../health/finding.js'
 import type { Unchecked } from '../health/verdict.js'
+import { CrashWatch } from './crash-watch.js'
 import { type judgeCluster, type judgeMember, type MemberRequirements, judgeLinks } from './gates.js'
 import {
   type ClusterView,
@@ -121,6 +122,7 @@ export interface EngineState {
   hasLoadedBaselines?: true
   /** The comparisons to repeat after `after-member`, by member. */
   readonly deferredWatches: Map<string, HealthWatch>
+  readonly crashWatch: CrashWatch
   /** The phase in progress, set by `enterPhase`. */
   currentPhase: CurrentPhase | undefined
 }
@@ -145,6 +147,7 @@ export const createState = (
     ids: new Map(),
     savedBaselines: new Map(),
     deferredWatches: new Map(),
+    crashWatch: new CrashWatch(task),
     rolled: [],
     revertedLeftovers: [...(task.undone ?? [])],
     cancelledAt: signal.aborted ? driver.now() : undefined,
@@ -227,7 +230,7 @@ export interface ViewWithIndex {
  */
 export const observe = async (work: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
   if (work.cachedView && coversHosts(work.cachedView, closely)) return work.cachedView
-  const view = await work.driver.observe(closely)
+  const view = await work.crashWatch.observe(work.driver, closely)
   const index = work.leaderIndex
   work.leaderIndex = findLeader(view)?.status?.raftIndex ?? index
   work.listener.looked?.(view)

@@ -277,20 +277,33 @@ export interface MemberMetrics {
   readonly clusterVersion: string | undefined
   /** Users or roles were set up at some time; absent if the metrics do not tell. */
   readonly hasUsers?: boolean
+  /** The start of the process in epoch seconds; absent unless it was asked for, and the metrics have it. */
+  readonly startedAt?: number
 }
 
 /** Each change of users or roles raises this revision, which begins at 1 (etcd server/auth/store.go). */
 const AUTH_REVISION = 'etcd_debugging_auth_revision'
+const PROCESS_START = 'process_start_time_seconds'
 
 /** Reads active peers and cluster version in one request. Each is undefined if unavailable. Never throws. */
-export const readMetricsPort = async (ask: AskLoopback, timeoutMs: number): Promise<MemberMetrics> => {
+export const readMetricsPort = async (
+  ask: AskLoopback,
+  timeoutMs: number,
+  { withStart = false } = {},
+): Promise<MemberMetrics> => {
   // Metrics are sorted by name, so the others have arrived before those of the network.
-  const body = await fetchMetrics(ask, timeoutMs, AFTER_ACTIVE_PEERS)
+  const body = await fetchMetrics(
+    ask,
+    timeoutMs,
+    withStart ? completeLineOf(PROCESS_START) : AFTER_ACTIVE_PEERS,
+  )
+  const startedAt = withStart ? metricValue(body, PROCESS_START) : undefined
   const authRevision = metricValue(body, AUTH_REVISION)
   return {
     peers: parseActivePeers(body),
     clusterVersion: parseClusterVersion(body),
     ...(authRevision !== undefined && { hasUsers: authRevision > 1 }),
+    ...(startedAt !== undefined && { startedAt }),
   }
 }
 

@@ -19,6 +19,8 @@ const REMEDIES = {
   'change-unconfirmed': 'run',
   'confirm-mismatch': 'manual',
   'confirm-missing': 'manual',
+  'crashed-since-change': 'run',
+  'crashes-unknown': 'wait',
   'database-full': 'manual',
   'downtime-not-allowed': 'run',
   learner: 'manual',

@@ -10,6 +10,7 @@ import { planPhase, type Phase, runState } from './phases/phase.js'
 import * as repairs from './phases/repairs.js'
 import * as roll from './phases/roll.js'
 import type { PlanOptions } from './plan.js'
+import { withCrashesChecked } from './release/crashes.js'
 import type { PlanFor } from './step.js'
 import { withUsersLast } from './users/plan-users.js'
 import { withV2KeyChecks } from './warnings/v2-keys.js'
@@ -52,7 +53,9 @@ const PHASES: readonly Phase[] = [
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanFor => {
   const asked = withSourcesKept(inputs, observed)
-  const step = planOtherOperation(asked, observed, options.now) ?? planDeployStep(asked, observed, options)
+  const step =
+    planOtherOperation(asked, observed, options.now) ??
+    withCrashesChecked(planDeployStep(asked, observed, options), observed)
   return withUsersLast(withV2KeyChecks(checks.withLoginChecked(step, observed), observed), observed)
 }
 

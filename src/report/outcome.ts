@@ -2,6 +2,7 @@ import type { OldData, WayBack } from '../cluster/data/old-data.js'
 import type { DestroyAsked, Restored, SnapshotListing } from '../cluster/data/snapshots.js'
 import type { MemberStatus } from '../cluster/observed.js'
 import type { OperationWord } from '../cluster/operations.js'
+import type { MemberEvidence } from '../cluster/roll/history.js'
 import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll/phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { Diagnosis } from '../cluster/status/diagnosis.js'
@@ -96,6 +97,8 @@ export interface RunResults {
   readonly findings?: readonly ReportedFinding[] | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
+  /** How the members have fared, if a plan found an unfinished upgrade. */
+  readonly upgradeEvidence?: readonly MemberEvidence[] | undefined
   /** The stages that `deploy` or `defrag` has applied. A second `plan` lacks the earlier ones. */
   readonly applied?: readonly Stage[] | undefined
   /** The data that the plan was made from. */

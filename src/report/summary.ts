@@ -14,6 +14,7 @@ import { summaryHeading, totalMs } from './summary/heading.js'
 import { memberDetails, membersTable } from './summary/members.js'
 import { obstacleTable, planOverviewSection, planSection, refusedPlan } from './summary/plan.js'
 import { timelineSection } from './summary/timeline.js'
+import { evidenceSection } from './upgrade-evidence.js'
 
 /** GitHub rejects a step summary above 1 MiB. The rest is left for other text of the same step. */
 const MAX_BYTES = 900 * 1024
@@ -31,6 +32,7 @@ export const renderSummary = (outcome: Outcome, maxBytes = MAX_BYTES): string =>
       ...(isPlanOnly(outcome.operation) ? planOverviewSection(outcome) : membersTable(outcome)),
       ...listSection('Problems', furtherProblems(outcome)),
       ...listSection('Warnings', mergeSentences(outcome.warnings)),
+      ...evidenceSection(outcome),
       ...(isPlanOnly(outcome.operation) ? planSection(outcome) : []),
       ...listSection('Not checked', uncheckedItems(outcome.verdict ?? {})),
       ...listSection('Notes', outcome.verdict?.notes),

@@ -14,6 +14,7 @@ import { parseStorage } from '../../../src/host/parse-storage.js'
 import { commandFailure } from '../../../src/host/refusal.js'
 import { parseRestoreTraces } from '../../../src/host/restore.js'
 import { parseServiceState } from '../../../src/host/service.js'
+import { parseMemberHistory } from '../../../src/host/start-history.js'
 import { parseHostSignals } from '../../../src/observe/health/host-signals.js'
 import { parseSelfReport } from '../../../src/observe/health/self-report.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
@@ -67,6 +68,13 @@ export const HOST: readonly Parser[] = [
     samples: [
       'now\t1798629452\nunit\tActiveState=active\nunit\tNRestarts=2\nunit\tWantedBy=a.target\nrestarts\t2\nmissing\t/a\nread\tfiles',
       'state\t7\tT\ndisk\tdata\trw 4096 100 50 10 5\t/d\nread\tdisks\nlost\twal\t/d/0.wal\t/e/0.wal\nread\tdata\nread\tall',
+    ],
+  },
+  {
+    name: 'parseMemberHistory',
+    read: (text) => parseMemberHistory(`NOW=1\n${text}\nEND=\n`, { member: 'etcd-1', version: '3.6.15' }),
+    samples: [
+      'NRestarts=1\n__REALTIME_TIMESTAMP=1\nMESSAGE=etcd-1: rolled, serves 3.6.15\n__REALTIME_TIMESTAMP=2\nMESSAGE_ID=5eb03494b6584870a536b337290809b3\nINVOCATION_ID=a',
     ],
   },
   {

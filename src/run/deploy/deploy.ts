@@ -26,6 +26,7 @@ import { logConnectedClients } from './connected-clients.js'
 import { triesCertificates } from './credentials.js'
 import { planFrom, type Decision, decideNextStep } from './decide.js'
 import { finalChecks, readWhilePlanning } from './final-checks.js'
+import { showUpgradeEvidence, withHistories } from './upgrade-evidence.js'
 import { requireTlsAsAsked } from './verify-tls.js'
 
 /** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
@@ -273,9 +274,12 @@ const decideFirstStep = async (run: Run, sites: readonly Site[], observed: Obser
 const decideAndLogClients = async (
   run: Run,
   sites: readonly Site[],
-  observed: Observed,
+  seen: Observed,
   done?: Decision,
 ): Promise<Decision> => {
+  const { operation, mode } = run.inputs.desired
+  const observed = operation === 'deploy' ? await withHistories(seen, sites, done?.plan) : seen
+  if (mode === 'plan') await showUpgradeEvidence(run, sites, observed)
   const decided = done ? decideNextStep(run, observed, done) : await decideFirstStep(run, sites, observed)
   const unknown = done ? undefined : unknownAboutClients(run, observed, decided.plan)
   if (unknown !== undefined) await logConnectedClients(run, sites, unknown)

@@ -1,0 +1,57 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { clusterAtWork } from '../support/cluster-at-work.js'
+import { advisedInputs, kindsOf } from '../support/findings.js'
+import { labCommand, LATEST } from '../support/lab.js'
+import { failed } from '../support/refusal.js'
+import { passed, shownLog } from '../support/shape.js'
+
+const [OLD, NEW] = LATEST
+const CRASHED = 'crashed-since-change'
+
+test('a crash holds a minor upgrade until operation restart, and a reboot does not', async () => {
+  const cluster = await clusterAtWork(3, OLD)
+  onTestFinished(cluster.leave)
+  const { lab } = cluster
+  const leader = await cluster.leaderNow()
+  const [first, second] = cluster.hosts.filter((host) => host !== leader) as [number, number]
+  const plan = () => cluster.go(NEW, { operation: 'plan' })
+  const reboot = async () => {
+    await lab.command('reboot', String(first))
+    passed(await cluster.go(NEW, { operation: 'health' }))
+  }
+  const oldMembers = async () => (await cluster.versions()).filter((version) => version === OLD).length
+
+  // The member is healthy again before the hook ends, so no gate sees it down.
+  const crash = `${labCommand(lab)} exec ${first} -- sh -c 'systemctl kill -s KILL etcd; sleep 1; until systemctl -q is-active etcd; do sleep 1; done'`
+  const hook = `if [ "$ETCD_DEPLOY_MEMBER" = ${cluster.name(second)} ]; then ${crash}; fi`
+  expect(kindsOf(failed(await cluster.go(NEW, { 'after-member': hook })))).toEqual([CRASHED])
+  expect(await oldMembers()).toBe(1)
+
+  const refused = await plan()
+  expect(kindsOf(refused)).toEqual([CRASHED])
+  expect(refused.summary).toMatch(
+    new RegExp(
+      `${cluster.name(first)} \\| ${NEW} \\| .* ago \\| 1 crash, .*signal.* \\| systemd has restarted .* ms \\|`,
+    ),
+  )
+  expect(refused.summary).toContain(`${cluster.name(leader)} | ${OLD} | not yet |`)
+
+  // A reboot resets systemd's counter, but not the journal.
+  await reboot()
+  expect(kindsOf(failed(await cluster.go(NEW)))).toEqual([CRASHED])
+  expect(await oldMembers()).toBe(1)
+
+  passed(await cluster.go(NEW, advisedInputs(refused, CRASHED)))
+  expect(await oldMembers()).toBe(1)
+  const approved = await plan()
+  expect(approved.exitCode, shownLog(approved)).toBe(0)
+  expect(
+    approved.summary.match(/ ago \| no crash \| no findings \| [\d.]+ ms/g),
+    approved.summary,
+  ).toHaveLength(2)
+
+  await reboot()
+  passed(await cluster.go(NEW, { 'expect-plan': approved.outputs['plan-digest']! }))
+  expect(await oldMembers()).toBe(0)
+  await cluster.expectClean()
+})

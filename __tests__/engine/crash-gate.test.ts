@@ -1,0 +1,122 @@
+import { describe, expect, it } from 'vitest'
+import { ROLL_RULES } from '../../src/engine/engine.js'
+import type { ClusterDriver, RollTask } from '../../src/engine/port.js'
+import { rollEngine } from '../../src/engine/roll.js'
+import { switchOff, switchOn } from '../simulation/machine.js'
+import { failureOf, POLICY, setUp } from './rolling.fixture.js'
+
+const OLD = '3.5.16'
+/** Long enough for systemd to start a member again, and for the member to catch up. */
+const RECOVERY_MS = 30_000
+
+/** The members have their turns in the order etcd-2, etcd-3, etcd-1. */
+const rolling = (version: string) => {
+  const { cluster, run, task } = setUp(['good', 'good', 'good'], version)
+  const first = cluster.hosts[1]!
+  const crash = (): void => {
+    cluster.kill(first)
+    cluster.advance(RECOVERY_MS)
+  }
+  /** Calls `event` once, after that call of the driver. No observation sees the member while it is down. */
+  const after = (call: string, event: () => void): Partial<ClusterDriver> => {
+    const then = async <T>(name: string, result: Promise<T>): Promise<T> => {
+      const value = await result
+      if (name === call) event()
+      return value
+    }
+    return {
+      hook: (when, member) => then(`${when} ${member}`, run.world.hook(when, member)),
+      swap: (member) => then(`swap ${member}`, run.world.swap(member)),
+    }
+  }
+  const go = (driver: Partial<ClusterDriver>, more: Partial<RollTask> = { upgradesFrom: OLD }) =>
+    rollEngine(
+      { ...task, ...more },
+      { ...POLICY, timeoutMs: 60_000 },
+      { ...run.world, ...driver },
+      run.signal,
+      ROLL_RULES,
+    )
+  const versions = () => cluster.hosts.map(({ process }) => process?.build.version)
+  return { cluster, world: run.world, task, first, crash, after, go, versions }
+}
+
+describe('a member that crashes after its upgrade and is running again', () => {
+  it.each(['after etcd-3', 'before etcd-1'])('keeps the last member on the old minor (%s)', async (call) => {
+    const { crash, after, go, versions } = rolling('3.6.14')
+    const { facts } = await failureOf(go(after(call, crash)))
+    expect(facts).toMatchObject({ kinds: ['crashed-since-change'], member: 'etcd-2' })
+    expect(versions()).toEqual([OLD, '3.6.14', '3.6.14'])
+  })
+
+  it('stops a patch upgrade before the next member', async () => {
+    const { crash, after, go } = rolling('3.5.30')
+    const { message } = await failureOf(go(after('after etcd-2', crash)))
+    expect(message).toMatchInlineSnapshot(
+      `"etcd-3 was not touched: etcd on etcd-2 has crashed since its upgrade; updated and confirmed: etcd-2; not touched: etcd-1, etcd-3; find the cause in the journal of etcd-2; then either roll back by setting version to 3.5.16, or accept the crash by running operation restart, and deploy again."`,
+    )
+  })
+
+  it('is noticed without metrics too', async () => {
+    const { crash, after, go, world } = rolling('3.5.30')
+    const observe: ClusterDriver['observe'] = async (closely) => {
+      const view = await world.observe(closely)
+      return { ...view, members: view.members.map(({ startedAt, ...member }) => member) }
+    }
+    const { result } = await failureOf(go({ ...after('after etcd-2', crash), observe }))
+    expect(result.rolled).toEqual(['etcd-2'])
+  })
+
+  it('stops a change of settings, which the next run may continue', async () => {
+    const { crash, after, go } = rolling(OLD)
+    const { message } = await failureOf(go(after('after etcd-2', crash), {}))
+    expect(message).toMatchInlineSnapshot(
+      `"etcd-3 was not touched: etcd on etcd-2 has crashed since its restart; updated and confirmed: etcd-2; not touched: etcd-1, etcd-3; find the cause in the journal of etcd-2, then run again: the next run continues from here."`,
+    )
+  })
+
+  it('stops a member whose new files are already in place', async () => {
+    const { cluster, first, after, go, versions } = rolling('3.6.14')
+    const quickCrash = (): void => {
+      cluster.kill(first)
+      first.againAt = cluster.now + 100
+      cluster.advance(3000)
+    }
+    const { facts, result } = await failureOf(go(after('swap etcd-1', quickCrash)))
+    expect(facts.kinds).toEqual(['crashed-since-change'])
+    expect(result.reverted).toBe('etcd-1')
+    expect(versions()).toEqual([OLD, '3.6.14', '3.6.14'])
+  })
+
+  it('is noticed if an earlier run upgraded it, unless the plan has seen that restart', async () => {
+    const continuing = (restartsAtPlan: number) => {
+      const { cluster, task, first, crash, go } = rolling('3.6.14')
+      first.files = first.staged
+      cluster.restart(first, 'other')
+      cluster.advance(RECOVERY_MS)
+      crash()
+      const members = task.members.map((member) =>
+        member.name === first.name ? { ...member, roll: false, restartsAtPlan } : member,
+      )
+      return go({}, { members, upgradesFrom: OLD })
+    }
+    expect((await failureOf(continuing(0))).result.rolled).toEqual([])
+    expect((await continuing(1)).rolled).toEqual(['etcd-3', 'etcd-1'])
+  })
+})
+
+it('does not take a reboot of an upgraded member for a crash', async () => {
+  const { cluster, first, after, go } = rolling('3.6.14')
+  const reboot = (): void => {
+    switchOff(cluster, first)
+    switchOn(cluster, first, 2000)
+    cluster.advance(RECOVERY_MS)
+  }
+  expect((await go(after('after etcd-3', reboot))).rolled).toHaveLength(3)
+})
+
+it('ignores a crash on the old version', async () => {
+  const { crash, go } = rolling('3.6.14')
+  crash()
+  expect((await go({})).rolled).toHaveLength(3)
+})

@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest'
+import type { MemberEvidence } from '../../src/cluster/roll/history.js'
+import { layOut } from '../../src/report/markdown.js'
+import { evidenceLines, evidenceSection } from '../../src/report/upgrade-evidence.js'
+
+const upgraded = (member: string, history: object): MemberEvidence => ({
+  member,
+  version: '3.6.15',
+  history: { member, version: '3.6.15', ...history },
+  findings: [],
+  latencyMs: 0.42,
+})
+
+const EVIDENCE: readonly MemberEvidence[] = [
+  upgraded('etcd-1', { upgradedAgoMs: 93_600_000, crashes: 0 }),
+  { ...upgraded('etcd-2', { unread: 'a | b' }), findings: ['it is down'], latencyMs: undefined },
+  { member: 'etcd-3', version: '3.5.33', history: undefined, findings: [], latencyMs: 0.4 },
+]
+
+it('logs each member, and says what is unknown', () => {
+  expect(evidenceLines(EVIDENCE)).toMatchInlineSnapshot(`
+    [
+      "The upgrade so far:",
+      "  etcd-1: 3.6.15, upgraded 1 d 2 h ago, no crash; read latency 0.4 ms; no findings",
+      "  etcd-2: 3.6.15, upgraded at an unknown time, crashes not checked: a | b; read latency not measured; it is down",
+      "  etcd-3: 3.5.33, not upgraded; read latency 0.4 ms; no findings",
+    ]
+  `)
+})
+
+it('renders a table in the summary, with the text of hosts escaped', () => {
+  expect(layOut(evidenceSection({ upgradeEvidence: EVIDENCE }), 10_000)).toMatchInlineSnapshot(`
+    "### The upgrade so far
+
+    | Member | Version | Upgraded | Since then | Health | Read latency |
+    | --- | --- | --- | --- | --- | --- |
+    | etcd-1 | 3.6.15 | 1 d 2 h ago | no crash | no findings | 0.4 ms |
+    | etcd-2 | 3.6.15 | at an unknown time | crashes not checked: a &#124; b | it is down | not measured |
+    | etcd-3 | 3.5.33 | not yet |  | no findings | 0.4 ms |
+    "
+  `)
+})

@@ -1,0 +1,14 @@
+# Prints a service's counter of automatic restarts, and the recent journal entries on its starts and failures
+# and on etcd-deploy's changes, from all boots. Writes nothing. Argument: service.
+
+printf 'NOW=%s\n' "$(date +%s)"
+systemctl show -p NRestarts -- "$1.service" || exit
+
+# The IDs are those of src/host/start-history.ts. Only systemd and root can send these entries. Of two matches
+# on one field, either may apply.
+timeout 20 journalctl --no-pager --quiet --output=export --lines=2000 _PID=1 _UID=0 "UNIT=$1.service" \
+  MESSAGE_ID=7d4958e842da4a758f6c1cdc7b36dcc5 MESSAGE_ID=39f53479d3a045ac8e11786248231fbf \
+  MESSAGE_ID=de5b426a63be47a7b6ac3eaac82e2f69 MESSAGE_ID=d9b373ed55a64feb8242e02dbe79a49c \
+  MESSAGE_ID=5eb03494b6584870a536b337290809b3 + _UID=0 SYSLOG_IDENTIFIER=etcd-deploy 2>/dev/null |
+  LC_ALL=C grep -a -E '^(__REALTIME_TIMESTAMP|MESSAGE_ID|INVOCATION_ID|UNIT_RESULT|JOB_RESULT|MESSAGE)=' | cut -b -300
+echo END=

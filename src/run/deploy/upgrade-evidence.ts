@@ -1,0 +1,94 @@
+/** Gathers how the upgraded members have fared, while an upgrade is unfinished. */
+import type { Observed } from '../../cluster/observed.js'
+import type { MemberEvidence, MemberHistory } from '../../cluster/roll/history.js'
+import { isDowngrade } from '../../cluster/version.js'
+import { errorClause } from '../../failure.js'
+import { causeWithEvidence } from '../../health/finding.js'
+import type { HealthVerdict } from '../../health/verdict.js'
+import type { Site } from '../../host/site.js'
+import { readMemberHistory } from '../../host/start-history.js'
+import type { ReadyPlan } from '../../plan/plan.js'
+import { servedVersion } from '../../plan/state/versions.js'
+import { evidenceLines } from '../../report/upgrade-evidence.js'
+import { assessHealth } from '../health/check.js'
+import { hostCollector } from '../health/host-collector.js'
+import { type Run, runFor } from '../run.js'
+
+/**
+ * Adds the history of each member that runs a later version than another member, or that `done`, the previous
+ * step of this run, has upgraded. Otherwise it asks no host.
+ */
+export const withHistories = async (
+  observed: Observed,
+  sites: readonly Site[],
+  done?: ReadyPlan,
+): Promise<Observed> => {
+  const members = memberVersions(observed)
+  const upgraded = members.filter(
+    ({ version }) =>
+      version === done?.upgrade?.to || members.some((other) => isDowngrade([version], other.version)),
+  )
+  const histories = await Promise.all(
+    upgraded.flatMap(({ member, version }) =>
+      sites
+        .filter((site) => site.member === member)
+        .map((site) =>
+          readMemberHistory(site, version).catch((error: unknown): MemberHistory => ({
+            member,
+            version,
+            unread: errorClause(error),
+          })),
+        ),
+    ),
+  )
+  return histories.length === 0 ? observed : { ...observed, histories }
+}
+
+const memberVersions = ({ hosts, cluster }: Observed): readonly Pick<MemberHistory, 'member' | 'version'>[] =>
+  hosts.map((host) => ({ member: host.member, version: servedVersion(host, cluster) }))
+
+/** Checks the health once, and shows it with the histories. None of this is part of the plan's digest. */
+export const showUpgradeEvidence = async (
+  run: Run,
+  sites: readonly Site[],
+  observed: Observed,
+): Promise<void> => {
+  const { histories } = observed
+  if (histories === undefined) return
+  const { desired } = run.inputs
+  const once = runFor(run, {
+    ...desired,
+    operation: 'health',
+    mode: 'do',
+    health: { ...desired.health, timeoutMs: 0 },
+  })
+  const health = await assessHealth(once, hostCollector(once, sites)).then(
+    ({ verdict }) => verdict,
+    (error: unknown) => errorClause(error),
+  )
+  run.signal.throwIfAborted()
+  const evidence = memberVersions(observed).map(({ member, version }): MemberEvidence => ({
+    member,
+    version,
+    history: histories.find((history) => history.member === member),
+    ...(typeof health === 'string' ? { findings: [`not checked: ${health}`] } : healthOf(member, health)),
+  }))
+  run.progress.upgradeEvidence = evidence
+  for (const line of evidenceLines(evidence)) run.ci.info(line)
+}
+
+const healthOf = (
+  member: string,
+  { findings, endpoints }: HealthVerdict,
+): Pick<MemberEvidence, 'findings' | 'latencyMs'> => {
+  const endpoint = endpoints.find(({ name }) => name === member)
+  if (endpoint === undefined) return { findings: ['not checked: it is not in hosts'] }
+  return {
+    findings: findings
+      // That warning only says that the upgrade is unfinished.
+      .filter(({ kind }) => kind !== 'cluster-version')
+      .filter(({ members }) => members.length === 0 || members.includes(member))
+      .map(causeWithEvidence),
+    latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
+  }
+}
