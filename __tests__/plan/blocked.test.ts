@@ -3,7 +3,8 @@ import type { Desired } from '../../src/cluster/desired.js'
 import type { Member } from '../../src/cluster/member.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { DIVERGED, type Divergence } from '../../src/cluster/status/divergence.js'
-import { blockedFailure, requireExpectedDigest } from '../../src/plan/blocked.js'
+import { blockedFailure } from '../../src/plan/blocked.js'
+import { refusedDigestFailure } from '../../src/plan/steps/refused-digest.js'
 import { makePlan } from '../../src/plan/make-plan.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from './acts.js'
@@ -108,14 +109,9 @@ it.each([
   ['restore-keys', 'plan-restore-keys'],
   ['destroy', 'plan-destroy'],
 ] as const)('an outdated approval of %s leads to %s', (operation, plan) => {
-  expect(() => requireExpectedDigest('a'.repeat(64), { operation, expectPlan: 'b'.repeat(64) })).toThrow(
+  const empty = { kind: 'ready', stages: [], units: [], summary: '' } as const
+  const asked = { ...w.desired, operation, expectPlan: 'b'.repeat(64) }
+  expect(refusedDigestFailure(empty, 'a'.repeat(64), asked).facts.next).toContain(
     `run operation ${plan} again`,
   )
-})
-
-it('an outdated approval has a kind that programs can match', () => {
-  const facts = expect.objectContaining({ kinds: ['plan-not-approved'] })
-  expect(() =>
-    requireExpectedDigest('a'.repeat(64), { operation: 'deploy', expectPlan: 'b'.repeat(64) }),
-  ).toThrow(expect.objectContaining({ facts }))
 })

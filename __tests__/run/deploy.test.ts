@@ -21,13 +21,15 @@ const LEFT_OUT = {
 const runOf = (change: Partial<Desired> = {}) => {
   const lines: string[] = []
   const warnings: string[] = []
+  const desired = { ...w.desired, ...change }
   const run = {
     ci: {
       info: (line: string) => void lines.push(line),
       notice: () => {},
       warning: (line: string) => void warnings.push(line),
     },
-    inputs: { desired: { ...w.desired, ...change } },
+    inputs: { desired },
+    given: desired,
     progress: { plan: undefined, planDigest: undefined },
     startedAt: w.now,
   } as unknown as Run
@@ -133,9 +135,7 @@ describe('decide, on a way over several minors', () => {
 
   it('refuses the digest of the whole for the rest of it in another run, and says why that may be', () => {
     const { run } = runOf({ expectPlan })
-    expect(() => decideNextStep(run, all('3.5.33'))).toThrow(
-      /a run that stopped half-way has done a part of it/,
-    )
+    expect(() => decideNextStep(run, all('3.5.33'))).toThrow(/an earlier run did some or all of the work/)
   })
 })
 

@@ -7,6 +7,7 @@ import type { Observed } from '../../src/cluster/observed.js'
 import { INPUT_NAMES, type InputName } from '../../src/inputs/table.js'
 import { planRun } from '../../src/plan/make-plan.js'
 import { planRestore, withRestoreTarget } from '../../src/plan/restore/restore.js'
+import { digestOrigin } from '../../src/plan/steps/digest-origin.js'
 import { planDigest } from '../../src/plan/steps/digest.js'
 import { fillUnsetInputs } from '../../src/plan/unset-inputs/kept-inputs.js'
 import { deploy, problemsIn, readWith, type Texts } from '../inputs/setting.js'
@@ -154,27 +155,33 @@ const planOf = (asked: Desired, observed: Observed) => {
   return { plan: planRestore(seen, restore.proven, w.now), target: seen.desired }
 }
 
-const REFUSED = { digest: '', writes: '' }
+const REFUSED = { digest: '', origin: '', writes: '' }
 
-const outcomeOf = (scenario: string, more: Texts) => {
-  const [hosts, inputs] = SCENARIOS[scenario]!
+const textsOf = (scenario: string, more: Texts): Texts => {
+  const [, inputs] = SCENARIOS[scenario]!
   const base = {
     hosts: '10.0.0.1\n10.0.0.2\n10.0.0.3',
     'ca-cert': w.testCa.certPem,
     'allow-downtime': 'true',
   }
   const given = { ...deploy, ...base, ...inputs, ...more }
-  const texts = {
+  return {
     ...given,
     'ca-key': CAS.find(({ certPem }) => certPem === given['ca-cert'])!.keyPem,
     ...more,
   }
+}
+
+const outcomeOf = (scenario: string, more: Texts) => {
+  const [[hosts], texts] = [SCENARIOS[scenario]!, textsOf(scenario, more)]
   if (problemsIn(texts).length > 0) return REFUSED
-  const [asked, observed] = hosts(readWith(texts).desired)
+  const given = readWith(texts).desired
+  const [asked, observed] = hosts(given)
   const { plan, target } = planOf(asked, observed)
   if (plan.kind === 'blocked') return REFUSED
   const writes = JSON.stringify(writesOfRun(plan, target, asked, observed), undefined, 1)
-  return { digest: planDigest(plan, target, { asked, hosts: observed.hosts }), writes }
+  const origin = JSON.stringify(digestOrigin(given, '1.0.0'))
+  return { digest: planDigest(plan, target, { asked, hosts: observed.hosts }), origin, writes }
 }
 
 const baselines = new Map<string, typeof REFUSED>()
@@ -187,8 +194,12 @@ const checkInput = (input: InputName, scenario: string, others: Texts = {}): boo
     baselines.get(key)!,
     ...VALUES[input]!.map((value) => outcomeOf(scenario, { ...others, [input]: value })),
   ]
-  for (const { digest, writes } of outcomes)
+  for (const { digest, origin, writes } of outcomes) {
     expect(writes, `${input} in ${scenario}`).toBe(outcomes.find((other) => other.digest === digest)!.writes)
+    // Otherwise, a refusal would blame the cluster for a change of this input.
+    const sameOrigin = outcomes.find((other) => other.origin === origin)!
+    expect(digest, `digest-origin.ts must cover ${input}`).toBe(sameOrigin.digest)
+  }
   return outcomes.some(({ writes }) => writes !== '' && writes !== outcomes[0]!.writes)
 }
 
@@ -220,15 +231,19 @@ it('also does so when other inputs change in the same run', () => {
 it.each(['a new cluster', 'a renewal', 'a CA rotation with an upgrade', 'a new member', 'a switch to TLS'])(
   'approves %s from a plan with other credentials and checks',
   (scenario) => {
-    const { digest } = outcomeOf(scenario, {})
+    const { digest, origin } = outcomeOf(scenario, {})
     const planning = {
       operation: 'plan',
       'ca-key': '',
       'ssh-user': 'reader',
       soak: '1s',
       'before-member': 'true',
+      'ssh-port': '2222',
+      'health-timeout': '5m',
+      'allow-downgrade': 'true',
+      'snapshot-verify': 'restore',
     }
     expect(digest).not.toBe('')
-    expect(outcomeOf(scenario, planning).digest).toBe(digest)
+    expect(outcomeOf(scenario, planning)).toMatchObject({ digest, origin })
   },
 )

@@ -1,4 +1,3 @@
-import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/status/divergence.js'
@@ -41,29 +40,13 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
   drop: 'every member trusts only the new CA',
 }
 
-const planAgain = (operation: Operation): NextStep => {
+export const planAgain = (operation: Operation): NextStep => {
   const word = operationWord({ operation, mode: 'plan' })
   return { next: `run operation ${word} again, review it, and give its plan-digest`, nextRun: runOf(word) }
 }
 
 /** The kind of failure of a run whose plan differs from the one that `expect-plan` approved. */
 export const PLAN_NOT_APPROVED = 'plan-not-approved'
-
-export const requireExpectedDigest = (
-  digest: string,
-  { operation, expectPlan: expected }: Pick<Desired, 'operation' | 'expectPlan'>,
-): void => {
-  if (expected === '' || expected === digest) return
-  throw new Failure({
-    what: 'the plan is not the one that expect-plan names',
-    why:
-      `this plan has the digest ${digest}, expect-plan is ${expected}: the hosts, the cluster or the inputs have changed since, or a ` +
-      'run that stopped half-way has done a part of it',
-    state: describeStateBeforeStep(),
-    ...planAgain(operation),
-    kinds: [PLAN_NOT_APPROVED],
-  })
-}
 
 export const unapprovedStepFailure = (differences: readonly string[], done: ReadyPlan): Failure =>
   new Failure({

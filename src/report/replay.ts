@@ -1,7 +1,12 @@
+import type { Desired } from '../cluster/desired.js'
+import type { Observed } from '../cluster/observed.js'
 import { errorClause, Failure } from '../failure.js'
 import { planRun } from '../plan/make-plan.js'
-import { shownPlan } from '../plan/plan.js'
+import { type ReadyPlan, shownPlan } from '../plan/plan.js'
 import { fromRecordedObservation, recordedInputs } from '../plan/record.js'
+import type { PlanFor } from '../plan/step.js'
+import { approvedDeletions } from '../plan/steps/approval.js'
+import { limitedTo } from '../plan/steps/deletions.js'
 import { planDigest } from '../plan/steps/digest.js'
 import { withHostNotices } from '../plan/warnings/host-notices.js'
 import { comparePlans } from './compare-plans.js'
@@ -36,7 +41,9 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const { now, hides } = facts
   const [asked, observed] = [recordedInputs(facts), fromRecordedObservation(facts.observed)]
   const made = planRun(asked, observed, { now: new Date(now) })
-  const shown = shownPlan(withHostNotices(made.plan, observed.hosts))
+  // An approved run may have deleted less than it could.
+  const approved = digest ? limitedByDigest(digest, made, asked, observed) : undefined
+  const shown = shownPlan(withHostNotices(approved ?? made.plan, observed.hosts))
   const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })
   const { differences, unreported } = comparePlans(plan, planJson(shown))
   const same = differences.length === 0
@@ -48,7 +55,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
         ? ['The plan is the same as in the report.']
         : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
       ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
-      ...(again === (digest ?? '')
+      ...(approved || again === (digest ?? '')
         ? []
         : [
             `The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
@@ -56,6 +63,17 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
       ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
     ],
   }
+}
+
+const limitedByDigest = (
+  digest: string,
+  { plan, target }: PlanFor,
+  asked: Desired,
+  observed: Observed,
+): ReadyPlan | undefined => {
+  if (plan.kind === 'blocked') return undefined
+  const deletions = approvedDeletions(digest, { plan, target }, asked, observed)
+  return deletions && limitedTo(plan, deletions)
 }
 
 type Report = ReportDocument & { readonly recorded: Recorded; readonly plan: PlanDocument }

@@ -37,6 +37,8 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
 export interface Run {
   readonly ci: Ci
   readonly inputs: Inputs
+  /** The request as the inputs gave it. Discovery and each step replace `inputs.desired`. */
+  readonly given: Desired
   readonly place: RunPlace
   readonly phases: Phases
   /** The progress lines of the current part. */
@@ -90,6 +92,7 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
   return {
     ci,
     inputs,
+    given: inputs.desired,
     place,
     phases,
     live,

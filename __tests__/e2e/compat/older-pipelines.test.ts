@@ -96,6 +96,9 @@ const outcome = ({ exitCode, outputs }: Result, names: readonly string[]) => ({
   ...Object.fromEntries(names.map((name) => [name, outputs[name] ?? ''])),
 })
 
+/** The first 40 digits of a digest identify the work. The others differ between releases. */
+const workOf = ({ outputs }: Result): string => (outputs['plan-digest'] ?? '').slice(0, 40)
+
 /** Lists the path of every field in a JSON value. */
 const fieldsIn = (value: unknown, path = ''): string[] => {
   if (Array.isArray(value)) return value.flatMap((item) => fieldsIn(item, `${path}[]`))
@@ -134,17 +137,17 @@ for (const { revision, system } of CASES) {
 
     const failed = before.filter(([, { exitCode }]) => exitCode !== 0).map(([job]) => job)
     expect(failed).toEqual(['unapproved', 'invalid', 'unhealthy'])
-    const compared = isPromised ? [...STEADY, 'plan-kind', 'plan-digest'] : STEADY
+    const compared = isPromised ? [...STEADY, 'plan-kind'] : STEADY
     for (const [job, then] of before) {
       const now = today.get(job)!
-      // Before 186cb438, digests did not cover the certificates that a bootstrap issues.
-      const hasNewDigest = job === 'bootstrap' && !releasedSince('186cb438').includes(revision)
-      const stable = compared.filter((name) => !hasNewDigest || name !== 'plan-digest')
-      expect.soft(outcome(now, stable), job).toEqual(outcome(then, stable))
-      if (hasNewDigest) expect.soft(now.outputs['plan-digest']).not.toBe(then.outputs['plan-digest'])
+      expect.soft(outcome(now, compared), job).toEqual(outcome(then, compared))
       const emptied = Object.keys(then.outputs).filter((name) => then.outputs[name] && !now.outputs[name])
       expect.soft(emptied, `outputs of ${job}`).toEqual([])
       if (!isPromised) continue
+      // Before 186cb438, digests did not cover the certificates that a bootstrap issues.
+      const hasNewDigest = job === 'bootstrap' && !releasedSince('186cb438').includes(revision)
+      expect.soft(workOf(now) === workOf(then), `same work in the digest of ${job}`).toBe(!hasNewDigest)
+      expect.soft(now.outputs['plan-digest'] ?? '').toMatch(workOf(then) ? /^[0-9a-f]{64}$/ : /^$/)
       if (['bootstrap', 'plan'].includes(job)) await expectReplayable(JSON.stringify(then.report))
       const fields = new Set(fieldsIn(now.report))
       const lost = fieldsIn(then.report).filter((field) => !fields.has(field))

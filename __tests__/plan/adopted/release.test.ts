@@ -14,7 +14,6 @@ import { placesToSearchFor } from '../../../src/plan/locate/search.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { shownPlan } from '../../../src/plan/plan.js'
 import { recordFacts } from '../../../src/plan/record.js'
-import { isApprovedBy } from '../../../src/plan/steps/digest.js'
 import { adoptedFilesAfterStep } from '../../../src/run/deploy/verify-settings.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
@@ -287,21 +286,17 @@ describe('an adopted cluster', () => {
     expect([later.files, later.upgrade?.to]).toEqual([undefined, '3.5.33'])
   })
 
-  test('keeps the approval of 3.6 if a database is too busy to be read, but not if it is incomplete', () => {
+  test('has the same digest for 3.6 whether or not its member list must be completed', () => {
     const [asked, seen] = situation(three({}), release('3.6.14'))
-    const planWith = (rows: typeof cluster.members) => {
-      const observed = { ...seen, upgrade: { rows: [{ member: members[0]!.name, rows }] } }
-      const plan = readyOf(makePlan(asked, observed, { now }))
-      return {
-        digest: digestFor(plan, asked),
-        accepts: (digest: string) => isApprovedBy(digest, plan, asked, observed, asked),
-      }
-    }
-    const [whole, busy] = [planWith(cluster.members), planWith([])]
-    expect(busy.digest).not.toBe(whole.digest)
-    expect(busy.accepts(whole.digest)).toBe(true)
-    expect(whole.accepts(busy.digest)).toBe(true)
-    expect(planWith(cluster.members.slice(1)).accepts(whole.digest)).toBe(false)
+    const plans = [cluster.members, [], cluster.members.slice(1)].map((rows) =>
+      readyOf(makePlan(asked, { ...seen, upgrade: { rows: [{ member: members[0]!.name, rows }] } }, { now })),
+    )
+    expect(plans.map(({ stages }) => stages.some(({ kind }) => kind === 'member-rows'))).toEqual([
+      false,
+      true,
+      true,
+    ])
+    expect(new Set(plans.map((plan) => digestFor(plan, asked))).size).toBe(1)
   })
 
   test('keeps the text of its config file out of plan and report', () => {

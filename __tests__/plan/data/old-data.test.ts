@@ -5,7 +5,6 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { oldDataAdvice } from '../../../src/plan/checks/old-data-advice.js'
 import { oldDataPlaces } from '../../../src/plan/data/old-data-places.js'
 import { chooseOldData, planOldDataRemoval } from '../../../src/plan/data/old-data.js'
-import { workFingerprint } from '../../../src/plan/steps/digest.js'
 import { running } from '../change/worlds.js'
 import * as w from '../world.js'
 
@@ -62,14 +61,6 @@ describe('data preservation: remove-old-data', () => {
     expect(plan({})).toMatchObject({ removals: [{ member: 'a', paths: [old.path] }], warnings: [] })
     expect(planOldDataRemoval({}, observed).removals).toEqual([])
     expect(plan({ oldData: { ...listing, services: {} } }).removals).toEqual([])
-  })
-
-  it('needs another approval to delete more', () => {
-    const approved = (days: number) => {
-      const { removals } = planOldDataRemoval({ removeOldDataMs: days * DAY_MS }, observed)
-      return workFingerprint([{ kind: 'remove-old-data', items: removals }])
-    }
-    expect(approved(0.5)).not.toBe(approved(7))
   })
 
   it.each<[string, Partial<Observed>]>([

@@ -5,7 +5,6 @@ import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { ownSnapshotsNewestFirst } from '../../../src/plan/restore/choose-snapshot.js'
 import { otherClustersNotes, planRetention } from '../../../src/plan/stages/retention.js'
-import { isApprovedBy } from '../../../src/plan/steps/digest.js'
 import { planLines } from '../../../src/report/lines.js'
 import { readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
@@ -145,14 +144,5 @@ describe('the plan of an upgrade', () => {
 
   it('has the same digest with and without snapshots, if it deletes none', () => {
     expect(digestOf(onEachHost(1, 6))).toBe(digestOf(seen))
-  })
-
-  it.each([
-    ['as many after another backup', onEachHost(1, 7), onEachHost(2, 8), true],
-    ['fewer', onEachHost(1, 9), onEachHost(1, 6), true],
-    ['more', onEachHost(1, 7), onEachHost(1, 8), false],
-    ['one instead of none', onEachHost(1, 6), onEachHost(1, 7), false],
-  ])('decides on its approval if it deletes %s', (_, shown, now, isApproved) => {
-    expect(isApprovedBy(digestOf(shown), planOf(now), upgrade, now, upgrade)).toBe(isApproved)
   })
 })

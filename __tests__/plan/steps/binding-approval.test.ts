@@ -20,7 +20,10 @@ const runWith = (desired: Desired) => {
   const lines: string[] = []
   const print = (line: string): void => void lines.push(line)
   const ci = { info: print, notice: print, warning: print }
-  return { lines, run: { ci, inputs: { desired }, progress: {}, startedAt: w.now } as unknown as Run }
+  return {
+    lines,
+    run: { ci, inputs: { desired }, given: desired, progress: {}, startedAt: w.now } as unknown as Run,
+  }
 }
 
 const digestOf = (asked: Desired, observed: Observed): string => {

@@ -4,7 +4,8 @@ import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { planChange } from '../../../src/plan/change/change.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { planDigest, settingsDigest } from '../../../src/plan/steps/digest.js'
+import { approvedDeletions } from '../../../src/plan/steps/approval.js'
+import { settingsDigest } from '../../../src/plan/steps/digest.js'
 import { actsOf, readyOf, shortly } from '../acts.js'
 import { situation } from '../adopted/plain-world.js'
 import { changed, cluster, down, running, service, statuses, unit } from '../change/worlds.js'
@@ -146,7 +147,7 @@ describe('the inputs for certificates', () => {
     expect(digestOf(running('3.6.13'), asking({ days: 400 }))).toBe(digestOf(running('3.6.13'))))
 })
 
-it('keeps the digests that 2ecca42e gave to an empty plan, an upgrade and a new unit', () => {
+it('accepts the digests that 2ecca42e gave to an empty plan, an upgrade and a new unit', () => {
   const desired: Desired = { ...w.desired, snapshot: { ...w.desired.snapshot, isKeepOmitted: true } }
   // The test CA is new in each run.
   const withoutCa = { ...desired, certificates: { ...desired.certificates, caPem: '' } }
@@ -155,20 +156,15 @@ it('keeps the digests that 2ecca42e gave to an empty plan, an upgrade and a new 
     running('3.6.13', '3.6.13', '3.6.13'),
     changed({ 0: unit('RestartSec=15', 'RestartSec=1') }),
   ]
-  expect(
-    worlds.map((world) =>
-      planDigest(makePlan(desired, world, { now: w.now }), withoutCa, {
-        asked: withoutCa,
-        hosts: world.hosts,
-      }),
-    ),
-  ).toMatchInlineSnapshot(`
-    [
-      "4321aaf54e38b17d9d78cb0a6b0dd8fc8cc72d4da333505e9a2c89b6298bd27c",
-      "268ef58db7e2a98e83fcc3f5ec3c39bdb4c28b7ed91ca28072dc080ece3fa976",
-      "d9e664ee93a70b2d2a5e8184d25125a38fbea6fe9082254d3cb8882e00ad422c",
-    ]
-  `)
+  const digests = [
+    '4321aaf54e38b17d9d78cb0a6b0dd8fc8cc72d4da333505e9a2c89b6298bd27c',
+    '268ef58db7e2a98e83fcc3f5ec3c39bdb4c28b7ed91ca28072dc080ece3fa976',
+    'd9e664ee93a70b2d2a5e8184d25125a38fbea6fe9082254d3cb8882e00ad422c',
+  ]
+  for (const [index, world] of worlds.entries()) {
+    const planned = { plan: readyOf(makePlan(desired, world, { now: w.now })), target: withoutCa }
+    expect(approvedDeletions(digests[index]!, planned, withoutCa, world)).toBeDefined()
+  }
 })
 
 it('the approval of a resumed restore covers listen= and snapshot, but not a lost host', () => {

@@ -275,7 +275,7 @@ describe('a run', () => {
 describe('an approval', () => {
   const decide = (desired: Desired, observed: Observed): string => {
     const ci = { info: () => {}, warning: () => {} }
-    const run = { ci, inputs: { desired }, progress: {}, startedAt: w.now } as unknown as Run
+    const run = { ci, inputs: { desired }, given: desired, progress: {}, startedAt: w.now } as unknown as Run
     decideNextStep(run, observed)
     return run.progress.planDigest!
   }

@@ -57,6 +57,7 @@ export const force: StageRecord<'force'> = {
   },
 }
 
+/** This needs no approval: it changes no membership, and a member also gets it if its database is busy. */
 export const memberRows: StageRecord<'member-rows'> = {
   kind: 'member-rows',
   description:
@@ -68,7 +69,7 @@ export const memberRows: StageRecord<'member-rows'> = {
     housekeeping: true,
   },
   writes: true,
-  incidental: true,
+  digest: 'nothing',
   plan: ({ desired, observed, upgrade }) =>
     upgrade === undefined
       ? []

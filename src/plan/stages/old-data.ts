@@ -19,6 +19,7 @@ declare module './planned-work.js' {
   }
 }
 
+/** An approval limits these deletions instead of depending on them (steps/deletions.ts). */
 export const removeOldData: StageRecord<'remove-old-data'> = {
   kind: 'remove-old-data',
   description: 'Deletes old data directories that have been kept for longer than `remove-old-data`.',
@@ -29,5 +30,6 @@ export const removeOldData: StageRecord<'remove-old-data'> = {
     deletions: ({ paths }) => paths.map((path) => ({ path, reason: 'it is older than remove-old-data' })),
   },
   writes: true,
+  digest: 'nothing',
   plan: ({ removals = [] }) => removals,
 }

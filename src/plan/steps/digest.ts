@@ -1,97 +1,62 @@
 import type { Desired } from '../../cluster/desired.js'
-import type { Observed } from '../../cluster/observed.js'
-import { sameMembers } from '../../cluster/status/raft-members.js'
 import type { TargetState, Target } from '../../cluster/target.js'
 import { sha256 } from '../differences/text-diff.js'
 import { wantedUnit } from '../differences/unit.js'
 import type { Plan, ReadyPlan } from '../plan.js'
 import { asReported, membersIn, type Stage } from '../stage.js'
 import { STAGES } from '../stages/planners.js'
+import { canonicalJson, hashOf } from './canonical-json.js'
 import { actionsIn } from './compare.js'
+import { deletionsOf, oldDataHash } from './deletions.js'
 import { digestedContents, digestedSettings, type PlannedFrom } from './digest-contents.js'
+import { formatDigest, MAX_SNAPSHOTS } from './digest-format.js'
+import type { DigestOrigin } from './digest-origin.js'
 
 /** The target of a plan's first step. A plan with one step needs no waypoints. */
-type FirstTarget = TargetState & Partial<Target>
+export type FirstTarget = TargetState & Partial<Target>
+
+const NO_ORIGIN: DigestOrigin = { release: '', version: '', hosts: '', otherInputs: '' }
 
 /**
- * Returns the SHA-256 by which a whole run is approved; empty for a blocked plan. It covers the cluster, the
- * stages, and what they write. It omits what changes by itself: reasons, the time, the leader, and the host
- * of the snapshot. It also omits an unconfirmed change of an earlier run. The hosts roll that back, so a plan
- * that was approved before that run died stays approved.
+ * Returns the digest by which a whole run is approved; empty for a blocked plan. Its work covers the cluster,
+ * the stages, and what they write. It omits what changes by itself: reasons, the time, the leader, the host
+ * of the snapshot, and housekeeping. It also omits an unconfirmed change of an earlier run. The hosts roll
+ * that back, so a plan that was approved before that run died stays approved.
  */
-export const planDigest = (plan: Plan, target: FirstTarget, from: PlannedFrom): string =>
-  plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, target, from), countSnapshotDeletions(plan))
+export const planDigest = (
+  plan: Plan,
+  target: FirstTarget,
+  from: PlannedFrom,
+  origin = NO_ORIGIN,
+): string => {
+  if (plan.kind === 'blocked') return ''
+  const { snapshots, oldData } = deletionsOf(plan)
+  return formatDigest({
+    work: workHash(digestedFacts(plan, target, from), from.asked),
+    snapshots: Math.min(snapshots, MAX_SNAPSHOTS).toString(16),
+    oldData: oldDataHash(oldData),
+    ...origin,
+  })
+}
 
-/**
- * The names of the deleted snapshots are left out, because each backup changes which snapshots are the
- * oldest.
- */
-const digestOf = (facts: object, deletions: number): string =>
-  sha256(canonicalJson({ ...facts, ...(deletions > 0 && { deletions }) }))
-
-const countSnapshotDeletions = ({ stages }: ReadyPlan): number =>
-  stages.flatMap((stage) =>
-    stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : [],
-  ).length
+export const workHash = (facts: object, { removeOldDataMs }: Desired): string =>
+  hashOf({ ...facts, removeOldDataMs })
 
 /**
  * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
  * progress, so its approval is tied to this digest instead.
  */
-export const settingsDigest = (asked: Desired): string => sha256(canonicalJson(digestedSettings(asked)))
-
-/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
-const MAX_DELETIONS = 1000
-
-/**
- * Checks whether `digest` approves a plan. The approved plan may have had more snapshots to delete, or the
- * stage `member-rows` for other members (see `plansIfBusy`).
- */
-export const isApprovedBy = (
-  digest: string,
-  plan: ReadyPlan,
-  target: FirstTarget,
-  observed: Observed,
-  asked: Desired,
-): boolean => {
-  const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) =>
-    digestedFacts(variant, target, { asked, hosts: observed.hosts }),
-  )
-  const least = countSnapshotDeletions(plan)
-  const most = least + (membersIn(plan.stages, 'snapshot').length > 0 ? MAX_DELETIONS : 0)
-  for (let deletions = least; deletions <= most; deletions++)
-    if (variants.some((facts) => digestOf(facts, deletions) === digest)) return true
-  return false
-}
-
-/**
- * Returns the variants of a minor upgrade's plan that differ only in who gets the stage `member-rows`. A
- * member gets it as a precaution if its database is too busy to be read. That rewrites the member list
- * unchanged, and must not void an approval.
- */
-const plansIfBusy = (plan: ReadyPlan, { upgrade, cluster }: Observed): readonly ReadyPlan[] => {
-  if (!plan.upgrade?.minor || !upgrade?.rows || !cluster) return []
-  const choices = upgrade.rows.reduce<readonly (readonly string[])[]>(
-    (before, { member, rows }) => {
-      const isIncomplete = rows.length > 0 && !sameMembers(rows, cluster.members)
-      return [...(isIncomplete ? [] : before), ...before.map((members) => [...members, member])]
-    },
-    [[]],
-  )
-  const others: readonly Stage[] = plan.stages.filter(({ kind }) => kind !== 'member-rows')
-  const at = others.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging')
-  return choices.map((members) => {
-    const items = members.map((member) => ({ member, reason: '' }))
-    const stages = items.length === 0 ? others : others.toSpliced(at, 0, { kind: 'member-rows', items })
-    return { ...plan, stages }
-  })
-}
+export const settingsDigest = (asked: Desired): string => hashOf(digestedSettings(asked))
 
 /** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2
 
-/** Returns what the digest covers, except the number of deleted snapshots. */
-const digestedFacts = (plan: ReadyPlan, target: FirstTarget, { asked, hosts }: PlannedFrom): object => ({
+/** A new fact must be absent by default, or the digests of earlier releases become invalid. */
+export const digestedFacts = (
+  plan: ReadyPlan,
+  target: FirstTarget,
+  { asked, hosts }: PlannedFrom,
+): object => ({
   schema: DIGEST_SCHEMA,
   clusterId: plan.clusterId ?? '',
   // The target may have a generated token, which differs in each run.
@@ -109,8 +74,11 @@ const digestedFacts = (plan: ReadyPlan, target: FirstTarget, { asked, hosts }: P
     .sort(),
   ...digestedLaterSteps(plan, target.waypoints ?? []),
   ...digestedContents(plan, { asked, hosts }),
-  stages: workFingerprint(plan.stages.filter(({ kind }) => STAGES[kind].digest !== 'nothing')),
+  stages: workFingerprint(digestedStages(plan)),
 })
+
+export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] =>
+  stages.filter(({ kind }) => STAGES[kind].digest !== 'nothing')
 
 /**
  * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or
@@ -150,10 +118,3 @@ const digestedItems = ({ kind, items }: Stage): readonly string[] =>
           canonicalJson({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }),
         )
         .sort()
-
-const canonicalJson = (value: unknown): string =>
-  JSON.stringify(value, (_, inner: unknown) =>
-    typeof inner === 'object' && inner !== null && !Array.isArray(inner)
-      ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : inner,
-  )

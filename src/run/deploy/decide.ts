@@ -3,12 +3,7 @@ import { randomBytes } from 'node:crypto'
 import type { Observed } from '../../cluster/observed.js'
 import type { Target } from '../../cluster/target.js'
 import { releaseWarning } from '../../inputs/etcd.js'
-import {
-  blockedFailure,
-  requireExpectedDigest,
-  describeStateBeforeStep,
-  unapprovedStepFailure,
-} from '../../plan/blocked.js'
+import { blockedFailure, describeStateBeforeStep, unapprovedStepFailure } from '../../plan/blocked.js'
 import { firstStep, planRun } from '../../plan/make-plan.js'
 import { type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/plan.js'
 import { recordFacts } from '../../plan/record.js'
@@ -16,13 +11,13 @@ import { staleVersionAdvice } from '../../plan/release/upgrade.js'
 import { stagesBeforeReplan } from '../../plan/stage.js'
 import type { PlanFor } from '../../plan/step.js'
 import { compareWithShown } from '../../plan/steps/compare.js'
-import { planDigest, isApprovedBy } from '../../plan/steps/digest.js'
-import { withoutComparedPasswords } from '../../plan/users/plan-users.js'
+import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import { withHostNotices } from '../../plan/warnings/host-notices.js'
 import { withOrigins } from '../../plan/warnings/origins.js'
 import { overviewLines, planDetailLines, planLines } from '../../report/lines.js'
 import { mergeSentences, stageLines } from '../../report/steps.js'
 import type { Run } from '../run.js'
+import { approvedPlan, digestOfRun } from './expected-plan.js'
 
 /** The step that is carried out next: the first one of `plan`. */
 export interface Decision {
@@ -64,12 +59,10 @@ export const decideNextStep = (
     return decision
   }
   if (done === undefined) {
-    const digest = publishPlan(run, observed, planned)
-    const isApproved = () =>
-      isApprovedBy(asked.expectPlan, plan, target, observed, asked) ||
-      isApprovedWithoutPasswords(run, observed)
-    if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved()) requireExpectedDigest(digest, asked)
-    return { ...decision, isPublished: true }
+    const approved = approvedPlan(run, observed, { plan, target })
+    const digest = publishPlan(run, observed, { ...planned, plan: approved ?? plan })
+    if (!approved) throw refusedDigestFailure(plan, digest, asked)
+    return { ...decision, plan: approved, isPublished: true }
   }
   const step = firstStep(plan, target)
   const comparison = compareWithShown(step, done.remaining)
@@ -85,14 +78,6 @@ export const decideNextStep = (
   return { ...decision, isPublished: true }
 }
 
-/** Checks whether `expect-plan` names the plan made without `user-passwords`, which sets any password. */
-const isApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }: Run, observed: Observed): boolean => {
-  const blind = withoutComparedPasswords(observed)
-  if (blind === undefined) return false
-  const { plan, target } = planRun(desired, blind, { now: startedAt })
-  return plan.kind === 'ready' && isApprovedBy(desired.expectPlan, plan, target, blind, desired)
-}
-
 const printNextStep = ({ ci }: Run, step: RunStep): void => {
   if (step.stages.length === 0) return ci.info(step.summary)
   const summary = `continuing as planned: ${step.summary}`
@@ -105,11 +90,8 @@ const printNextStep = ({ ci }: Run, step: RunStep): void => {
  * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
  * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
  */
-export const publishPlan = (
-  { ci, inputs, progress, startedAt }: Run,
-  observed: Observed,
-  planned: PlanFor,
-): string => {
+export const publishPlan = (run: Run, observed: Observed, planned: PlanFor): string => {
+  const { ci, inputs, progress, startedAt } = run
   const [{ target }, { desired: asked, origins }] = [planned, inputs]
   const plan = withOrigins(withHostNotices(planned.plan, observed.hosts), { asked, observed, origins })
   progress.plan = shownPlan(plan)
@@ -128,7 +110,7 @@ export const publishPlan = (
   const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
   for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
   for (const line of planDetailLines(plan)) print(line)
-  const digest = planDigest(plan, target, { asked, hosts: observed.hosts })
+  const digest = digestOfRun(run, observed, { plan, target })
   progress.planDigest = digest
   print(`plan digest: ${digest}`)
   return digest

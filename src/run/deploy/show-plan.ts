@@ -1,8 +1,10 @@
 import type { Observed } from '../../cluster/observed.js'
-import { blockedFailure, requireExpectedDigest } from '../../plan/blocked.js'
+import { blockedFailure } from '../../plan/blocked.js'
 import type { Plan, ReadyPlan } from '../../plan/plan.js'
+import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import type { Run } from '../run.js'
 import { publishPlan } from './decide.js'
+import { approvedPlan } from './expected-plan.js'
 
 /**
  * Prints a plan of one step and returns it. The report gets no facts to replay the plan, because it depends
@@ -16,6 +18,7 @@ export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<Read
     const digest = publishPlan(run, observed, { plan, target, logLines: [] })
     run.progress.recorded = undefined
     if (plan.kind === 'blocked') throw blockedFailure(plan)
-    if (desired.mode === 'do') requireExpectedDigest(digest, desired)
-    return Promise.resolve(plan)
+    const approved = approvedPlan(run, observed, { plan, target })
+    if (!approved) throw refusedDigestFailure(plan, digest, desired)
+    return Promise.resolve(approved)
   })

@@ -25,7 +25,7 @@ import { readRestoreTraces } from '../../host/restore.js'
 import { withScratchFolder } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { pastRevision } from '../../observe/past-revision.js'
-import { blockedFailure, requireExpectedDigest, describeStateBeforeStep } from '../../plan/blocked.js'
+import { blockedFailure, describeStateBeforeStep } from '../../plan/blocked.js'
 import { refusalByGuards } from '../../plan/guards/guards.js'
 import { etcdsOn } from '../../plan/other-etcds/neighbours.js'
 import type { Finding, Plan, ReadyPlan } from '../../plan/plan.js'
@@ -52,11 +52,13 @@ import { membersIn } from '../../plan/stage.js'
 import { REVERSIBLE_STAGES } from '../../plan/stages/restore.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { settingsDigest } from '../../plan/steps/digest.js'
+import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import type { HostSession } from '../../ssh/port.js'
 import { issueClientCertificates } from '../certificates/client-files.js'
 import { createApplyContext } from '../context/context.js'
 import { signAhead } from '../context/materials.js'
 import { publishPlan } from '../deploy/decide.js'
+import { approvedPlan } from '../deploy/expected-plan.js'
 import { finalChecks } from '../deploy/final-checks.js'
 import { type Observation, withCluster } from '../observation.js'
 import { type Run, runFor } from '../run.js'
@@ -155,11 +157,13 @@ const refuseRestoreOnFindings = (situation: RestoreObservation, findings: readon
  */
 const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, continued?: SharedRecord) =>
   situation.run.part('Plan', () => {
-    const { mode, expectPlan } = situation.desired
+    const { run, observed, desired } = situation
+    const { expectPlan } = desired
     const published = publishRestorePlan(situation, plan)
     const isStillApproved =
       expectPlan === continued?.digest && [undefined, situation.settings].includes(continued.settings)
-    if (mode === 'do' && !isStillApproved) requireExpectedDigest(published.digest, situation.desired)
+    if (!isStillApproved && !approvedPlan(run, observed, { plan: published.plan, target: desired }))
+      throw refusedDigestFailure(published.plan, published.digest, desired)
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
   })
 

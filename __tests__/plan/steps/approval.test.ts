@@ -1,0 +1,205 @@
+import { describe, expect, it, vi } from 'vitest'
+import { version } from '../../../package.json'
+import type { Desired } from '../../../src/cluster/desired.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { failureFacts } from '../../../src/failure.js'
+import { sha256 } from '../../../src/plan/differences/text-diff.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import type { ReadyPlan } from '../../../src/plan/plan.js'
+import { approvedDeletions } from '../../../src/plan/steps/approval.js'
+import { limitedTo } from '../../../src/plan/steps/deletions.js'
+import { formatDigest, parseDigest } from '../../../src/plan/steps/digest-format.js'
+import { digestOrigin } from '../../../src/plan/steps/digest-origin.js'
+import { renderReportJson } from '../../../src/report/json.js'
+import { replay } from '../../../src/report/replay.js'
+import { decideNextStep } from '../../../src/run/deploy/decide.js'
+import type { Run } from '../../../src/run/run.js'
+import { outcome } from '../../report/samples.js'
+import { readyOf } from '../acts.js'
+import { running } from '../change/worlds.js'
+import * as w from '../world.js'
+import { backup, clusterWith, type Housekeeping, upgrade, withoutCa } from './housekeeping.fixture.js'
+
+vi.mock('../../../src/plan/differences/text-diff.js', { spy: true })
+
+const decide = (desired: Desired, observed: Observed, given = desired) => {
+  const ci = { info: () => {}, debug: () => {}, warning: () => {} }
+  const run = { ci, inputs: { desired }, given, progress: {}, startedAt: w.now } as unknown as Run
+  return { ...decideNextStep(run, observed), progress: run.progress }
+}
+
+const digestOf = (desired: Desired, observed: Observed): string =>
+  decide({ ...desired, mode: 'plan' }, observed).progress.planDigest!
+
+const applied = (desired: Desired, then: Housekeeping, now: Housekeeping) =>
+  decide({ ...desired, expectPlan: digestOf(desired, clusterWith(then)) }, clusterWith(now))
+
+const deletedBy = ({ stages }: Pick<ReadyPlan, 'stages'>): readonly string[] =>
+  stages.flatMap((stage) => {
+    if (stage.kind === 'remove-old-data') return stage.items.flatMap(({ paths }) => paths)
+    return stage.kind === 'snapshot'
+      ? stage.items.flatMap(({ deletes = [] }) => deletes.map(({ path }) => path))
+      : []
+  })
+
+describe('an approval survives housekeeping, and limits the deletions', () => {
+  it.each<[string, Housekeeping, Housekeeping, readonly string[]]>([
+    ['the snapshot moves to a host with backups', { snapshots: [2] }, { snapshots: [2], leader: 2 }, []],
+    ['a backup fills the host', { snapshots: [0, 1] }, { snapshots: [0, 2] }, []],
+    ['more snapshots are due', { snapshots: [0, 2] }, { snapshots: [0, 4] }, ['/snapshots/1.db']],
+    ['fewer snapshots are due', { snapshots: [0, 900] }, { snapshots: [0, 2] }, ['/snapshots/1.db']],
+    ['other databases are busy', { busy: [0], snapshots: [0, 50] }, { busy: [1, 2] }, []],
+  ])('if %s', (_, then, now, deleted) => expect(deletedBy(applied(upgrade, then, now).plan)).toEqual(deleted))
+
+  it.each<[string, Housekeeping, Housekeeping, readonly string[]]>([
+    ['nothing changes', { oldData: [1, 2] }, { oldData: [1, 2] }, ['/old/1', '/old/2']],
+    ['more has expired', { oldData: [1, 2, 5] }, { oldData: [1, 2, 5], today: 20 }, ['/old/1', '/old/2']],
+    ['none had expired', { oldData: [5] }, { oldData: [5], today: 20 }, []],
+    ['another backup has deleted it', { oldData: [1, 5] }, { oldData: [5], today: 20 }, []],
+  ])('of old data if %s', (_, then, now, deleted) =>
+    expect(deletedBy(applied(backup, then, now).plan)).toEqual(deleted),
+  )
+
+  it('shows only the deletions that remain, in a report that replays', () => {
+    const { progress } = applied(backup, { oldData: [5] }, { oldData: [5], today: 20, snapshots: [0, 3] })
+    const shown = progress.plan as ReadyPlan
+    expect(shown.stages.map(({ kind }) => kind)).toEqual(['snapshot'])
+    expect(deletedBy(shown)).toEqual([])
+    expect(shown.notes).toContain(
+      'this run keeps 2 older snapshots and 1 folder of old data that the approved plan does not delete',
+    )
+    expect(replay(renderReportJson(outcome(progress))).lines.at(-1)).toBe(
+      'The plan is the same as in the report.',
+    )
+  })
+
+  it('also in the first of several steps', () => {
+    const older = (snapshots: number): Observed => ({
+      ...running('3.5.16', '3.5.16', '3.5.16'),
+      snapshots: clusterWith({ snapshots: [0, snapshots] }).snapshots!,
+    })
+    const { plan } = decide({ ...upgrade, expectPlan: digestOf(upgrade, older(2)) }, older(4))
+    expect(plan.steps!.map(deletedBy)).toEqual([['/snapshots/1.db'], []])
+  })
+
+  it('but not another value of remove-old-data', () => {
+    const observed = clusterWith({ oldData: [1, 5] })
+    const expectPlan = digestOf(backup, observed)
+    expect(() => decide({ ...backup, removeOldDataMs: 1, expectPlan }, observed)).toThrow('the inputs differ')
+  })
+})
+
+describe('a digest that 1.1.0 has printed', () => {
+  const NO_DELETION = '1329330691fa8621798b4536184db33d2a960edcc3a98952eb2c07cc1eb24570'
+  const TWO_DELETIONS = '8ab7378cfcad2e7396b11857043594b4aae0a8b17607fa07382a80b25a30a7ca'
+  const TWO_DELETIONS_TWO_BUSY = 'dd076743217e5ecac77e168990173d3ca10aa8b91ba98996d8c23283d134fca2'
+  const MANY_DELETIONS = '3235f89c414425f186672ce59ef3a11286f8ffaa0c9af80045eabb9a5d5094cc'
+  const BACKUP_ONE_DELETION_TWO_FOLDERS = '9957a77aae668a212ca9a5bbe7a25e4dcdaded442a0e331281b964d012d8095d'
+
+  const countDeletions = (digest: string, desired: Desired, observed: Observed): number | undefined => {
+    const plan = readyOf(makePlan(desired, observed, { now: w.now }))
+    const asked = withoutCa(desired)
+    const approved = approvedDeletions(digest, { plan, target: asked }, asked, observed)
+    return approved && deletedBy(limitedTo(plan, approved)).length
+  }
+
+  it.each<[string, string, Housekeeping, number]>([
+    ['nothing has changed', NO_DELETION, {}, 0],
+    ['snapshots are due now', NO_DELETION, { snapshots: [0, 5] }, 0],
+    ['more snapshots are due', TWO_DELETIONS, { snapshots: [0, 5] }, 2],
+    ['far fewer snapshots are due', MANY_DELETIONS, { snapshots: [0, 2], busy: [1] }, 1],
+    ['other databases are busy', TWO_DELETIONS_TWO_BUSY, { snapshots: [0, 5], busy: [1] }, 2],
+  ])('approves the same upgrade if %s', (_, digest, now, deletions) =>
+    expect(countDeletions(digest, upgrade, clusterWith(now))).toBe(deletions),
+  )
+
+  it('approves the same backup after more old data has expired', () => {
+    const observed = clusterWith({ snapshots: [0, 4], oldData: [1, 2, 5], today: 20 })
+    expect(countDeletions(BACKUP_ONE_DELETION_TWO_FOLDERS, backup, observed)).toBe(3)
+  })
+
+  it('does not approve other work', () =>
+    expect(countDeletions(NO_DELETION, upgrade, running('3.6.13', '3.6.13', '3.6.13'))).toBeUndefined())
+
+  it('is refused without trying every number of deletions for every subset of seven members', () => {
+    const rows = Array.from({ length: 7 }, (_, index) => ({ member: `m${index}`, rows: [] }))
+    const observed = clusterWith({})
+    const plan = readyOf(makePlan(upgrade, observed, { now: w.now }))
+    vi.mocked(sha256).mockClear()
+    const seven = { ...observed, upgrade: { rows } }
+    expect(approvedDeletions('a'.repeat(64), { plan, target: upgrade }, upgrade, seven)).toBeUndefined()
+    expect(vi.mocked(sha256).mock.calls.length).toBeGreaterThan(128)
+    expect(vi.mocked(sha256).mock.calls.length).toBeLessThan(4000)
+  })
+})
+
+describe('a refused digest', () => {
+  const before = running('3.6.13', '3.6.13', '3.6.13')
+  const halfway = running('3.6.14', '3.6.13', '3.6.13')
+  const approved = digestOf(upgrade, before)
+  const ofOtherRelease = formatDigest({
+    ...parseDigest(approved)!,
+    release: digestOrigin(upgrade, `${version}1`).release,
+  })
+  const args = { etcd: { ...upgrade.etcd, args: [{ name: 'max-txn-ops', value: '256' }] } }
+
+  const refusal = (
+    expectPlan: string,
+    observed: Observed,
+    change: Partial<Desired> = {},
+    given?: Desired,
+  ) => {
+    try {
+      decide({ ...upgrade, ...change, expectPlan }, observed, given)
+    } catch (error) {
+      return failureFacts(error)
+    }
+    throw new Error('the digest was accepted')
+  }
+  const causeOf = (...given: Parameters<typeof refusal>): string =>
+    refusal(...given).why!.split('; this plan has')[0]!
+
+  it('has 64 hexadecimal digits, and a kind that programs can match', () => {
+    expect(approved).toMatch(/^[0-9a-f]{64}$/)
+    expect(refusal(approved, halfway).kinds).toEqual(['plan-not-approved'])
+  })
+
+  it('reports which inputs differ', () => {
+    const release = { ...upgrade.release, version: '3.6.15' }
+    expect(causeOf(approved, before, { release })).toBe(
+      'the inputs differ from those of the approved plan (version)',
+    )
+    expect(causeOf(approved, before, args)).toContain('(an input other than version and hosts)')
+    expect(refusal(approved, before, args).next).toMatch(
+      /^use the approved plan's inputs, or run operation plan/,
+    )
+  })
+
+  it('reports a change of the cluster', () =>
+    expect(causeOf(approved, halfway)).toBe(
+      'the cluster has changed since the approval, for example because an earlier run did some or all of the work',
+    ))
+
+  it('attributes a value that an omitted input takes from the cluster to the cluster', () =>
+    expect(causeOf(approved, before, args, upgrade)).toMatch(/^the cluster has changed/))
+
+  it('reports that nothing is left to do', () => {
+    const { why, next } = refusal(approved, running('3.6.14', '3.6.14', '3.6.14'))
+    expect(why).toMatch(/^nothing is left to do with these inputs; the cluster has changed/)
+    expect(next).toMatch(/^if you expected changes, run operation plan/)
+  })
+
+  it('reports an update of etcd-deploy, which alone is no reason to refuse', () => {
+    expect(causeOf(ofOtherRelease, halfway)).toMatch(
+      /^the inputs are the same, but another release of etcd-deploy/,
+    )
+    expect(decide({ ...upgrade, expectPlan: ofOtherRelease }, before).isPublished).toBe(true)
+  })
+
+  it('guesses no cause if any one digit is mistyped', () => {
+    for (let at = 0; at < 64; at += 3) {
+      const mistyped = approved.slice(0, at) + (approved[at] === '0' ? '1' : '0') + approved.slice(at + 1)
+      expect(causeOf(mistyped, before)).toMatch(/^expect-plan is mistyped or comes from etcd-deploy 1\.1\.0/)
+    }
+  })
+})

@@ -1,0 +1,78 @@
+/*
+ * The snapshots and old data that a plan deletes. Backups, the leader and the time change them while a plan
+ * waits for its approval, so they limit an approved run instead of voiding its approval. Only the first step
+ * of a run deletes any.
+ */
+import type { Observed } from '../../cluster/observed.js'
+import { count } from '../../text.js'
+import type { ReadyPlan } from '../plan.js'
+import type { Stage } from '../stage.js'
+import type { OldDataRemoval } from '../stages/old-data.js'
+import { hashOf } from './canonical-json.js'
+
+export interface Deletions {
+  /** Only the number counts, because each backup changes which snapshots are the oldest. */
+  readonly snapshots: number
+  readonly oldData: readonly OldDataRemoval[]
+}
+
+export const deletionsOf = ({ stages }: Pick<ReadyPlan, 'stages'>): Deletions => ({
+  snapshots: stages.flatMap((stage) =>
+    stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : [],
+  ).length,
+  oldData: stages.flatMap((stage) => (stage.kind === 'remove-old-data' ? stage.items : [])),
+})
+
+export const oldDataHash = (removals: readonly OldDataRemoval[]): string =>
+  hashOf(removals.flatMap(({ member, paths }) => paths.map((path) => `${member} ${path}`)).sort())
+
+/** Returns each list of removals that a plan has had as its directories expired, from none to all. */
+export const earlierRemovals = (
+  removals: readonly OldDataRemoval[],
+  { oldData }: Pick<Observed, 'oldData'>,
+): readonly (readonly OldDataRemoval[])[] => {
+  const found = (oldData?.found ?? []).filter(({ member, path }) =>
+    removals.some((removal) => removal.member === member && removal.paths.includes(path)),
+  )
+  const until = (latest: string): readonly OldDataRemoval[] =>
+    removals.flatMap((removal) => {
+      const expired = found.filter(({ member, time }) => member === removal.member && time <= latest)
+      const paths = removal.paths.filter((path) => expired.some((data) => data.path === path))
+      if (paths.length === removal.paths.length) return removal
+      const reason = `${count(paths.length, 'folder')} that the approved plan lists`
+      return paths.length === 0 ? [] : { ...removal, paths, reason }
+    })
+  return [[], ...[...new Set(found.map(({ time }) => time))].map(until)]
+}
+
+/** Returns the plan without the deletions that go beyond `approved`, and with a note about those. */
+export const limitedTo = (plan: ReadyPlan, approved: Deletions): ReadyPlan => {
+  const stages = plan.stages.flatMap((stage) => limitedStage(stage, approved))
+  const [before, after] = [deletionsOf(plan), deletionsOf({ stages })]
+  const snapshots = before.snapshots - after.snapshots
+  const folders = countFolders(before) - countFolders(after)
+  const kept = [
+    ...(snapshots > 0 ? [count(snapshots, 'older snapshot')] : []),
+    ...(folders > 0 ? [`${count(folders, 'folder')} of old data`] : []),
+  ]
+  if (kept.length === 0) return plan
+  const note = `this run keeps ${kept.join(' and ')} that the approved plan does not delete`
+  const limited = { stages, notes: [...(plan.notes ?? []), note] }
+  return {
+    ...plan,
+    ...limited,
+    ...(plan.steps && { steps: plan.steps.with(0, { ...plan.steps[0]!, ...limited }) }),
+  }
+}
+
+const countFolders = ({ oldData }: Deletions): number => oldData.flatMap(({ paths }) => paths).length
+
+const limitedStage = (stage: Stage, { snapshots, oldData }: Deletions): readonly Stage[] => {
+  if (stage.kind === 'remove-old-data') return oldData.length > 0 ? [{ ...stage, items: oldData }] : []
+  if (stage.kind !== 'snapshot') return [stage]
+  // The oldest snapshots are listed first.
+  const items = stage.items.map(({ deletes, ...item }) =>
+    deletes && snapshots > 0 ? { ...item, deletes: deletes.slice(0, snapshots) } : item,
+  )
+  return [{ ...stage, items }]
+}

@@ -1,0 +1,73 @@
+/*
+ * Reads the digests of 1.1.0 and earlier. They are one SHA-256 over the work and the housekeeping, so the
+ * housekeeping that was approved can only be found by trying.
+ */
+import type { Observed } from '../../cluster/observed.js'
+import { sha256 } from '../differences/text-diff.js'
+import type { ReadyPlan } from '../plan.js'
+import { membersIn, type Stage } from '../stage.js'
+import { canonicalJson } from './canonical-json.js'
+import { type Deletions, deletionsOf, earlierRemovals } from './deletions.js'
+import { digestedStages, workFingerprint } from './digest.js'
+
+/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
+const MAX_DELETIONS = 1000
+
+/** Trying more for every subset of the members would hold up a refusal for seconds. */
+const USUAL_DELETIONS = 10
+
+/** Returns the deletions that `digest` approves; undefined if it is not that of `facts`. */
+export const deletionsInPlainDigest = (
+  digest: string,
+  plan: ReadyPlan,
+  facts: object,
+  observed: Observed,
+): Deletions | undefined => {
+  const planned = deletionsOf(plan)
+  const upTo = (most: number): readonly number[] =>
+    membersIn(plan.stages, 'snapshot').length > 0
+      ? [planned.snapshots, ...Array<undefined>(most + 1).keys()]
+      : [0]
+  for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
+    const counts = upTo(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS)
+    for (const oldData of earlierRemovals(planned.oldData, observed)) {
+      const stages = workFingerprint(withHousekeeping(digestedStages(plan), members, oldData))
+      const [head, tail] = canonicalJson({ ...facts, stages, deletions: 0 }).split('"deletions":0,')
+      const snapshots = counts.find(
+        (n) => sha256(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest,
+      )
+      if (snapshots !== undefined) return { snapshots, oldData }
+    }
+  }
+  return undefined
+}
+
+/**
+ * Lists who may have had the stage `member-rows`, which a member also gets if its database is too busy to be
+ * read. The two likely choices come first: the present one, and nobody.
+ */
+const memberRowsChoices = (plan: ReadyPlan, { upgrade }: Observed): readonly (readonly string[])[] => [
+  membersIn(plan.stages, 'member-rows'),
+  ...(plan.upgrade?.minor && upgrade?.rows
+    ? upgrade.rows.reduce<readonly (readonly string[])[]>(
+        (subsets, { member }) => [...subsets, ...subsets.map((subset) => [...subset, member])],
+        [[]],
+      )
+    : []),
+]
+
+const withHousekeeping = (
+  work: readonly Stage[],
+  members: readonly string[],
+  oldData: Deletions['oldData'],
+): readonly Stage[] => {
+  const at = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging')
+  const stages: readonly Stage[] = [
+    ...work.toSpliced(at, 0, {
+      kind: 'member-rows',
+      items: members.map((member) => ({ member, reason: '' })),
+    }),
+    { kind: 'remove-old-data', items: oldData },
+  ]
+  return stages.filter(({ items }) => items.length > 0)
+}

@@ -1,0 +1,58 @@
+import type { Desired } from '../../cluster/desired.js'
+import { Failure } from '../../failure.js'
+import { describeStateBeforeStep, PLAN_NOT_APPROVED, planAgain } from '../blocked.js'
+import { allStages, type ReadyPlan } from '../plan.js'
+import { type DigestParts, parseDigest } from './digest-format.js'
+
+/** Explains why `expect-plan` does not approve a plan whose own digest is `digest`. */
+export const refusedDigestFailure = (plan: ReadyPlan, digest: string, asked: Desired): Failure => {
+  const [approved, present] = [parseDigest(asked.expectPlan), parseDigest(digest)]
+  const isDone = allStages(plan).every(({ kind }) => kind === 'verify')
+  const inputs = approved && present ? changedInputs(approved, present) : []
+  const cause =
+    approved === undefined || present === undefined
+      ? UNKNOWN_CAUSE
+      : describeCause(inputs, approved.release !== present.release, asked)
+  const again = planAgain(asked.operation)
+  const condition =
+    inputs.length > 0 ? "use the approved plan's inputs, or " : isDone ? 'if you expected changes, ' : ''
+  return new Failure({
+    what: 'the plan is not the one that expect-plan names',
+    why: [
+      ...(isDone ? ['nothing is left to do with these inputs'] : []),
+      cause,
+      `this plan has the digest ${digest}, expect-plan is ${asked.expectPlan}`,
+    ].join('; '),
+    state: describeStateBeforeStep(),
+    ...again,
+    next: `${condition}${again.next}`,
+    kinds: [PLAN_NOT_APPROVED],
+  })
+}
+
+const UNKNOWN_CAUSE =
+  'expect-plan is mistyped or comes from etcd-deploy 1.1.0 or earlier, so it does not show whether the inputs, the cluster or the update of etcd-deploy changed the plan'
+
+const INPUT_PARTS = [
+  ['version', 'version'],
+  ['hosts', 'hosts'],
+  ['otherInputs', 'an input other than version and hosts'],
+] as const
+
+const changedInputs = (approved: DigestParts, present: DigestParts): readonly string[] =>
+  INPUT_PARTS.filter(([part]) => approved[part] !== present[part]).map(([, name]) => name)
+
+const describeCause = (inputs: readonly string[], isOtherRelease: boolean, asked: Desired): string => {
+  const release = 'another release of etcd-deploy made the approved plan'
+  if (inputs.length > 0)
+    return `the inputs differ from those of the approved plan (${inputs.join(', ')})${isOtherRelease ? `, and ${release}` : ''}`
+  // The digest has no hash of these, although they affect the plan.
+  const changed = asked.restore
+    ? 'the cluster or the snapshot'
+    : asked.users?.some(({ usesPassword }) => usesPassword)
+      ? 'the cluster or user-passwords'
+      : 'the cluster'
+  return isOtherRelease
+    ? `the inputs are the same, but ${release}, so either the update or a change of ${changed} has altered the plan`
+    : `${changed} has changed since the approval, for example because an earlier run did some or all of the work`
+}

@@ -1,0 +1,44 @@
+import { version } from '../../../package.json'
+import type { Observed } from '../../cluster/observed.js'
+import { planRun } from '../../plan/make-plan.js'
+import type { ReadyPlan } from '../../plan/plan.js'
+import { approvedDeletions } from '../../plan/steps/approval.js'
+import { type Deletions, limitedTo } from '../../plan/steps/deletions.js'
+import { digestOrigin } from '../../plan/steps/digest-origin.js'
+import { type FirstTarget, planDigest } from '../../plan/steps/digest.js'
+import { withoutComparedPasswords } from '../../plan/users/plan-users.js'
+import type { Run } from '../run.js'
+
+interface Planned {
+  readonly plan: ReadyPlan
+  readonly target: FirstTarget
+}
+
+export const digestOfRun = ({ inputs, given }: Run, { hosts }: Observed, { plan, target }: Planned): string =>
+  planDigest(plan, target, { asked: inputs.desired, hosts }, digestOrigin(given, version))
+
+/**
+ * Returns the plan without any deletions beyond those that `expect-plan` approves; undefined if it approves
+ * other work. A run that only plans, or has no `expect-plan`, gets its whole plan.
+ */
+export const approvedPlan = (run: Run, observed: Observed, planned: Planned): ReadyPlan | undefined => {
+  const { desired } = run.inputs
+  if (desired.mode === 'plan' || desired.expectPlan === '') return planned.plan
+  const deletions =
+    approvedDeletions(desired.expectPlan, planned, desired, observed) ??
+    approvedWithoutPasswords(run, observed)
+  return deletions && limitedTo(planned.plan, deletions)
+}
+
+/** Tries the plan that a job without `user-passwords` makes, which sets any password. */
+const approvedWithoutPasswords = (
+  { inputs: { desired }, startedAt }: Run,
+  observed: Observed,
+): Deletions | undefined => {
+  const blind = withoutComparedPasswords(observed)
+  if (blind === undefined) return undefined
+  const { plan, target } = planRun(desired, blind, { now: startedAt })
+  return plan.kind === 'ready'
+    ? approvedDeletions(desired.expectPlan, { plan, target }, desired, blind)
+    : undefined
+}
