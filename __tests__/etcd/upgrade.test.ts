@@ -20,18 +20,18 @@ describe('an upgrade that etcd allows', () => {
   it.each<[from: string[], to: string, minor: boolean, notes: RegExp[]]>([
     [['3.6.14'], '3.6.14', false, []],
     [['3.5.16', '3.5.16', '3.5.16'], '3.5.30', false, []],
-    [['3.4.23'], '3.5.16', true, [/none can downgrade to 3\.4/, /authentication/]],
-    [['3.4.10'], '3.5.16', true, [/none can downgrade/, /3\.4\.22 or later/, /authentication/]],
+    [['3.4.23'], '3.5.16', true, [/none can downgrade to 3\.4/, /3\.4\.27 or a later/, /authentication/]],
+    [['3.4.10'], '3.5.16', true, [/none can downgrade/, /3\.4\.27/, /3\.4\.22 or later/, /authentication/]],
     [['3.5.33'], '3.6.14', true, [/none can downgrade to 3\.5/, /v2 API/]],
     [['3.5.26'], '3.6.5', true, [/none can downgrade/, /3\.5\.32 or later on all/, /v2 API/]],
-    [['3.6.11'], '3.7.0', true, [/none can downgrade to 3\.6/, /--snapshot-count/]],
+    [['3.6.11'], '3.7.0', true, [/none can downgrade to 3\.6/, /3\.7\.4 or later/]],
     [
       ['3.6.14'],
       '3.7.1',
       true,
       [/none can downgrade to 3\.6/, /not start on 3\.7 before it has taken a raft snapshot/],
     ],
-    [['3.6.14'], '3.7.3', true, [/none can downgrade to 3\.6/, /deploy 3\.6 with a low --snapshot-count/]],
+    [['3.6.14'], '3.7.3', true, [/none can downgrade to 3\.6/, /set version to 3\.7\.4 or later/]],
     // These read what 3.5 has left in the log.
     [['3.6.14'], '3.7.4', true, [/none can downgrade to 3\.6/]],
     [['3.6.11'], '3.7.10', true, [/none can downgrade to 3\.6/]],
@@ -54,7 +54,9 @@ describe('an upgrade that etcd allows', () => {
 
   it('says less where more is known', () => {
     const one = [expect.stringContaining('none can downgrade')]
-    expect(judge(['3.4.45'], '3.5.33', { facts: { authentication: false } })).toMatchObject({ notes: one })
+    expect(judge(['3.4.45'], '3.5.33', { facts: { authentication: false } })).toMatchObject({
+      notes: [...one, expect.stringContaining('to return to 3.4')],
+    })
     expect(judge(['3.5.33'], '3.6.14', { facts: { v2: [v2('m1', 'none')] } })).toMatchObject({ notes: one })
   })
 })
@@ -113,11 +115,8 @@ describe('an upgrade that is refused', () => {
   })
 
   it.each([
-    [
-      'detected custom v2 content in WAL records',
-      /^deploy the version that runs now with etcd-args: --snapshot-count=1/,
-    ],
-    ['detected custom content in v2store', /^delete the keys of the v2 API .* then deploy the version/],
+    ['detected custom v2 content in WAL records', /^write more than 10 keys/],
+    ['detected custom content in v2store', /^delete the keys of the v2 API .* then run again/],
   ])('for v2 data before 3.6 (%s), naming the way', (reason, next) => {
     const facts = { v2: [v2('m1', 'none'), v2('m2', 'found', reason)] }
     expect(judge(['3.5.33', '3.5.33'], '3.6.14', { facts })).toEqual({

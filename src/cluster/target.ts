@@ -30,7 +30,7 @@ export interface TargetCertificates extends DesiredCertificates {
 }
 
 export interface TargetRelease extends DesiredRelease {
-  /** `version` is not set, so the running release stays and nothing is installed. */
+  /** The running release stays and nothing is installed, usually because `version` is not set. */
   readonly kept?: true
 }
 

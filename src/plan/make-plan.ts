@@ -7,6 +7,7 @@ import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import type { TargetState, Target } from '../cluster/target.js'
 import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
 import { withHiddenEdits } from './adopted/hidden-edits.js'
+import { withRecordedArgs } from './adopted/recorded-args.js'
 import { describeFinding } from './blocked.js'
 import { blockEmptyHosts } from './checks/empty-hosts.js'
 import { refusalByGuards } from './guards/guards.js'
@@ -51,7 +52,11 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
   const first = planNextStep(asked, observed, options)
   const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
   const plan = withUnfinishedRestore(withStuckMembers(checked, asked, observed), observed)
-  if (plan.kind === 'blocked') return { ...first, plan: withHiddenEdits(plan, observed) }
+  const withAdvice = (whole: Plan): PlanFor => ({
+    ...first,
+    plan: withRecordedArgs(withHiddenEdits(whole, observed), asked, observed),
+  })
+  if (plan.kind === 'blocked') return withAdvice(plan)
   const step = {
     plan: withClientNotes(
       withWeaknesses(withDroppedFlags(plan, asked, observed), asked, observed),
@@ -61,8 +66,7 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
     target: first.target,
     observed,
   }
-  const whole = blockEmptyHosts(planToTheEnd(asked, step, options), asked)
-  return { ...first, plan: withHiddenEdits(whole, observed) }
+  return withAdvice(blockEmptyHosts(planToTheEnd(asked, step, options), asked))
 }
 
 const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): ReadyPlan => {

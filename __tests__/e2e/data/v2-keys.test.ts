@@ -88,8 +88,37 @@ test('the advice of a refused upgrade leads to etcd 3.6, also once the API is of
 
   await succeed(BEST_OF_35, ON)
   await v2('rm --recursive /service', 'rm --recursive /flag')
-  await succeed(BEST_OF_35, FRESH_LOG)
-  expect((await succeed(newest, {})).log).not.toContain('v2 API')
+  expect((await succeed(newest, {})).log).toContain('the log has requests of the v2 API')
+  expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=50000')
+}, 400_000)
+
+test("the advice for another tool's member leads to etcd 3.6 with its flags and no temporary one", async (context) => {
+  const newest = newestIn(lab)
+  if (newest === VERSION || missingIn(lab, [BEST_OF_35]).length > 0) return context.skip()
+  const cluster = await adopt(lab, 'kubespray', [1])
+  const theirs = v2With('/usr/local/bin', '/etc/ssl/etcd/ssl/ca.pem', '/etc/ssl/etcd/ssl/admin-node1.pem')
+  await lab.on(1, 'echo ETCD_ENABLE_V2=true >>/etc/etcd.env; systemctl restart etcd')
+  const WALS = '--max-wals=7'
+  const asking = async (version: string, ...flags: readonly string[]): Promise<Texts> => {
+    const { 'archive-sha256': sums = '', 'download-base-url': mirror = '' } = await lab.inputs([1], version)
+    const release = { version, 'archive-sha256': sums, 'download-base-url': mirror }
+    return { ...ALONE, ...release, 'service-name': 'etcd', 'etcd-args': flags.join('\n') }
+  }
+  await cluster.succeed('deploy', await asking(BEST_OF_35, WALS))
+  await theirs(...FILL, 'rm --recursive /service', 'rm /flag')
+
+  const [refused] = findingsOf(await cluster.refusal('plan', await asking(newest)))
+  const advised = refused?.next.match(/--[\w-]+=\w+/g) ?? []
+  expect(advised).toEqual(['--enable-v2=false', WALS])
+  await cluster.succeed('deploy', await asking(BEST_OF_35, ...advised))
+
+  const upgraded = await cluster.succeed('deploy', await asking(newest, WALS))
+  expect(upgraded.log).toContain('the log has requests of the v2 API')
+  expect(upgraded.warnings.join('\n')).not.toContain('--snapshot-count')
+  const flags = await lab.on(1, 'tr "\\0" " " </proc/$(systemctl show -p MainPID --value etcd)/cmdline')
+  expect(flags).toContain(WALS)
+  expect(flags).not.toContain('--snapshot-count')
+  expect((await cluster.succeed('plan', await asking(newest, WALS))).outputs['plan-kind']).toBe('none')
 }, 400_000)
 
 test("another tool's member keeps the API while it has keys, or hides them behind a login", async () => {

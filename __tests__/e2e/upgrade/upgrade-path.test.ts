@@ -168,7 +168,7 @@ describe('a member alone', { tags: ['long'] }, () => {
   const ALONE = [4]
   const alone = { 'allow-downtime': 'true' }
 
-  test('is not taken to 3.6 with what /health of 3.4 left in its log, and is once a raft snapshot is newer', async (context) => {
+  test('clears what /health of 3.4 left in its log on the way to 3.6', async (context) => {
     const newest = newestIn(lab)
     if (newest === VERSION || lab.mirror.archives[BEST_OF_35] === undefined) return context.skip()
     await blankHosts(lab, [4])
@@ -179,14 +179,10 @@ describe('a member alone', { tags: ['long'] }, () => {
     )
     passed(await go(BEST_OF_35, alone, ALONE))
 
-    expect(await refuses(newest, alone, ALONE)).toContainEqual(
-      unreachable('v2 API', 'detected custom v2 content in WAL records', 'etcd-args: --snapshot-count=1'),
-    )
-
-    passed(await go(BEST_OF_35, { ...alone, 'etcd-args': '--snapshot-count=1' }, ALONE))
     const result = await go(newest, alone, ALONE)
     passed(result)
     expect(shownLog(result)).toMatch(/1 voter.*writes stop once.* 30\.0 s/)
-    expect(result.log).not.toContain('v2 API')
+    expect(result.log).toContain('the log has requests of the v2 API')
+    expect(await lab.on(4, 'systemctl cat etcd')).toContain('--snapshot-count=50000')
   })
 })

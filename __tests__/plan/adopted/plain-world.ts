@@ -38,6 +38,7 @@ export interface Made {
   readonly more?: Settings
   /** The lines of the section [Unit]. */
   readonly unit?: string
+  readonly runs?: string
 }
 
 const settingsOf = ({ name, clientUrl, peerUrl, address }: Member, made: Made): Settings => {
@@ -81,7 +82,7 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
   const environment = { given: rows('file'), process: rows('process') }
   const host = w.runningHost(member)
   const texts: Record<string, string | undefined> = {
-    '/usr/bin/etcd': `etcd Version: ${RUNS}`,
+    '/usr/bin/etcd': `etcd Version: ${made.runs ?? RUNS}`,
     '/tls/a.crt': host.files.serverCertificate?.text,
     '/tls/ca.crt': host.files.ca?.text,
     '/etc/etcd.yml': `${settings.map(([name, value]) => `${name}: ${value}\n`).join('')}peer-transport-security:\n`,
@@ -131,7 +132,7 @@ export const situation = (inputs: Partial<Desired>, made: Made = {}): Situation 
   const hosts = members.map((member, at) => hostOf(member, made, rows[at]!.id))
   const statuses = members.map(({ name: member }, at) => ({
     member,
-    version: RUNS,
+    version: made.runs ?? RUNS,
     storageVersion: '',
     isLeader: at === 0,
   }))

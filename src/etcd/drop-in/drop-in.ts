@@ -28,7 +28,7 @@ import {
 } from '../settings/config-keys.js'
 import { NOT_SHOWN, redactValue } from '../settings/hidden.js'
 import type { Setting } from '../settings/settings.js'
-import { certificateNameFindings, keepsAddresses, mergeTlsRequests, tlsEdits } from '../settings/tls.js'
+import { certificateNameFindings, keepsAddresses, tlsEdits } from '../settings/tls.js'
 import {
   CONFIG_COPY,
   DROP_IN,
@@ -43,11 +43,11 @@ import { rejectedSettingFindings } from '../validation/validate.js'
 import { configDefaultsFor } from './config-defaults.js'
 import { listenerEdits } from './local-listener.js'
 import type { Obstacle } from './obstacle.js'
+import { mergeWithRecordedRequests } from './requests.js'
 import {
   DROP_IN_HEAD,
   type DropInRequests,
   flagAsArgument,
-  readDropIn,
   type RecordedRequests,
   renderDropIn,
 } from './text.js'
@@ -83,25 +83,6 @@ export interface DropInPlan {
   readonly theirProgram: string
   /** The flags that the drop-in sets, to be tried with the binary before a member is stopped. */
   readonly flags: readonly EtcdFlag[]
-}
-
-/**
- * Returns the binary and inputs that a member's drop-in must apply. Each comes from this run, or else from
- * the record in the existing drop-in. Leaves out SNAPSHOT_COUNT, the temporary `--snapshot-count` of an
- * upgrade.
- */
-const mergeWithRecordedRequests = ({ units }: ForeignStart, spec: DropInSpec): RecordedRequests => {
-  const recorded = readDropIn(units.find(isOurOverrideFile)?.text ?? '')
-  const args = spec.args?.filter((flag) => flag !== SNAPSHOT_COUNT) ?? []
-  return {
-    program: spec.program ?? recorded.program,
-    args: args.length > 0 ? args : recorded.args,
-    peers: spec.peers ?? recorded.peers,
-    tls: mergeTlsRequests(recorded.tls, spec.tls),
-    metricsUrls: spec.metricsUrls ?? recorded.metricsUrls,
-    localHttpListener: spec.localHttpListener ?? recorded.localHttpListener,
-    translated: recorded.translated,
-  }
 }
 
 /** The differences from the other tool's settings. */
@@ -357,7 +338,7 @@ const withDropInFiles = ({ units, configs = [] }: ForeignStart, folder: string, 
 export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan => {
   const now = foreignSettings(start)
   const theirs = foreignSettings(start, withDropInFiles(start, spec.folder))
-  const requests = mergeWithRecordedRequests(start, spec)
+  const requests = mergeWithRecordedRequests(start, theirs.all, spec)
   const asked = dropInFlagEdits(theirs.all, requests, spec)
   const edits = { ...asked, set: [...asked.set, ...configDefaultsFor(asked.set, { theirs, now }, spec)] }
   const program = requests.program ?? theirs.program

@@ -118,6 +118,10 @@ const NAMES_ALLOWED = warned(
   (value) => value !== '',
 )
 const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
+const SAVES_CONSTANTLY = weakeningRule(
+  'makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args',
+  (value) => Number(value) > 0 && Number(value) < 100,
+)
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue)
 const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue)
 
@@ -342,7 +346,7 @@ const RECORDS: Record<keyof typeof table.flags | 'next-cluster-version-compatibl
   'raft-write-timeout': FREE,
   'self-signed-cert-validity': { rules: [kept(AUTO_TLS)] },
   'snapshot-catchup-entries': FREE,
-  'snapshot-count': FREE,
+  'snapshot-count': { rules: [SAVES_CONSTANTLY] },
   'socket-reuse-address': FREE,
   'socket-reuse-port': {
     rules: [

@@ -1,4 +1,4 @@
-/** Changes in etcd's behavior that clients or operators notice after an upgrade, although no input changes. */
+/** Changes in etcd's behavior that clients or operators notice after an upgrade with the same settings. */
 import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { isGoFalse } from '../flags/catalogue.js'
 

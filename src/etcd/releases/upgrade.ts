@@ -12,6 +12,7 @@ import {
 import type { AdvisedRun } from '../../failure.js'
 import { unknownFlags } from '../flags/check-flag.js'
 import { pinnedDigest } from './release.js'
+import { SNAPSHOT_COUNT } from './upgrade-flags.js'
 import { HOPS, BEST_PATCH, oldLogObstacle, BAD_RELEASES, type Hop } from './upgrade-rules.js'
 
 /** The release that a member serves now. */
@@ -61,6 +62,11 @@ export type UpgradeCheck =
 
 type UpgradeRefusal = Extract<UpgradeCheck, { readonly ok: false }>
 
+/** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
+export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
+
+const RESTORE_WITH_34 = `restore a snapshot from before the upgrade with version ${BUMPS_SINCE['3.4']} or a later 3.4 release, which loses all writes since; older releases cannot restore it (see docs/upgrading.md#downgrade)`
+
 /**
  * Evaluates a downgrade of members that all run a later minor than `to`: one minor at a time, never to 3.4 or
  * 3.3, and only to a patch that may be upgraded again (etcd.io docs/v3.6/downgrades). A downgrade that a
@@ -74,10 +80,7 @@ const judgeDowngrade = (
   const minors = [...new Set(members.map(({ version }) => minorOf(version)))].sort()
   const from = minors.join(', ')
   if (target === '3.4' || target === '3.3') {
-    return refuseUpgrade(
-      `this action cannot downgrade from ${from} to ${target}`,
-      'restore a snapshot that was taken before the upgrade into a new cluster: see docs/backup.md#restore-a-snapshot',
-    )
+    return refuseUpgrade(`this action cannot downgrade from ${from} to ${target}`, RESTORE_WITH_34)
   }
   const hop = HOPS.find((candidate) => candidate.to === minors.at(-1))
   if (hop !== undefined && hop.from !== target) {
@@ -154,11 +157,15 @@ export type V2Check =
   | { readonly notes: readonly string[] }
 
 /**
- * Checks whether a member has v2 data in its v2 store, and not only in its WAL. A new raft snapshot does not
- * clear the store.
+ * Checks whether a member has v2 data that a new raft snapshot would keep. `etcdutl check v2store` reads the
+ * store from the latest raft snapshot, so if the WAL has v2 requests too, they may have deleted that data.
  */
 export const hasV2DataInStore = ({ kind, reason }: V2Fact): boolean =>
-  kind === 'found' && /v2store/.test(reason)
+  kind === 'found' && /v2store/.test(reason) && !/detected custom .* WAL/.test(reason)
+
+/** Checks whether v2 data was found, and a new raft snapshot of each member may clear all of it. */
+export const hasOnlyLoggedV2Data = (facts: readonly V2Fact[]): boolean =>
+  facts.some(({ kind }) => kind === 'found') && !facts.some(hasV2DataInStore)
 
 /**
  * Refuses the upgrade from 3.5 if v2 data was found. Otherwise its notes name the `members` that were not
@@ -176,9 +183,7 @@ export const judgeV2 = (
       refusal:
         `${memberNames(found)} ${found.length === 1 ? 'holds' : 'hold'} data of the v2 API, on which etcd 3.6 does not start ` +
         `(${[...new Set(found.map(({ reason }) => reason))].join('; ')})`,
-      next: found.some(hasV2DataInStore)
-        ? `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args), then ${NEW_SNAPSHOT}`
-        : NEW_SNAPSHOT,
+      next: found.some(hasV2DataInStore) ? DELETE_V2_DATA : AWAIT_RAFT_SNAPSHOT,
     }
   }
   const checked = facts.map(({ member }) => member)
@@ -204,9 +209,11 @@ export const judgeV2 = (
   }
 }
 
-/** etcd saves a raft snapshot after more than `--snapshot-count` entries. The canary's writes are enough. */
-const NEW_SNAPSHOT =
-  'deploy the version that runs now with etcd-args: --snapshot-count=1, which makes every member write a new raft snapshot, then deploy this version without it'
+/** Only the tools of 3.5.32 and later see a deletion before the next raft snapshot. */
+const DELETE_V2_DATA = `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${BEST_PATCH['3.5']} before you run again`
+
+/** The run clears the log by itself, unless a member is on 3.6 already or too few entries were written. */
+const AWAIT_RAFT_SNAPSHOT = `write more than ${SNAPSHOT_COUNT.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${BEST_PATCH['3.5']}`
 
 const UPDATE_PATCH_FIRST = `deploy ${BEST_PATCH['3.5']} first, so that the next plan can check this`
 
@@ -354,6 +361,7 @@ const minorUpgradeNotes = (
   const log = oldLogObstacle(hop, to)?.warning
   return [
     pointOfNoReturn(to),
+    ...(hop.from === '3.4' ? [`to return to 3.4 after that, ${RESTORE_WITH_34}`] : []),
     ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
     ...(log === undefined ? [] : [log]),
     ...(hop.from === '3.4' && authentication === undefined
@@ -388,9 +396,6 @@ const compareReleases = (a: string, b: string): number => {
   const [left, right] = [parseVersion(a), parseVersion(b)]
   return left === undefined || right === undefined ? 0 : compareVersions(left, right)
 }
-
-/** The first patch of each minor whose `snapshot restore` has `--bump-revision` (etcd's changelogs). */
-export const BUMPS_SINCE: Readonly<Record<string, string>> = { '3.4': '3.4.27', '3.5': '3.5.10' }
 
 /** Checks whether a release can raise the revision of a snapshot, which a whole restore needs. */
 export const canBumpRevision = (version: string): boolean =>

@@ -338,7 +338,7 @@ const notesAndWarnings = (
   const notes = [
     ...(release?.ok === true ? release.notes : []),
     ...known.notes,
-    ...snapshotCountNotes(desired, change.releases),
+    ...snapshotCountNotes(desired, change.releases, observed),
     ...caNotes(desired, waypoints, change.trust),
     ...change.trust.notes,
     ...changes.flatMap((member) => member.notes),

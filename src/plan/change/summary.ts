@@ -43,7 +43,13 @@ export const summariseChange = ({
     `restart ${rolling.length} of ${count(changes.length, 'member')}${rolling.length === 1 ? '' : ', one at a time'}`,
   )
   const work = `${[...restarts, ...withoutRestart].join(', ')}${restarts.length === 0 ? ', without a restart' : ''}`
-  const followedBy = [...when(later.length > 0, `to ${later.join(' and ')} in the same way`), ...last]
+  const followedBy = [
+    ...when(
+      later.length > 0,
+      `${upgrade === undefined ? 'upgrade ' : ''}to ${later.join(' and ')} in the same way`,
+    ),
+    ...last,
+  ]
   if (upgrade === undefined) return { summary: `change ${cluster}: ${work}`, brief: work, followedBy }
   const verb = isDowngrade(old, upgrade.to) ? 'downgrade' : 'upgrade'
   const rest = `from ${from} to ${upgrade.to}: ${work}`

@@ -5,7 +5,12 @@ import type { TargetState, Target } from '../../cluster/target.js'
 import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluster/version.js'
 import { whyFlagUnknown } from '../../etcd/flags/check-flag.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
-import { judgeUpgrade, type UpgradeCheck, hasV2DataInStore } from '../../etcd/releases/upgrade.js'
+import {
+  judgeUpgrade,
+  type UpgradeCheck,
+  hasOnlyLoggedV2Data,
+  hasV2DataInStore,
+} from '../../etcd/releases/upgrade.js'
 import { snapshotTool } from '../../etcd/storage/data.js'
 import { caSummary } from '../certificates/ca-summary.js'
 import { describeRestartOfAll, type MemberChange } from '../changes.js'
@@ -106,7 +111,9 @@ export const laterFindings = (
 
 const archiveFindings = ({ release }: TargetState, later: readonly TargetState[]): readonly Finding[] => {
   if (release.archive === '' || release.archive.includes('{version}')) return []
-  const versions = [release, ...later.map((waypoint) => waypoint.release)].map(({ version }) => version)
+  const releases = [release, ...later.map((waypoint) => waypoint.release)]
+  const versions = releases.filter(({ kept }) => !kept).map(({ version }) => version)
+  if (versions.length < 2) return []
   return [
     {
       kind: 'archive-has-one-release',
@@ -157,6 +164,7 @@ const upgradeHopFindings = (
 export const snapshotCountNotes = (
   desired: TargetState,
   later: readonly TargetState[],
+  { upgrade }: Observed,
 ): readonly string[] => {
   const countOf = ({ etcd }: TargetState) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value
   const [next] = later
@@ -165,6 +173,10 @@ export const snapshotCountNotes = (
     : [
         `until the next step, members write a raft snapshot every ${countOf(desired)} entries (--snapshot-count), because ${next.release.version} ` +
           'does not start with entries that older releases may have left in the log',
+        ...when(
+          hasOnlyLoggedV2Data(upgrade?.v2 ?? []),
+          `the log has requests of the v2 API; if they have left keys behind, the run stops before it installs ${next.release.version}`,
+        ),
       ]
 }
 

@@ -72,8 +72,7 @@ export const releaseFindings = (
       : `set version to ${release}`
   const remedy = (better: string): string =>
     advice(BEST_PATCH[better] ?? better) +
-    // This action has no digest of 3.4, but people install another tool's etcd themselves.
-    (isAdopted && better === '3.5' && minor === '3.4'
+    (better === '3.5' && minor === '3.4'
       ? `; ${BEST_PATCH[minor]} would do too, but 3.4 is at its end of life`
       : '')
   const about = aboutInput('version')

@@ -19,6 +19,7 @@ import type { MemberListed } from '../../cluster/status/answers.js'
 import { sameMembers } from '../../cluster/status/raft-members.js'
 import { minorOf } from '../../cluster/version.js'
 import { startAfterDropIn } from '../../etcd/drop-in/drop-in.js'
+import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { hasV2DataInStore } from '../../etcd/releases/upgrade.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { withRenewedInPlace } from '../adopted/certificates.js'
@@ -166,9 +167,14 @@ const upgradeFactsAfter = (
   const { v2 = [], rows = [] } = facts
   const replaced = membersIn(stages, 'take-out', 'remove', 'join')
   const rolls = membersIn(stages, 'roll').length > 0
+  const savesSnapshot = rolls && target.etcd.args.includes(SNAPSHOT_COUNT)
   const completed = [...replaced, ...membersIn(stages, 'member-rows')]
   // A raft snapshot, which the members write on an upgrade path, clears the log but not the store.
-  const lasting = v2.filter((fact) => hasV2DataInStore(fact) || !(rolls || replaced.includes(fact.member)))
+  const lasting = v2.filter(
+    (fact) =>
+      hasV2DataInStore(fact) ||
+      !((fact.kind === 'found' ? savesSnapshot : rolls) || replaced.includes(fact.member)),
+  )
   const others = target.members.filter(({ name }) => !lasting.some(({ member }) => member === name))
   return {
     ...facts,

@@ -1,10 +1,11 @@
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TargetCertificates } from '../../cluster/target.js'
-import { compareMinors, minorOf } from '../../cluster/version.js'
+import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { oldLogObstacle, HOPS } from '../../etcd/releases/upgrade-rules.js'
-import { judgeUpgrade } from '../../etcd/releases/upgrade.js'
+import { hasOnlyLoggedV2Data, judgeUpgrade } from '../../etcd/releases/upgrade.js'
+import { runningSettings } from '../../etcd/settings/settings.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
 import { incompleteMemberListFindings, lowestServedVersion } from '../release/upgrade.js'
 import { servedVersion } from '../state/versions.js'
@@ -61,7 +62,7 @@ export type Waypoints = readonly [TargetState, ...TargetState[]]
  * final release.
  */
 export const waypointsTo = (asked: TargetState, observed: Observed, now: Date): Waypoints => {
-  const releases = upgradePath(asked, observed)
+  const releases = withV2LogCleared(upgradePath(asked, observed), asked, observed)
   const caSteps = caChangeSteps(asked, observed.hosts, now)
   if (caSteps === undefined) return releases
   const [certificates, ...others] = caSteps
@@ -100,6 +101,30 @@ const upgradePath = (asked: TargetState, observed: Observed): Waypoints => {
     }),
   }))
   return first === undefined ? [asked] : [first, ...others, asked]
+}
+
+/**
+ * Adds a first stop on the running 3.5 release if the next one is 3.6 and the members have v2 requests in
+ * their log. Its restarts make them save a raft snapshot, which 3.6 then starts from. The stop is not
+ * repeated if it had no effect.
+ */
+const withV2LogCleared = (path: Waypoints, asked: TargetState, observed: Observed): Waypoints => {
+  const running = observed.hosts.map((host) => servedVersion(host, observed.cluster))
+  const version = running.find((one) => !isDowngrade(running, one)) ?? ''
+  const isNeeded =
+    hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? []) &&
+    minorOf(version) === '3.5' &&
+    minorOf(path[0].release.version) === '3.6' &&
+    !observed.hosts.every(
+      (host) => runningSettings(host)?.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value,
+    )
+  if (!isNeeded) return path
+  const release = {
+    ...asked.release,
+    version,
+    ...(running.every((one) => one === version) && { kept: true as const }),
+  }
+  return [{ ...asked, release, etcd: withFrequentRaftSnapshots(asked.etcd) }, ...path]
 }
 
 /**

@@ -1,0 +1,158 @@
+/** Follows the advice that the plan of an upgrade gives. */
+import { describe, expect, it } from 'vitest'
+import type { Desired, EtcdFlag } from '../../../src/cluster/desired.js'
+import type { Observed } from '../../../src/cluster/observed.js'
+import { makePlan } from '../../../src/plan/make-plan.js'
+import { type Plan, stepsIn } from '../../../src/plan/plan.js'
+import { releaseFindings } from '../../../src/plan/restore/hosts.js'
+import { settingWarnings } from '../../../src/plan/warnings/weak-settings.js'
+import { findingsOf, readyOf } from '../acts.js'
+import {
+  afterRun,
+  afterStep,
+  firstMemberHas,
+  options,
+  type Situation,
+  situation,
+} from '../adopted/plain-world.js'
+import { running } from '../change/worlds.js'
+import * as w from '../world.js'
+
+const IN_WAL = 'detected custom v2 content in WAL records'
+const IN_BOTH = 'detected custom v2 content in both v2store and WAL records'
+const IN_STORE = 'detected custom content in v2store'
+
+const all = (version: string): Observed => running(version, version, version)
+const withV2Data = (observed: Observed, reason: string): Observed => ({
+  ...observed,
+  upgrade: { v2: w.names.map((member) => ({ member, kind: 'found', reason })) },
+})
+const asking = (version: string, args: readonly EtcdFlag[] = [], base = w.desired): Desired => ({
+  ...base,
+  release: { ...base.release, version },
+  etcd: { ...base.etcd, args },
+})
+const adviceOf = (plan: Plan): string => findingsOf(plan)[0]?.next ?? ''
+const flagsIn = (advice: string): readonly EtcdFlag[] =>
+  [...advice.matchAll(/--([a-z\d-]+)=([^\s;]+)/g)].map(([, name = '', value = '']) => ({ name, value }))
+const versionsOf = (plan: Plan) => readyOf(plan).steps?.map(({ version }) => version)
+
+describe('v2 requests in the raft log', () => {
+  it.each([IN_WAL, IN_BOTH])('are cleared by a step on the running release (%s)', (reason) => {
+    const plan = makePlan(asking('3.6.14'), withV2Data(all('3.5.33'), reason), options)
+    expect(versionsOf(plan)).toEqual(['3.5.33', '3.6.14'])
+    const [first, second] = stepsIn(readyOf(plan))
+    expect(first?.files?.[0]?.diff).toContain('+  --snapshot-count=10 \\')
+    expect(second?.files?.[0]?.diff).toContain('+  --snapshot-count=50000 \\')
+    expect(first?.notes?.join()).toContain('the run stops before it installs 3.6.14')
+    expect(plan.summary).toMatch(/restart 3 of 3 members, one at a time; then upgrade to 3\.6\.14/)
+  })
+
+  it('are cleared before a path to 3.7', () => {
+    const plan = makePlan(asking('3.7.1'), withV2Data(all('3.5.33'), IN_WAL), options)
+    expect(versionsOf(plan)).toEqual(['3.5.33', '3.6.15', '3.7.1'])
+  })
+
+  it('need no archive of the running release', () => {
+    const asked = asking('3.6.14', [], {
+      ...w.desired,
+      release: { ...w.desired.release, archive: 'etcd.tar.gz' },
+    })
+    const { stages } = readyOf(makePlan(asked, withV2Data(all('3.5.33'), IN_WAL), options))
+    const fetched = stages.flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
+    expect(new Set(fetched.map(({ version }) => version))).toEqual(new Set(['3.6.14']))
+  })
+
+  it('are refused without another restart if that step saved no raft snapshot', () => {
+    const [asked, observed] = afterStep([asking('3.6.14'), withV2Data(all('3.5.33'), IN_WAL)])
+    expect(adviceOf(makePlan(asked, withV2Data(observed, IN_WAL), options))).toMatch(
+      /^write more than 10 keys/,
+    )
+    expect(readyOf(makePlan(asked, observed, options)).upgrade?.to).toBe('3.6.14')
+  })
+
+  it('do not roll back a member that already runs 3.6, but the advised deploy does', () => {
+    const mixed = withV2Data(running('3.5.33', '3.6.14', '3.5.33'), IN_WAL)
+    const [, version = ''] =
+      /first deploy (\S+)$/.exec(adviceOf(makePlan(asking('3.6.14'), mixed, options))) ?? []
+    const [, back] = afterRun([asking(version), mixed])
+    expect(versionsOf(makePlan(asking('3.6.14'), back, options))).toEqual(['3.5.33', '3.6.14'])
+  })
+})
+
+it('asks only for the deletion of keys in the v2 store, and for no temporary flag', () => {
+  const advice = adviceOf(makePlan(asking('3.6.14'), withV2Data(all('3.5.33'), IN_STORE), options))
+  expect(advice).toMatch(/^delete the keys of the v2 API .*, then run again/)
+  expect(advice).not.toContain('snapshot-count')
+})
+
+describe('an adopted cluster with the v2 API and earlier etcd-args', () => {
+  const QUOTA = { name: 'quota-backend-bytes', value: '4294967296' }
+  const [inputs, found] = situation({}, { form: 'variables', runs: '3.5.33', more: { 'enable-v2': 'true' } })
+  const run = (observed: Observed, version: string, args?: readonly EtcdFlag[]): Situation =>
+    afterRun([asking(version, args, inputs), observed])
+  const [, tuned] = run(withV2Data(found, IN_WAL), '3.5.33', [QUOTA])
+  const advice = adviceOf(makePlan(asking('3.6.14', [], inputs), tuned, options))
+
+  it('gets advice that lists the flags in force', () => {
+    expect(advice).toBe(
+      'if nothing needs it, first deploy 3.5.33 with --enable-v2=false in etcd-args; etcd-args replaces the flags of the earlier run, so also list --quota-backend-bytes=4294967296',
+    )
+  })
+
+  it.each([
+    ['omits etcd-args', []],
+    ['repeats its other flags', [QUOTA]],
+  ])('reaches 3.6 with its flags and no temporary one if the upgrade %s', (_, args) => {
+    const [, prepared] = run(tuned, '3.5.33', flagsIn(advice))
+    const upgraded = run(prepared, '3.6.14', args)
+    expect(upgraded[1].cluster?.statuses?.map(({ version }) => version)).toEqual(Array(3).fill('3.6.14'))
+    expect(firstMemberHas(upgraded)).toMatchObject({ [QUOTA.name]: QUOTA.value })
+    expect(firstMemberHas(upgraded)).not.toHaveProperty('snapshot-count')
+  })
+
+  it('is warned of a --snapshot-count=1 that it has kept, until the advice is followed', () => {
+    const warningsOf = (observed: Observed): string =>
+      readyOf(makePlan(asking('3.5.33', [], inputs), observed, options)).warnings?.filter((text) =>
+        text.includes('--snapshot-count'),
+      )[0] ?? ''
+    const [, kept] = run(tuned, '3.5.33', [QUOTA, { name: 'snapshot-count', value: '1' }])
+    expect(warningsOf(kept)).toMatch(
+      /=1 makes etcd .* set it to 10000 or more in etcd-args; .* also list --quota/,
+    )
+    expect(warningsOf(run(kept, '3.5.33', [QUOTA, { name: 'snapshot-count', value: '10000' }])[1])).toBe('')
+  })
+})
+
+it.each([
+  ['1', 1],
+  ['99', 1],
+  ['100', 0],
+  // etcd uses its default for 0.
+  ['0', 0],
+])('health checks and plans warn of --snapshot-count=%s %i times', (value, times) => {
+  expect(settingWarnings([{ name: 'snapshot-count', value }])).toHaveLength(times)
+})
+
+it('advises a 3.7 release that can read the log of 3.5', () => {
+  const notesFor = (version: string) =>
+    readyOf(makePlan(asking(version), all('3.6.14'), options)).notes?.join('\n') ?? ''
+  const [, version = ''] = /set version to (\S+) or later/.exec(notesFor('3.7.1')) ?? []
+  expect(notesFor('3.7.1')).not.toContain('etcd-args')
+  expect(notesFor(version)).not.toContain('does not start')
+})
+
+describe('the way back to 3.4', () => {
+  it.each([
+    ['plan of the upgrade', () => readyOf(makePlan(asking('3.5.33'), all('3.4.23'), options)).notes?.join()],
+    ['refusal of the downgrade', () => adviceOf(makePlan(asking('3.4.23'), all('3.5.33'), options))],
+  ])('in the %s is a release that a restore accepts', (_, advice) => {
+    const [, version = ''] = /restore a snapshot .* with version (3\.4\.\d+)/.exec(advice() ?? '') ?? []
+    expect(version).toBe('3.4.27')
+    expect(releaseFindings(version, { minor: '3.4' })).toEqual([])
+  })
+
+  it('is also offered when a restore with an older 3.4 release is refused', () => {
+    expect(releaseFindings('3.4.23', { minor: '3.4' })[0]?.next).toContain('3.4.45')
+  })
+})

@@ -1,0 +1,54 @@
+import type { EtcdFlag } from '../../cluster/desired.js'
+import { minorOf } from '../../cluster/version.js'
+import { isAlreadySetIn, isDropped, SNAPSHOT_COUNT, translateFlag } from '../releases/upgrade-flags.js'
+import { HOPS } from '../releases/upgrade-rules.js'
+import type { Setting } from '../settings/settings.js'
+import { mergeTlsRequests } from '../settings/tls.js'
+import { type ForeignStart, isOurOverrideFile } from '../unit/foreign-start.js'
+import { type DropInRequests, readDropIn, type RecordedRequests } from './text.js'
+
+/** The requests of this run, and the release X.Y.Z that the member is to run. */
+type Requested = DropInRequests & { readonly version: string }
+
+/**
+ * Returns the binary and inputs that a member's drop-in must apply. Each comes from this run, or else from
+ * the record in the existing drop-in. Leaves out SNAPSHOT_COUNT, the temporary `--snapshot-count` of an
+ * upgrade.
+ */
+export const mergeWithRecordedRequests = (
+  { units }: ForeignStart,
+  theirs: readonly Setting[],
+  spec: Requested,
+): RecordedRequests => {
+  const recorded = readDropIn(units.find(isOurOverrideFile)?.text ?? '')
+  const args = spec.args?.filter((flag) => flag !== SNAPSHOT_COUNT) ?? []
+  return {
+    program: spec.program ?? recorded.program,
+    args:
+      args.length > 0 ? [...recordedSwitchOffs(recorded.args ?? [], theirs, spec), ...args] : recorded.args,
+    peers: spec.peers ?? recorded.peers,
+    tls: mergeTlsRequests(recorded.tls, spec.tls),
+    metricsUrls: spec.metricsUrls ?? recorded.metricsUrls,
+    localHttpListener: spec.localHttpListener ?? recorded.localHttpListener,
+    translated: recorded.translated,
+  }
+}
+
+/**
+ * Returns the recorded flags that switch off a setting which would block the upgrade, such as `--enable-v2`.
+ * A new list keeps them, because `etcd-args` cannot name a flag that the requested release has dropped.
+ */
+const recordedSwitchOffs = (
+  recorded: readonly EtcdFlag[],
+  theirs: readonly Setting[],
+  { version, args = [] }: Requested,
+): readonly EtcdFlag[] => {
+  // A step with SNAPSHOT_COUNT prepares for the next minor.
+  const next = args.includes(SNAPSHOT_COUNT) && HOPS.find(({ from }) => from === minorOf(version))
+  const goal = next ? next.minimumTo : version
+  return recorded.filter((flag) => {
+    const original = theirs.find(({ name }) => name === flag.name)
+    const blocks = original && isDropped(goal, flag) && translateFlag(goal, original) === undefined
+    return blocks && !isAlreadySetIn(args, flag)
+  })
+}

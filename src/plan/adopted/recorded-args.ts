@@ -1,0 +1,35 @@
+/**
+ * An adopted member keeps the `etcd-args` of an earlier run while that input is empty. Advice to set one flag
+ * would therefore drop all others, unless it lists them.
+ */
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { readDropIn } from '../../etcd/drop-in/text.js'
+import { redactValue } from '../../etcd/settings/hidden.js'
+import { isOurOverrideFile } from '../../etcd/unit/foreign-start.js'
+import type { Plan, StepPlan } from '../plan.js'
+import { isAdopted, startOf } from '../state/adopted.js'
+
+/** Adds the flags in force to every finding and warning that refers the reader to `etcd-args`. */
+export const withRecordedArgs = (plan: Plan, asked: Desired, { hosts }: Observed): Plan => {
+  if (asked.etcd.args.length > 0 || asked.ownLayout) return plan
+  const recorded = hosts
+    .filter(isAdopted)
+    .flatMap((host) => readDropIn(startOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
+  const complete = (advice: string): string => {
+    const others = recorded
+      .filter(({ name }) => !new RegExp(`--${name}(?![\\w-])`).test(advice))
+      .map(({ name, value }) => `--${name}=${redactValue(`--${name}`, value)}`)
+    return others.length === 0 || !/\b(?:in|to) etcd-args/.test(advice)
+      ? advice
+      : `${advice}; etcd-args replaces the flags of the earlier run, so also list ${[...new Set(others)].join(' and ')}`
+  }
+  if (plan.kind === 'blocked')
+    return {
+      ...plan,
+      findings: plan.findings.map((finding) => ({ ...finding, next: complete(finding.next) })),
+    }
+  const inWarnings = <S extends StepPlan>(step: S): S =>
+    step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(complete) }
+  return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) }
+}
