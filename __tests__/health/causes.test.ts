@@ -82,11 +82,14 @@ it.each<[string, Illness, readonly string[]]>([
 )
 
 it.each<[Illness, string]>([
-  [{ one: { dbSize: 400 * MIB } }, 'run operation: defrag'],
-  [{ one: { dbSize: 50 * MIB, quota: 90 * MIB } }, 'run operation: defrag with defrag-threshold: 10% 1MiB'],
+  [{ one: { dbSize: 400 * MIB } }, 'run the defrag operation'],
+  [
+    { one: { dbSize: 50 * MIB, quota: 90 * MIB } },
+    'run the defrag operation with defrag-threshold: 10% 1MiB',
+  ],
   [
     { one: { dbSize: 400 * MIB }, alarms: ['NOSPACE'] },
-    'run operation: defrag with recover-space: true, which deletes all history',
+    'run the defrag operation with recover-space: true, which deletes all history',
   ],
 ])('advises a defrag that would do something', (illness, next) =>
   expect(diagnosisOn(examined(illness)).findings.at(-1)?.next).toBe(next),
@@ -112,7 +115,7 @@ it('advises to delete keys first where they fill a full database, and not its hi
     /^delete keys .*recover-space.*quota-backend-bytes/,
   )
   expect(adviceOn('large-prefix', full(2000, 0))).toContain('recover-space')
-  expect(adviceOn('database-full', full(100, 1900))).toMatch(/^run operation: defrag with recover-space/)
+  expect(adviceOn('database-full', full(100, 1900))).toMatch(/^run the defrag operation with recover-space/)
 })
 
 it('names the cluster in its commands', () => {

@@ -88,7 +88,7 @@ describe('advice on an unhealthy cluster', () => {
       'a limit',
       verdictOn({ expected: { members: undefined, clusterId: '', maxLatencyMs: 0 } }),
       hosts,
-      'operation: diagnose',
+      'the diagnose operation',
     ],
   ])('%s', (_, given, context, says) => expect(healthAdvice(given, context)).toContain(says))
 

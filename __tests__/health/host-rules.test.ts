@@ -183,7 +183,7 @@ describe('the host rules', () => {
 
   it('give the advice on a crash loop that is read between two crashes', () => {
     const verdict = withSecond({ unit: 'NRestarts=1', rows: ['restarts|1', EXIT] }, DOWN)
-    expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('operation: plan')
+    expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('the plan operation')
   })
 
   it("ignore the runner's clock", () => {
@@ -223,7 +223,7 @@ describe('the advice of a failed check', () => {
       verdictOn({ members: [lost, hostWith(), hostWith()] }, DOWN),
       verdictOn({ members: [lost] }, { ...good, endpoints: good.endpoints.slice(0, 1) }),
     ]
-    for (const verdict of verdicts) expect(adviceOn(verdict)).toMatch(/^do not stop.*operation: restore/)
+    for (const verdict of verdicts) expect(adviceOn(verdict)).toMatch(/^do not stop.*the restore operation/)
   })
 
   it('rewrites the database before a backup if no member has the file', () => {

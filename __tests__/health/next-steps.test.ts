@@ -59,7 +59,7 @@ it('advises disarming the alarm of a removed member before deleting any history'
     cause: expect.stringMatching(/^the removed member abc has raised/),
     next: expect.stringMatching(/run etcdctl alarm disarm; otherwise .*recover-space/),
   })
-  expect(findingFor(IDS[0]!)?.next).toMatch(/^run operation: defrag/)
+  expect(findingFor(IDS[0]!)?.next).toMatch(/^run the defrag operation/)
 })
 
 it('advises a run for the most serious problem, unless the advice warns against changes', () => {

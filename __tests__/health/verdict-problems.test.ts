@@ -109,7 +109,9 @@ const CASES: readonly Case[] = [
   {
     title: 'a member that etcd 3.5.1 to 3.5.19 left without a name, and that serves',
     answers: withMembers([member(0), member(1), { ...member(2), name: '', clientUrls: [] }]),
-    problems: [/^the member fd422379fda50e48 at https:\/\/10\.0\.0\.3:2380 serves, .* run operation deploy/],
+    problems: [
+      /^the member fd422379fda50e48 at https:\/\/10\.0\.0\.3:2380 serves, .* run the deploy operation/,
+    ],
   },
   {
     title: 'a learner',

@@ -74,13 +74,13 @@ describe('the crashes of an upgraded member', () => {
       'no crash',
     ],
     [
-      'one before operation restart',
+      'one before the restart operation',
       0,
       [...UPGRADED, ...crashed('a'), ...started('b'), audit('etcd-1: restarted, and healthy again')],
       'no crash',
     ],
     [
-      'one before operation reboot',
+      'one before the reboot operation',
       0,
       [...UPGRADED, ...crashed('a'), audit('etcd-1: rebooted, and healthy again')],
       '1 crash, 3 h ago (signal)',

@@ -171,7 +171,7 @@ describe('a cluster that is forced', () => {
     [
       'without its id',
       { ...force, confirm: '' },
-      'confirm is empty, and force-new-cluster needs the ID of the cluster; operation plan shows it (example: cdf818194e3a8c32)',
+      'confirm is empty, and force-new-cluster needs the ID of the cluster; the plan operation shows it (example: cdf818194e3a8c32)',
     ],
     [
       'for a member of nobody',

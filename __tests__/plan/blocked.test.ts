@@ -112,6 +112,6 @@ it.each([
   const empty = { kind: 'ready', stages: [], units: [], summary: '' } as const
   const asked = { ...w.desired, operation, expectPlan: 'b'.repeat(64) }
   expect(refusedDigestFailure(empty, 'a'.repeat(64), asked).facts.next).toContain(
-    `run operation ${plan} again`,
+    `run the ${plan} operation again`,
   )
 })

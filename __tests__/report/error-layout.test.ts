@@ -41,12 +41,12 @@ const unreachable = (number: number, why = `refused by 10.0.0.${number}:22`): Fa
 describe('the layout of an error', () => {
   it('has a line for each fact, and one for the command', () => {
     const facts = { where: 'n2', what: 'not healthy', why: 'etcd exited', state: 'n2 was rolled back' }
-    expect(shown(new Failure({ ...facts, next: 'run operation: backup', nextRun: runOf('backup') })))
+    expect(shown(new Failure({ ...facts, next: 'run the backup operation', nextRun: runOf('backup') })))
       .toMatchInlineSnapshot(`
       "Error: n2: not healthy.
         Cause: etcd exited.
         State: n2 was rolled back.
-        Next:  run backup.
+        Next:  run the backup operation.
                  etcd-deploy operation backup"
     `)
   })
@@ -86,6 +86,13 @@ describe('the layout of an error', () => {
     `)
   })
 
+  it('lists the members that have the same difference', () => {
+    const differences = ['n1', 'n2'].map(
+      (member) => ({ member, aspect: 'unit', removedBy: 'restart', detail: 'differs' }) as const,
+    )
+    expect(shown(blockedFailure(blocked('refused', { differences })))).toContain('- n1, n2: unit: differs\n')
+  })
+
   it('combines the advice of several findings in one command', () => {
     expect(shown(refusal(finding('n1', 'no data', 'prune'), finding('n2', 'moved', 'move-data'))))
       .toMatchInlineSnapshot(`
@@ -114,9 +121,8 @@ describe('the layout of an error', () => {
 
   it('does not take the first word of a line for a host', () => {
     const lines = ['read: timed out', 'write: timed out']
-    expect(
-      shown(new Failure({ what: 'no answer', why: lines.join('; '), causes: lines, each: lines })),
-    ).toMatchInlineSnapshot(`
+    expect(shown(new Failure({ what: 'no answer', why: lines.join('; '), causes: lines, each: lines })))
+      .toMatchInlineSnapshot(`
       "Error: no answer.
         Cause: read: timed out.
                write: timed out.

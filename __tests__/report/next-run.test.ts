@@ -35,7 +35,7 @@ it.each<[string, Failure, AdvisedRun | undefined]>([
   ['a change of inputs', failure(retryWithOtherInputs('set version to 3.5.30')), undefined],
   ['members with different data', failure(DIVERGED_STEP), undefined],
   ['a list of problems', failure({ next: FIX_LISTED_PROBLEMS }), undefined],
-  ['a sentence without data', failure({ next: 'run operation: restore, then run again' }), undefined],
+  ['a sentence without data', failure({ next: 'run the restore operation, then run again' }), undefined],
   ['a refusal with advice', failure({ ...RETRY, advice: [runOf('plan')] }), { set: { operation: 'plan' } }],
 ])('finds the run to advise for %s', (_, error, run) => {
   expect(advisedRunOf(errorParts(error, String))).toEqual(run)

@@ -91,7 +91,7 @@ describe('a failed health check', () => {
   it('says of a stopped member since when, and that a deploy starts it', async () => {
     const { error, service } = await explain([RUNS, STOPPED, RUNS], unhealthy(1), verdictOf(1))
     expect(error.message).toBe(
-      'the cluster is not healthy: context deadline exceeded; etcd.service on etcd-10.0.0.2 is stopped (since Thu 2026-11-26 06:02:30 UTC); operation deploy starts it (or systemctl start etcd on etcd-10.0.0.2).',
+      'the cluster is not healthy: context deadline exceeded; etcd.service on etcd-10.0.0.2 is stopped (since Thu 2026-11-26 06:02:30 UTC); the deploy operation starts it (or systemctl start etcd on etcd-10.0.0.2).',
     )
     expect(service?.member).toBe('etcd-10.0.0.2')
     expect(service?.lines.join('\n')).toContain('journal of etcd-10.0.0.2')
@@ -114,14 +114,14 @@ describe('a failed health check', () => {
 
   it('promises no deploy where it would start nothing', async () => {
     // Without a quorum that depends on their data, which the health check has looked at.
-    const next = 'operation deploy starts etcd-10.0.0.1 with the data that is there'
+    const next = 'the deploy operation starts etcd-10.0.0.1 with the data that is there'
     const two = await explain([STOPPED, STOPPED, RUNS], unhealthy(0).withFacts({ next }), verdictOf(0, 1, 2))
     expect(two.error.facts.next).toBe(next)
     const alarmed = verdictOf(1)
     const [first, ...rest] = alarmed.endpoints
     const endpoints = [{ ...first!, alarms: ['NOSPACE'] }, ...rest]
     const alarm = await explain([RUNS, STOPPED, RUNS], unhealthy(1), { ...alarmed, endpoints })
-    expect(alarm.error.message).not.toContain('operation deploy starts it')
+    expect(alarm.error.message).not.toContain('the deploy operation starts it')
   })
 
   it('shows the member that is down, and not the one that waits for it', async () => {
@@ -135,7 +135,7 @@ describe('a failed health check', () => {
       'etcd on etcd-10.0.0.2 exited with status 1 (bind: address already in use)',
     )
     expect(error.message).toContain('etcd.service on etcd-10.0.0.3 is stopped')
-    expect(error.message).not.toContain('operation deploy starts')
+    expect(error.message).not.toContain('the deploy operation starts')
   })
 
   it('names a log that is gone, and what systemd refuses for it', async () => {

@@ -20,7 +20,7 @@ export const isNearQuota = (dbSize: number, quota: number): boolean =>
 
 /** What helps a database that is near its quota. The steps depend on what fills it. */
 export const NEAR_QUOTA_ADVICE =
-  'run operation: diagnose, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args'
+  'run the diagnose operation, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args'
 
 /** The unused share of a database from which on its space matters for the quota. */
 export const ANY_GAIN_SHARE = 0.1

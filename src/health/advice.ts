@@ -71,7 +71,7 @@ export const distinctProblems = (problems: readonly HealthProblem[]): readonly H
 export const SLOW_LOGIN = 'did not finish the login in time'
 
 export const SLOW_LOGIN_ADVICE =
-  'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run operation: diagnose; a client certificate instead of etcd-password needs no login'
+  'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run the diagnose operation; a client certificate instead of etcd-password needs no login'
 
 export const SLOW_LOGIN_STEP: NextStep = { next: SLOW_LOGIN_ADVICE, nextRun: runOf('diagnose') }
 
@@ -109,7 +109,7 @@ export const adviceOnTls = (askedFrom: AdviceContext['askedFrom']): string =>
 
 /** Advises `diagnose` for a slow disk or network. `around` puts that clause into a longer sentence. */
 export const diagnoseSlowness = (around = (clause: string): string => clause): HealthStep => ({
-  next: around('operation: diagnose shows whether a disk or the network is too slow'),
+  next: around('the diagnose operation shows whether a disk or the network is too slow'),
   nextRun: runOf('diagnose'),
   nextInDiagnosis: around('check the figures of the disks and the network in this diagnosis'),
 })

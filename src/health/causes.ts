@@ -73,7 +73,7 @@ const outageCauses = ({ members, alarms }: Examination, found: readonly Cause[])
         cause: `there is no leader for ${names}, so no write succeeds there`,
         next: members.some(({ role }) => role === 'leader')
           ? CUT_OFF_ADVICE
-          : 'start the members that are down, and check the peer port between the others; operation: health shows the ways back from a lost quorum',
+          : 'start the members that are down, and check the peer port between the others; the health operation shows the ways back from a lost quorum',
       }),
     ),
     ...findingAmong(
@@ -84,7 +84,7 @@ const outageCauses = ({ members, alarms }: Examination, found: readonly Cause[])
         cause: ill.every(isSilent)
           ? `there is no answer from ${names}`
           : `the health check fails on ${names}`,
-        next: 'if no other finding gives the reason, run operation: health, which shows the journal',
+        next: 'if no other finding gives the reason, run the health operation, which shows the journal',
       }),
     ),
     ...(alarms.includes('CORRUPT')
@@ -213,7 +213,7 @@ const contentCauses = (examination: Examination, naming: Naming): readonly Cause
     members: [],
     cause: `${standsOut ? `the keys under ${top.prefix}` : 'live keys'} fill the database`,
     evidence: rows.join('; '),
-    next: `delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'operation: defrag and recover-space: true' : 'a compaction and operation: defrag'}. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
+    next: `delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
   }
   return [
     ...((standsOut || isHalfFull) && isWeighty(live, source) ? [large] : []),

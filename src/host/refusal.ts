@@ -13,7 +13,7 @@ const EXPOSED = 29
 /** The state after EXPOSED: a script checks all its paths before it changes anything. */
 const NOTHING_DONE = 'nothing was changed by this step'
 const EXPOSED_STEP: NextStep = {
-  next: 'find out who changed the owner or mode of that directory; operation: plan shows how to fix it',
+  next: 'find out who changed the owner or mode of that directory; the plan operation shows how to fix it',
   nextRun: runOf('plan'),
 }
 

@@ -87,8 +87,8 @@ const explainForRestore = ({ why, isRejected, step }: ScratchRefusal, failure: F
     ? failure.withFacts({
         why: `etcd rejects it (${why})`,
         next: isDamagedSnapshotError(why)
-          ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (operation snapshots lists them)'
-          : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from operation: backup or etcdctl snapshot save',
+          ? 'the database in this file is damaged: set restore-from to an older snapshot, or to one of another member (the snapshots operation lists them)'
+          : 'use an etcd release that is not older than the snapshot, or set restore-from to another complete file from the backup operation or etcdctl snapshot save',
       })
     : failure.withFacts({ why, ...step })
 

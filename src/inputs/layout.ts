@@ -131,7 +131,7 @@ export const readInputsLeftToCluster = (
   const leftOut = KEPT_INPUTS.filter((input) => !form.isSet(input))
   if (form.askOr('layout', choiceParser('layout'), '') !== 'own') return { leftOut }
   if (asked === undefined || asked.operation === 'deploy') return { leftOut, ownLayout: true }
-  form.warnUnused('layout', 'only operation deploy changes the layout of members')
+  form.warnUnused('layout', 'only the deploy operation changes the layout of members')
   return { leftOut }
 }
 
@@ -139,7 +139,7 @@ export const readTlsRequest = (form: Form, asked: Asked | undefined): Pick<Desir
   const tls = form.askOr('tls', choiceParser('tls'), '')
   if (!tls) return {}
   if (asked === undefined || asked.operation === 'deploy') return { tls }
-  form.warnUnused('tls', 'only operation deploy moves members to TLS')
+  form.warnUnused('tls', 'only the deploy operation moves members to TLS')
   return {}
 }
 

@@ -55,7 +55,7 @@ import { readUserInputs } from './users.js'
 export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
   const recoverSpace = form.ask('recover-space', parseBoolean)
   if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
-    form.warnUnused('recover-space', 'only operation defrag recovers a full database')
+    form.warnUnused('recover-space', 'only the defrag operation recovers a full database')
   return ifComplete<DefragPolicy>({
     threshold: form.ask('defrag-threshold', parseDefragThreshold),
     recoverSpace,
@@ -76,7 +76,7 @@ export const readForceNewCluster = (
   form.askList('gone-members', parseMemberName)
   if (member === '' || members === undefined) return undefined
   if (asked?.operation !== 'deploy') {
-    form.warnUnused('force-new-cluster', 'only operation deploy rebuilds a cluster from a member')
+    form.warnUnused('force-new-cluster', 'only the deploy operation rebuilds a cluster from a member')
     return undefined
   }
   const names = members.map(({ name }) => name)
@@ -87,7 +87,7 @@ export const readForceNewCluster = (
     form.fault('force-new-cluster', { value: member, rule, example: names[0] ?? '' })
   }
   if (clusterId === '') {
-    const rule = 'is empty, and force-new-cluster needs the ID of the cluster; operation plan shows it'
+    const rule = 'is empty, and force-new-cluster needs the ID of the cluster; the plan operation shows it'
     form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
   }
   const gone = readGoneMembers(form, members)

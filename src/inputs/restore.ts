@@ -53,7 +53,7 @@ const readKeyPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | 
   const { keys, unclear, hidden } = list
   if (keys.length === 0 && (operation === 'restore-keys' || overwrite === true)) {
     const rule =
-      'has no prefix; list the keys to restore, or restore the whole cluster with operation restore, ' +
+      'has no prefix; list the keys to restore, or restore the whole cluster with the restore operation, ' +
       'without restore-keys and restore-overwrite'
     form.fault('restore-keys', { value: '', rule, example: PREFIX_EXAMPLE })
   }
@@ -91,7 +91,7 @@ const readRestore = (form: Form, asked: Asked, members: readonly Member[]): Rest
 
 const readDestroy = (form: Form, { mode }: Asked, members: readonly Member[]): DestroyAsked | undefined => {
   if (mode === 'do' && !form.isSet('confirm')) {
-    const rule = 'is empty, and destroy needs the ID of the cluster; operation plan-destroy shows it'
+    const rule = 'is empty, and destroy needs the ID of the cluster; the plan-destroy operation shows it'
     form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
   }
   return ifComplete<DestroyAsked>({
@@ -144,7 +144,7 @@ const warnOfUnusedInputs = (form: Form, operation: Operation): void => {
     if (usedBy.some((user) => (SAME_INPUTS_AS[user] ?? user) === operation)) continue
     const isSet =
       type === 'boolean' ? form.ask(input, parseBoolean) : !['', defaultOf(input)].includes(form.text(input))
-    if (isSet) form.warnUnused(input, `only operation ${usedBy[0]} uses it`)
+    if (isSet) form.warnUnused(input, `only the ${usedBy[0]} operation uses it`)
   }
 }
 

@@ -42,7 +42,10 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
 
 export const planAgain = (operation: Operation): NextStep => {
   const word = operationWord({ operation, mode: 'plan' })
-  return { next: `run operation ${word} again, review it, and give its plan-digest`, nextRun: runOf(word) }
+  return {
+    next: `run the ${word} operation again, review it, and give its plan-digest`,
+    nextRun: runOf(word),
+  }
 }
 
 /** The kind of failure of a run whose plan differs from the one that `expect-plan` approved. */
@@ -74,7 +77,7 @@ export const blockedFailure = (plan: BlockedPlan, state = describeStateBeforeSte
     state,
     next: plan.differences.length > 0 ? FINISH_FIRST : FIX_LISTED_PROBLEMS,
     each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
-    problems: findingsAsProblems(plan.findings),
+    problems: new Map([...plan.differences.map(differenceAsProblem), ...findingsAsProblems(plan.findings)]),
     ...kindsAndAdviceOf(plan.findings),
     member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
   })
@@ -95,6 +98,11 @@ export const aspectTitle = (aspect: Aspect): string => TITLES[aspect] ?? aspect
 
 export const describeDifference = ({ member, aspect, detail }: Difference): string =>
   `${member}: ${aspectTitle(aspect)}: ${detail}`
+
+const differenceAsProblem = (difference: Difference): readonly [string, Problem] => [
+  describeDifference(difference),
+  { where: difference.member, what: `${aspectTitle(difference.aspect)}: ${difference.detail}` },
+]
 
 export const describeFinding = ({ about, problem, next }: Finding): string =>
   `${subjectName(about)}: ${problem} (${next})`

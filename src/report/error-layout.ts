@@ -1,7 +1,7 @@
 /** The layout of an error in the log and the terminal. Outputs and reports use `failureText` instead. */
 import { punctuate } from '../advised-command.js'
 import { FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
-import { advisedRunOf, type CommandFor, withoutOperationLabels } from './next-run.js'
+import { advisedRunOf, type CommandFor } from './next-run.js'
 import { errorParts } from './problems.js'
 
 /**
@@ -54,7 +54,7 @@ const nextLines = (
 ): readonly string[] => {
   const run = advisedRunOf(problems[0])
   const command = run && commandFor?.(run)
-  const steps = problems.map(({ next }) => (next && commandFor ? withoutOperationLabels(next) : next))
+  const steps = problems.map(({ next }) => next)
   return [...fieldLines('Next', steps), ...(command ? [' '.repeat(LABEL_WIDTH + 2) + command] : [])]
 }
 

@@ -1,3 +1,4 @@
+import { punctuate } from '../advised-command.js'
 import { isPlanOnly } from '../cluster/operations.js'
 import { failureHead, failureItems, type ReportedFailure } from '../failure.js'
 import { problemTexts, uncheckedItems } from '../health/verdict.js'
@@ -57,7 +58,7 @@ const failureSection = (outcome: Outcome): readonly Piece[] => {
     ...(plan === undefined
       ? whatFailed(failure)
       : [block(`**State:** ${escapeMarkdown(`${failure.state}.`)}`), ...obstacleTable(plan)]),
-    ...(failure.next ? [block(`**Next:** ${escapeMarkdown(failure.next)}.`)] : []),
+    ...(failure.next ? [block(`**Next:** ${escapeMarkdown(punctuate(failure.next, '.'))}`)] : []),
   ]
 }
 

@@ -185,7 +185,7 @@ const testForm = (name: FormName): void => {
   test('a stopped cluster is named as that', async () => {
     await cluster.stop()
     expect(await refusal('plan-backup')).toContain(
-      name === 'kubeasz' ? 'operation deploy starts' : 'the cluster is stopped',
+      name === 'kubeasz' ? 'the deploy operation starts' : 'the cluster is stopped',
     )
   })
 }

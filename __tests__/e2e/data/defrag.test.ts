@@ -116,7 +116,7 @@ describe('databases with unused room', () => {
     // With a stopped member, defrag points to deploy, which starts it and then points back.
     const follower = HOSTS[(await cluster.leaderNow()) % HOSTS.length]!
     await cluster.lab.on(follower, 'systemctl stop etcd')
-    expect(failed(await defrag(recover)).failure).toContain('operation deploy starts it')
+    expect(failed(await defrag(recover)).failure).toContain('the deploy operation starts it')
     const toStart = await cluster.go(VERSION, { operation: 'plan' })
     expect(toStart.exitCode, shownLog(toStart)).toBe(0)
     expect(shownLog(toStart)).toContain('the run will stop after the repair')

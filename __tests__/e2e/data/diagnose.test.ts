@@ -176,7 +176,9 @@ test('health points to diagnose when the leader keeps changing', async () => {
     await expect.poll(() => cluster.leaderNow()).toBe((leader % 3) + 1)
   }
   const { warnings } = await cluster.go('', { operation: 'health' })
-  expect(warnings).toContainEqual(expect.stringMatching(/leader changes.*\d+ changes.*operation: diagnose/))
+  expect(warnings).toContainEqual(
+    expect.stringMatching(/leader changes.*\d+ changes.*the diagnose operation/),
+  )
 })
 
 test('a full database is explained with a member down, without a leader, and with all members stopped', async () => {

@@ -66,13 +66,13 @@ testFaults(DISK_FAULTS, {
 
   databaseDeleted: async ({ onFollower, operate }) => {
     await onFollower(`rm ${DATA}/member/snap/db`)
-    return { says: /operation: defrag/, fix: () => operate('defrag') }
+    return { says: /the defrag operation/, fix: () => operate('defrag') }
   },
 
   walDeleted: async ({ onFollower, operate }) => {
     await onFollower(`rm ${DATA}/member/wal/*.wal`)
     return {
-      says: /systemctl stop etcd.*operation: deploy/,
+      says: /systemctl stop etcd.*the deploy operation/,
       fix: () => onFollower('systemctl stop etcd').then(() => operate('deploy')),
     }
   },

@@ -45,7 +45,7 @@ testFaults(MISTAKES, {
     await expect.poll(state, SETTLE).toContain('auto-restart')
     return {
       // The earlier crash is not why it is down.
-      says: /^(?!.*SIGKILL).*operation: plan/s,
+      says: /^(?!.*SIGKILL).*the plan operation/s,
       fix: () => onFollower(REMOVE_DROP_IN).then(() => operate('deploy')),
     }
   },

@@ -26,7 +26,7 @@ testFaults(SERVICE_FAULTS, {
 
   frozen: async ({ onFollower, operate }) => {
     await onFollower('systemctl kill -s STOP etcd')
-    return { says: /operation: restart/, fix: () => operate('restart') }
+    return { says: /the restart operation/, fix: () => operate('restart') }
   },
 
   crashes: async (target) => {

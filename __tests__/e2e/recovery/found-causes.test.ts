@@ -55,7 +55,7 @@ describe('why a member is down is said where it is noticed', () => {
 
     const { failure } = failed(await run(health, cache.options))
     for (const down of HOSTS) expect(failure).toMatch(causeOn(down))
-    expect(failure).not.toContain('operation deploy starts')
+    expect(failure).not.toContain('the deploy operation starts')
 
     await Promise.all(HOSTS.map((host) => lab.on(host, `rm ${DROP_IN} && systemctl daemon-reload`)))
     passed(await run(inputs, cache.options))

@@ -102,7 +102,7 @@ for (const [history, make, states] of CLUSTERS) {
       }
       const ill = failed(await health(cluster, VERSION))
       expect(ill.failure).toContain(`${cluster.name(2)}, ${cluster.name(3)} without ${LOG}`)
-      expect(reportOf(ill).next).toContain('operation plan')
+      expect(reportOf(ill).next).toContain('the plan operation')
       for (const host of [2, 3]) expect(await refusedStart(cluster, host)).toBe('inactive no 0 ')
 
       await expectWholeAgain([2, 3])

@@ -52,7 +52,7 @@ describe('three members that are stopped', () => {
       const { exitCode, outputs, log } = await cluster.go(VERSION, { operation })
       expect(log, operation).not.toContain('waiting up to')
       expect(exitCode, operation).toBe(1)
-      expect(outputs['failure'], operation).toContain('operation deploy starts')
+      expect(outputs['failure'], operation).toContain('the deploy operation starts')
     }
     expect(await tracesOf(cluster.lab, cluster.hosts)).toEqual(before)
     const result = await cluster.go(VERSION)

@@ -50,7 +50,7 @@ describe('three members', () => {
 
   test('deploy advises restart for a frozen member, which restarts it first', async () => {
     await cluster.lab.on(3, FREEZE)
-    expect(failed(await operate('deploy')).failure).toMatch(/cgroup freezer.*run operation restart/)
+    expect(failed(await operate('deploy')).failure).toMatch(/cgroup freezer.*run the restart operation/)
     await expectRestartedFirst(3)
   })
 

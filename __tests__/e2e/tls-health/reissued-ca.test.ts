@@ -42,7 +42,7 @@ test('a CA that expires soon is reported, and replaced without downtime', async 
   expect(notDue.outputs['plan-kind']).toBe('none')
   expect(notDue.log).toContain('does not install the reissued one')
   expect(findingsOf(await cluster.refusal('plan'))).toContainEqual(
-    finding('adopted-ca-differs', undefined, CA_FILE, 'operation: restart'),
+    finding('adopted-ca-differs', undefined, CA_FILE, 'the restart operation'),
   )
 
   await install(cluster.ca.certificate)

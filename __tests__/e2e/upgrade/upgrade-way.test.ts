@@ -97,7 +97,7 @@ describe('a run that is killed between two minors', { tags: ['long'] }, () => {
     const stale = reportOf(failed(await go(NEWEST, approved)))
     expect(stale.failed?.why).toContain(`expect-plan is ${approved['expect-plan']}`)
     expect(stale.failed?.why).toContain('the cluster has changed')
-    expect(stale.next).toContain('operation plan')
+    expect(stale.next).toContain('the plan operation')
     const again = await go(NEWEST)
     passed(again)
     expect(again.log).not.toContain(`fetch etcd ${BETWEEN}`)

@@ -141,7 +141,7 @@ export const REPORT: readonly Parser[] = [
       const failure = new Failure({ what: text, where: text, why: text, next: text, each })
       return layOutError(failure, redact, () => 'etcd-deploy deploy')
     },
-    samples: [...FOREIGN, 'etcd-1 (root@[fd00::1]:22): is down; run operation: deploy with soak: 0'],
+    samples: [...FOREIGN, 'etcd-1 (root@[fd00::1]:22): is down; run the deploy operation with soak: 0'],
     attacks: [
       ['', 'a (', ''],
       ['', '[a', ''],

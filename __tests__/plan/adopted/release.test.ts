@@ -148,7 +148,7 @@ describe('a restart after an edit', () => {
     ['ETCD_MAX_WALS', three({ added: 'ETCD_MAX_WALS=9' })],
     ['/etc/kv.yml', configured('max-wals: 9')],
   ])('actionable advice: applies %s, as the refusal of a deploy advises', (edit, hosts) => {
-    expect(findingsOf(planFor(hosts, UPGRADE))[0]?.next).toContain('operation: restart')
+    expect(findingsOf(planFor(hosts, UPGRADE))[0]?.next).toContain('the restart operation')
     expect(readyOf(restartOf(hosts).plan).notes?.toSorted()).toEqual(
       members.map(({ name }) => mentioning(name, edit)),
     )

@@ -40,7 +40,7 @@ describe('an adopted cluster whose CA was reissued', () => {
     ['peers', peerCaFile],
   ])('is refused once the CA for %s is due or expired', (_, file) => {
     expect(findingsOf(planWith(adopted, file(due)))).toEqual(
-      w.names.map((name) => advice('adopted-ca-differs', name, '/tls/ca.crt', 'operation: restart')),
+      w.names.map((name) => advice('adopted-ca-differs', name, '/tls/ca.crt', 'the restart operation')),
     )
     expect(findingsOf(planWith(adopted, file(expired)))).toEqual(
       w.names.map((name) => advice('issuer-not-trusted', name, 'stop etcd on all hosts', '/tls/ca.crt')),
@@ -57,7 +57,7 @@ describe('an adopted cluster whose CA was reissued', () => {
       planWith(adopted, ({ process }) => ({ process: { ...process!, caChangedSince: true } })),
     )
     expect(planKind(plan)).toBe('none')
-    expect(plan.warnings).toContainEqual(mentioning('CA file changed', 'operation: restart'))
+    expect(plan.warnings).toContainEqual(mentioning('CA file changed', 'the restart operation'))
   })
 })
 

@@ -173,7 +173,7 @@ describe('a plan to recover a full database', () => {
   })
 
   it.each<[Sizes, string]>([
-    [[7000, 7000], 'only once the alarm NOSPACE is raised; run operation: diagnose'],
+    [[7000, 7000], 'only once the alarm NOSPACE is raised; run the diagnose operation'],
     [[7000, 5000], 'defrag-threshold: 10% 1MiB'],
   ])('says what helps near the quota and before the alarm, with %j MiB', (sizes, advice) =>
     expect(readyOf(planOf(holding([sizes, sizes, [7000, 100]]), recovering)).warnings).toEqual([

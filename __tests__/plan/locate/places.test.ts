@@ -89,7 +89,7 @@ describe('the cluster that is meant', () => {
       facts: {
         what: 'no cluster was found on these hosts',
         why: 'no systemd service or container runs etcd',
-        next: 'to create the cluster, run operation: deploy',
+        next: 'to create the cluster, run the deploy operation',
       },
     })
     expect(choose(main)).toMatchObject({ facts: { next: expect.stringMatching(/^list the addresses /) } })

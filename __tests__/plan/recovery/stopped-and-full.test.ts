@@ -45,7 +45,7 @@ describe.each([
 
   it('makes defrag point to that deploy', () =>
     expect(findingsOf(planOf(observed, RECOVER))).toMatchObject([
-      { kind: 'member-down', next: 'operation deploy starts it with its data' },
+      { kind: 'member-down', next: 'the deploy operation starts it with its data' },
     ]))
 })
 

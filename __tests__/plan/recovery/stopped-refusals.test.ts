@@ -162,13 +162,13 @@ describe('members that are stopped are not started', () => {
   it('by a backup, in these words', () => {
     const findings = findingsOf(planOf(world(stopped, stopped, stopped), { operation: 'backup' }))
     expect(findings.find(({ member }) => member === one)?.next).toMatchInlineSnapshot(
-      `"operation deploy starts it with its data"`,
+      `"the deploy operation starts it with its data"`,
     )
   })
 
   it.each(['backup', 'defrag'] as const)('by %s, which says what starts them', (operation) => {
     const plan = planOf(world(stopped, stopped, stopped), { operation })
-    const next = mentioning('operation deploy')
+    const next = mentioning('the deploy operation')
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual(
       expect.arrayContaining([one, two, three].map((member) => expect.objectContaining({ member, next }))),

@@ -72,13 +72,13 @@ describe('a frozen member', () => {
 
   it.each(['deploy', 'reboot', 'defrag'] as const)('makes %s advise restart', (operation) =>
     expect(findingsOf(planFor(operation, observing({ 2: suspended }, three)))).toEqual([
-      advice('member-down', three, 'operation restart'),
+      advice('member-down', three, 'the restart operation'),
     ]),
   )
 
   it('only gets a warning from deploy if it may answer again', () =>
     expect(readyOf(planFor('deploy', observing({}, three))).warnings).toContainEqual(
-      mentioning(three, 'operation restart'),
+      mentioning(three, 'the restart operation'),
     ))
 })
 
@@ -97,13 +97,13 @@ describe('a member that could not start again', () => {
 
   it('is not replaced while it runs', () =>
     expect(findingsOf(planFor('deploy', observing({ 1: withoutDatabase })))).toEqual([
-      advice('data-missing', two, 'operation defrag', 'operation backup', 'systemctl stop etcd'),
+      advice('data-missing', two, 'the defrag operation', 'the backup operation', 'systemctl stop etcd'),
     ]))
 
   it('does not count as intact when another member has lost its WAL', () => {
     const observed = observing({ 1: withoutDatabase, 2: () => ({ hasMemberData: false }) })
     const findings = findingsOf(planFor('deploy', observed))
-    expect(findings).toContainEqual(advice('data-missing', two, 'operation defrag'))
+    expect(findings).toContainEqual(advice('data-missing', two, 'the defrag operation'))
     expect(findings.filter(({ next }) => next.includes('systemctl stop'))).toEqual([])
   })
 

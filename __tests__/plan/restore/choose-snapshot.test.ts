@@ -62,7 +62,7 @@ describe('chooseSnapshot', () => {
   it("never falls back to another cluster's snapshot, and lists those", () => {
     expect(() => chooseSnapshot([OTHER], { from: LATEST, clusterId: 'c1', dir }))
       .toThrowErrorMatchingInlineSnapshot(`
-      [Failure: cannot choose a snapshot: no host has a snapshot of cluster c1 in /backups; set restore-from to one of the names that operation snapshots lists:
+      [Failure: cannot choose a snapshot: no host has a snapshot of cluster c1 in /backups; set restore-from to one of the names that the snapshots operation lists:
       - cluster c2 has 1 snapshot since 2026-01-03T00:00:00Z, the newest is etcd-c2-20260103T000000Z-rev99.db]
     `)
   })
@@ -111,7 +111,7 @@ describe('requireRecentSnapshot', () => {
   it('counts none that is cut off, of another cluster, or from the future', () => {
     const files = [OLD, OTHER, file('a', NEW.name, 4128), file('a', 'etcd-c1-20300101T000000Z-rev1.db')]
     expect(() => requireRecentSnapshot(files, wanted)).toThrowErrorMatchingInlineSnapshot(
-      `[Failure: cluster c1 has no recent snapshot: the newest complete one, etcd-c1-20260101T000000Z-rev1.db on a, is 2 d 2 h old, and max-snapshot-age is 1 d 2 h; all endpoints are healthy; run operation: backup, and check that it runs on a schedule.]`,
+      `[Failure: cluster c1 has no recent snapshot: the newest complete one, etcd-c1-20260101T000000Z-rev1.db on a, is 2 d 2 h old, and max-snapshot-age is 1 d 2 h; all endpoints are healthy; run the backup operation, and check that it runs on a schedule.]`,
     )
   })
 })

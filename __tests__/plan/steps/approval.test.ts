@@ -171,7 +171,7 @@ describe('a refused digest', () => {
     )
     expect(causeOf(approved, before, args)).toContain('(an input other than version and hosts)')
     expect(refusal(approved, before, args).next).toMatch(
-      /^use the approved plan's inputs, or run operation plan/,
+      /^use the approved plan's inputs, or run the plan operation/,
     )
   })
 
@@ -186,7 +186,7 @@ describe('a refused digest', () => {
   it('reports that nothing is left to do', () => {
     const { why, next } = refusal(approved, running('3.6.14', '3.6.14', '3.6.14'))
     expect(why).toMatch(/^nothing is left to do with these inputs; the cluster has changed/)
-    expect(next).toMatch(/^if you expected changes, run operation plan/)
+    expect(next).toMatch(/^if you expected changes, run the plan operation/)
   })
 
   it('reports an update of etcd-deploy, which alone is no reason to refuse', () => {

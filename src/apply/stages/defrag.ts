@@ -112,7 +112,7 @@ export const disarmNoSpaceAlarm = async (
 }
 
 const RUN_HEALTH: NextStep = {
-  next: 'run operation: health, which explains that alarm',
+  next: 'run the health operation, which explains that alarm',
   nextRun: runOf('health'),
 }
 

@@ -82,7 +82,7 @@ const tryPutTransaction = async (
   if (isTransactionTooLarge(result.stderr) || result.stderr.includes('unknown flag')) return 'tooLarge'
   const why = visibleLine(etcdctlError(result))
   const step = stepOnAuthenticationError(why) ?? {
-    next: 'check the cluster with operation: health, then run again to write the rest',
+    next: 'check the cluster with the health operation, then run again to write the rest',
     nextRun: runOf('health'),
   }
   throw new Failure({ what: 'cannot write the keys', where, why, ...step })

@@ -45,7 +45,7 @@ export const completeStoredMemberLists = async (
       what: 'the members in its database still differ from the member list',
       where: namesOfHosts(pending),
       state: 'no member was restarted',
-      next: 'run operation: restart, then run this again',
+      next: 'run the restart operation, then run this again',
       nextRun: runOf('restart'),
     })
   }

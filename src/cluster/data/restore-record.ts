@@ -79,7 +79,7 @@ export type UnfinishedRestore = Pick<
 
 export const RESTORE_PAGE = 'docs/backup.md#an-interrupted-restore'
 
-export const FINISH_RESTORE = `run operation: restore again with the same inputs; see ${RESTORE_PAGE}`
+export const FINISH_RESTORE = `run the restore operation again with the same inputs; see ${RESTORE_PAGE}`
 
 /** The way on from an unfinished restore, for people and for programs. */
 interface WayOn {

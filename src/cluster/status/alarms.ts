@@ -18,7 +18,7 @@ const ALARM_TEXTS: Readonly<Record<string, AlarmTexts>> = {
   NOSPACE: {
     meaning: 'its database has reached the quota and the cluster accepts no writes',
     next:
-      'run operation: defrag with recover-space: true, which compacts, defragments every member and disarms the alarm; or, if keys must be deleted (operation: diagnose shows which), ' +
+      'run the defrag operation with recover-space: true, which compacts, defragments every member and disarms the alarm; or, if keys must be deleted (the diagnose operation shows which), ' +
       'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
       'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
       'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',

@@ -48,7 +48,7 @@ export const CERTIFICATE_HAS_ADDRESS: HealthRule = {
         severity: 'error',
         members: [name],
         cause: `the certificate of ${name} is not valid for its address ${address}`,
-        next: 'run operation: deploy with ca-cert and ca-key, which issues a new one',
+        next: 'run the deploy operation with ca-cert and ca-key, which issues a new one',
         isRootCause: true,
       }
     }),

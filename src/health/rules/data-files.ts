@@ -54,7 +54,7 @@ const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): NextSte
   const service = process?.ok ? process.value.serviceName : undefined
   // A defragmentation copies the open database to a new file (etcd server/storage/backend/backend.go).
   if (lost.every(({ kind }) => kind === 'database')) {
-    const operation = `operation: defrag${faultTolerance(voters.length) === 0 ? ' with allow-downtime: true' : ''}`
+    const operation = `the defrag operation${faultTolerance(voters.length) === 0 ? ' with allow-downtime: true' : ''}`
     // The operation needs all members, and cannot inspect the files of a container.
     const isSupported = service !== undefined && serving.length === voters.length
     return {
@@ -65,8 +65,8 @@ const lostFilesAdvice = (member: CheckedMember, { members }: RuleInput): NextSte
   if (serving.filter((other) => knownLostFiles(other).length === 0).length < quorumOf(voters.length))
     return { next: adviceWithoutIntactQuorum(serving), nextRun: null }
   const next = service
-    ? `run operation: backup, then ${shell`systemctl stop ${service}`} on ${name}, and then operation: deploy, which replaces the member`
-    : `run operation: backup, and then replace ${name} with the tool that manages its container`
+    ? `run the backup operation, then ${shell`systemctl stop ${service}`} on ${name}, and then the deploy operation, which replaces the member`
+    : `run the backup operation, and then replace ${name} with the tool that manages its container`
   return { next, nextRun: runOf('backup') }
 }
 
@@ -79,7 +79,7 @@ const adviceWithoutIntactQuorum = (serving: readonly CheckedMember[]): string =>
       : [
           "save a copy of the open database from /proc/PID/fd, recreate member/snap for etcd's user if it is gone, and run etcdctl defrag, which writes the database file again",
         ]),
-    'run operation: backup, and then operation: restore with that snapshot',
+    'run the backup operation, and then the restore operation with that snapshot',
   ]
   return steps.join('; ')
 }

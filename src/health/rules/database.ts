@@ -6,7 +6,7 @@ import type { HealthRule, RuleInput } from '../rule.js'
 
 const MIB = 1024 * 1024
 
-export const RECOVER = 'run operation: defrag with recover-space: true, which deletes all history'
+export const RECOVER = 'run the defrag operation with recover-space: true, which deletes all history'
 
 /** Returns each member's sizes, from its status or else its metrics. An unknown size is 0. */
 const databaseSizes = ({ members, answers }: RuleInput) =>
@@ -45,7 +45,7 @@ export const ROOM_IN_DATABASE: HealthRule = {
         severity: 'warning',
         members: [name],
         cause: `the database of ${name} is at ${percent} % of its quota of ${(quota / MIB).toFixed(0)} MiB; when it is full, the cluster accepts no writes`,
-        next: 'operation: diagnose shows what fills it, and what helps',
+        next: 'the diagnose operation shows what fills it, and what helps',
         nextRun: runOf('diagnose'),
       }
     }),
@@ -90,7 +90,7 @@ export const FEW_FREE_PAGES: HealthRule = {
           ...(hasSpaceAlarm(input)
             ? { next: RECOVER, nextRun: runOf('defrag', { 'recover-space': 'true' }) }
             : {
-                next: `run operation: defrag${meetsDefault ? '' : ` with defrag-threshold: ${ANY_GAIN}`}`,
+                next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${ANY_GAIN}`}`,
                 nextRun: runOf('defrag', meetsDefault ? {} : { 'defrag-threshold': ANY_GAIN }),
               }),
         }

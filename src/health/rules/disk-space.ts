@@ -89,7 +89,7 @@ const lackOfBytes = (
   return {
     condition: 'is nearly full',
     evidence: `${shortSize(freeBytes)} are free in ${path}${need}`,
-    next: `free up space on ${name} (operation: snapshots lists snapshots and old data)`,
+    next: `free up space on ${name} (the snapshots operation lists snapshots and old data)`,
     nextRun: runOf('snapshots'),
     isFatal,
   }

@@ -9,7 +9,7 @@ const RESERVED = 150
 /** etcd logs its own warning at this share (server/etcdserver/metrics.go, monitorFileDescriptor). */
 const WARNING_SHARE = 0.8
 
-const NEXT = `find the client that holds the connections (${shell`ss -tn state established`} on the member's host) and restart it; if all are needed, raise LimitNOFILE of the service and run operation: restart`
+const NEXT = `find the client that holds the connections (${shell`ss -tn state established`} on the member's host) and restart it; if all are needed, raise LimitNOFILE of the service and run the restart operation`
 
 export const FREE_DESCRIPTORS: HealthRule = metricsRule({
   kind: 'file-descriptors',

@@ -22,7 +22,7 @@ export const NOT_FROZEN = memberRule({
             ? 'suspended by a signal such as SIGSTOP'
             : 'suspended by the cgroup freezer',
         next: signal.serviceName
-          ? `run operation: restart, or resume the process with ${byHand}`
+          ? `run the restart operation, or resume the process with ${byHand}`
           : `unpause or restart its container, or resume the process with ${byHand}`,
         nextRun: signal.serviceName ? runOf('restart') : undefined,
         isRootCause: true,

@@ -16,7 +16,7 @@ export const MEMBERSHIP: HealthRule = {
       'members',
       answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports),
       {
-        next: 'if hosts lists the right members, operation: plan shows how a deploy repairs the member list',
+        next: 'if hosts lists the right members, the plan operation shows how a deploy repairs the member list',
         nextRun: runOf('plan'),
       },
     ),
@@ -108,7 +108,7 @@ const memberStateProblems = (member: MemberListed, answers: ClusterAnswers): str
     const serves = endpointStatuses(answers).some(({ status }) => status.memberId === member.id)
     return [
       serves
-        ? `${describeListedMember(member)} serves, but etcd 3.6 does not know its name, because 3.5 left the member list in its database incomplete: run operation deploy, which completes it`
+        ? `${describeListedMember(member)} serves, but etcd 3.6 does not know its name, because 3.5 left the member list in its database incomplete: run the deploy operation, which completes it`
         : `${describeListedMember(member)} was added but has never started`,
     ]
   }

@@ -60,7 +60,7 @@ const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleI
   // Started by hand, the etcd of a host that is not a member would only exit.
   const isUnlisted = state.members.length > 0 && !state.members.some((row) => row.name === member)
   if (loadState === 'not-found' || isUnlisted)
-    return { next: 'operation: plan shows what a deploy would do', nextRun: runOf('plan') }
+    return { next: 'the plan operation shows what a deploy would do', nextRun: runOf('plan') }
   if (loadState === 'masked')
     return {
       next: `run ${shell`systemctl unmask ${name}`} and ${shell`systemctl start ${name}`} on ${member}`,
@@ -69,12 +69,12 @@ const stoppedAdvice = (member: string, service: ServiceSignals, { state }: RuleI
     return { next: `${shell`systemctl status ${name}`} on ${member} shows what the unit requires to start` }
   if (service.activeState === 'activating' && !isDownAfterCrash(service))
     return {
-      next: `${shell`journalctl -u ${name}`} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; operation: plan shows what a deploy would repair`,
+      next: `${shell`journalctl -u ${name}`} on ${member} shows what etcd waits for, such as a locked database file or a peer connection; the plan operation shows what a deploy would repair`,
       nextRun: runOf('plan'),
     }
   if (!isDownAfterCrash(service)) return { next: `run ${shell`systemctl start ${name}`} on ${member}` }
   return {
-    next: `fix the cause that ${shell`journalctl -u ${name}`} shows on ${member}, and run ${shell`systemctl reset-failed ${name}`} and ${shell`systemctl restart ${name}`} there; if its data is lost, operation: plan shows how to recover`,
+    next: `fix the cause that ${shell`journalctl -u ${name}`} shows on ${member}, and run ${shell`systemctl reset-failed ${name}`} and ${shell`systemctl restart ${name}`} there; if its data is lost, the plan operation shows how to recover`,
     nextRun: runOf('plan'),
   }
 }
@@ -95,14 +95,14 @@ export const NO_RECENT_RESTARTS = memberRule({
           members: [name],
           cause: `systemd has restarted etcd on ${name} ${count(recent, 'time')} in the last ${RECENT_RESTART_MINUTES} minutes`,
           ...(lastExit.ended !== '' && { evidence: `the last process ${exitClause(lastExit)}` }),
-          next: `check ${journals} on ${name}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after operation: restart`,
+          next: `check ${journals} on ${name}; this warning ends after ${RECENT_RESTART_MINUTES} minutes without a crash, or after the restart operation`,
           nextRun: runOf('restart'),
           // A crash loop can be read between a start and the next crash.
           ...(health.down &&
             !hasCrashed(service) &&
             health.memberId === '' && {
               isRootCause: true,
-              next: `check ${journals} on ${name}; if its data is lost, operation: plan shows how to recover`,
+              next: `check ${journals} on ${name}; if its data is lost, the plan operation shows how to recover`,
               nextRun: runOf('plan'),
             }),
         }
@@ -170,7 +170,7 @@ const fileObstacles = (member: string, missing: readonly string[]): readonly Boo
     : [
         [
           `${missing.join(', ')} ${missing.length === 1 ? 'is' : 'are'} missing`,
-          `do not restart ${member} before you have restored the missing files; operation: deploy writes those that it manages`,
+          `do not restart ${member} before you have restored the missing files; the deploy operation writes those that it manages`,
         ],
       ]
 

@@ -15,7 +15,7 @@ export const hiddenEditAdvice = ({ adopted }: AdoptedMember): string => {
   const where = adopted.override.config
     ? `${config} too`
     : `${dropIn} too, run ${shell`systemctl daemon-reload`} there`
-  return `make them in ${where}, and run operation: restart`
+  return `make them in ${where}, and run the restart operation`
 }
 
 const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonly Finding[] => {

@@ -80,7 +80,7 @@ export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): read
     ? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
     : [
         UNIT_SANDBOX,
-        'set initial-cluster-state to existing where its settings are, and run operation: restart',
+        'set initial-cluster-state to existing where its settings are, and run the restart operation',
         '',
       ]
   return [

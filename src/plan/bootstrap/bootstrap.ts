@@ -197,7 +197,7 @@ const destroyedNotes = ({ hosts }: Observed): readonly string[] => {
   const destroyed = firstDestroyedMember(hosts)
   return destroyed
     ? [
-        `cluster ${destroyed.clusterId}, with its data in ${visibleLine(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas operation restore brings it back`,
+        `cluster ${destroyed.clusterId}, with its data in ${visibleLine(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas the restore operation brings it back`,
       ]
     : []
 }

@@ -41,7 +41,7 @@ export const refusalOfClusterState = (
   return destroyed?.clusterId === health.expectClusterId
     ? refuse(
         `expect-cluster-id is set to cluster ${destroyed.clusterId}, which was destroyed`,
-        `run operation restore to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${visibleLine(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`,
+        `run the restore operation to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${visibleLine(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`,
       )
     : refuse(
         `expect-cluster-id is set to cluster ${health.expectClusterId}, but ${there}`,

@@ -98,7 +98,7 @@ export const reviewReissuedCas = (
   const toFinding = (used: CaInUse): HostFinding => ({
     kind: 'adopted-ca-differs',
     problem: `${describeCaInUse(used, now)}, and deploy does not install the reissued one from ca-cert on an adopted cluster`,
-    next: `replace that certificate in ${used.path} with the one from ca-cert${used.isInCaFile ? ', run operation: restart,' : ''} and deploy again`,
+    next: `replace that certificate in ${used.path} with the one from ca-cert${used.isInCaFile ? ', run the restart operation,' : ''} and deploy again`,
   })
   return {
     findings: outdated.filter(isDue).map(toFinding),
@@ -114,4 +114,4 @@ export const reviewReissuedCas = (
 
 /** etcd reads its CA files only at startup (client/pkg/transport/listener.go). */
 export const CA_NOT_LOADED =
-  'its CA file changed after etcd started, so etcd still uses the previous CA certificates, which may expire sooner than reported; run operation: restart'
+  'its CA file changed after etcd started, so etcd still uses the previous CA certificates, which may expire sooner than reported; run the restart operation'

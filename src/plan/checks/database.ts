@@ -34,17 +34,17 @@ const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, hos
       hasMemberData && !deleted && cluster?.statuses?.some((status) => status.member === member),
   )
   const { serviceName } = layoutOf(desired, { name: host.member })
-  const replace = `run operation backup, then ${shell`systemctl stop ${serviceName}`} on that host, then operation deploy, which replaces the member`
+  const replace = `run the backup operation, then ${shell`systemctl stop ${serviceName}`} on that host, then the deploy operation, which replaces the member`
   const isReplaceable = intact.length >= quorumOf(voters)
   if (!host.deleted?.isRewritable) {
     return isReplaceable
       ? replace
-      : 'do not stop it: run operation backup now, then restore that snapshot (docs/backup.md#restore-a-snapshot)'
+      : 'do not stop it: run the backup operation now, then restore that snapshot (docs/backup.md#restore-a-snapshot)'
   }
   const defragment =
     (cluster?.statuses?.length ?? 0) < voters
       ? 'etcdctl defrag against that member'
-      : `operation defrag${faultTolerance(voters) === 0 ? ' with allow-downtime' : ''}`
+      : `the defrag operation${faultTolerance(voters) === 0 ? ' with allow-downtime' : ''}`
   const rewrite = `run ${defragment}, which writes the file again`
   return isReplaceable ? `${rewrite}; or ${replace}` : `do not stop it: ${rewrite}`
 }

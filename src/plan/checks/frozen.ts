@@ -62,7 +62,7 @@ export const remedyForFrozen = (desired: Desired, observed: Observed, host: Host
   const canRevive = host.process?.suspended !== undefined || hostsToRevive(desired, observed).includes(host)
   return canRevive && desired.operation !== 'restart' && !host.deleted
     ? {
-        next: 'run operation restart, which revives that member first',
+        next: 'run the restart operation, which revives that member first',
         advice: { set: { operation: 'restart' }, isFirst: true },
       }
     : { next: manualRevival(desired, observed, host, canRevive) }
@@ -78,7 +78,7 @@ const manualRevival = (
   const suspended = host.process?.suspended
   if (suspended === 'signal')
     return `run ${shell`systemctl kill --signal=CONT ${serviceName}`} on that host to resume it`
-  if (suspended === 'freezer') return 'thaw its cgroup; operation health prints the command'
+  if (suspended === 'freezer') return 'thaw its cgroup; the health operation prints the command'
   if (host.deleted) return 'check its journal, and do not restart it: its data files were deleted'
   const byHand = `run ${shell`systemctl restart ${serviceName}`} on that host`
   if (isBusy(observed, host))

@@ -28,7 +28,7 @@ export const chooseOldData = (
     named[0] ??
     refuse(
       member === undefined ? 'no host has this data' : `${member} does not have this data`,
-      'set restore-from to a name or a path that operation snapshots lists',
+      'set restore-from to a name or a path that the snapshots operation lists',
     )
   const copies = listed
     .filter((one) => named.includes(one) || (one.time === first.time && one.clusterId === first.clusterId))

@@ -93,7 +93,7 @@ export const pendingEditFindings = (host: AdoptedMember): readonly HostFinding[]
     ...when(edited.length > 0, {
       kind: 'edited-since-start',
       problem: `its settings were edited after it started, and a restart would apply them: ${edited.join(', ')}`,
-      next: 'undo those edits, or check them and first run operation: restart, which applies them one member at a time',
+      next: 'undo those edits, or check them and first run the restart operation, which applies them one member at a time',
     }),
     ...missing.map(({ file, by }) => ({
       kind: 'environment-file-missing' as const,

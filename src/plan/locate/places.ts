@@ -125,7 +125,7 @@ export const chooseCluster = (
   if (hosts.every(({ etcds }) => etcds.length === 0)) {
     const what = 'no cluster was found on these hosts'
     const why = 'no systemd service or container runs etcd'
-    return { kind: 'none', facts: { what, why, next: 'to create the cluster, run operation: deploy' } }
+    return { kind: 'none', facts: { what, why, next: 'to create the cluster, run the deploy operation' } }
   }
   const fitting = filterEtcds(
     hosts,
@@ -150,7 +150,7 @@ export const chooseCluster = (
   const [model] = [...running, ...(state === 'running' ? [] : meant)].flatMap(({ etcds }) => etcds)
   if (model === undefined) {
     const areServices = meant.every(({ etcds }) => etcds.every(({ serviceName }) => serviceName))
-    const next = `start its members${areServices ? ' (operation deploy does that)' : ''}, or check their logs if they do not stay up`
+    const next = `start its members${areServices ? ' (the deploy operation does that)' : ''}, or check their logs if they do not stay up`
     return { kind: 'stopped', facts: { what: 'the cluster is stopped', next, ...describeHosts(meant) } }
   }
   return {

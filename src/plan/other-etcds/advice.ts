@@ -53,7 +53,7 @@ const LEAVE = 'leave it running'
 const KEEP = 'keep its data, which may be the only copy of what was written'
 const DOCS = 'see "Conflicting data or services" in docs/troubleshooting.md'
 const LET_FIND = 'leave service-name, client-port and peer-port out, so that it is found,'
-const PLAN = 'and run operation plan, which changes nothing and shows what would be changed'
+const PLAN = 'and run the plan operation, which changes nothing and shows what would be changed'
 
 const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
   'member elsewhere': (desired, facts) =>

@@ -226,7 +226,7 @@ export const withAdviceToDeploy = (plan: Plan, desired: Desired, observed: Obser
     ...plan,
     findings: plan.findings.map((finding) =>
       isStarted(finding)
-        ? { ...finding, next: 'operation deploy starts it with its data', advice: DEPLOY_FIRST }
+        ? { ...finding, next: 'the deploy operation starts it with its data', advice: DEPLOY_FIRST }
         : finding,
     ),
   }

@@ -33,7 +33,7 @@ export const neighbourFindings = (
       kind: 'members-share-host' as const,
       about: aboutMembers(...names),
       problem: 'have the same boot ID, so one reboot would stop them together',
-      next: 'give each member a machine of its own, or use operation restart',
+      next: 'give each member a machine of its own, or use the restart operation',
     })),
     ...hosts.flatMap(({ member, dormantEtcd = [] }) =>
       dormantEtcd

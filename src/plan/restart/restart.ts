@@ -87,7 +87,7 @@ const planThaw = ({ cluster }: Observed, stages: readonly Stage[]): Plan => ({
   units: [],
   clusterId: cluster?.clusterId,
   warnings: [
-    'this run restarts no member, because the checks before a restart need a quorum; if you still need a restart afterwards, run operation restart again',
+    'this run restarts no member, because the checks before a restart need a quorum; if you still need a restart afterwards, run the restart operation again',
   ],
 })
 

@@ -114,7 +114,7 @@ const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): read
       problem: `takes part in the restore and may have committed it, but its host (${urlHostname(peerUrl)}) is not listed in hosts`,
       next:
         'add its host to hosts, with that address or peer=; if it is permanently lost, list a blank host at its address, or finish ' +
-        'the restore, which loses all writes since the snapshot: run operation: restore again without that host, and list it in gone-members',
+        'the restore, which loses all writes since the snapshot: run the restore operation again without that host, and list it in gone-members',
     }))
 }
 

@@ -78,8 +78,8 @@ export const chooseSnapshot = (
   const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
   const usual =
     snapshots.length === 0
-      ? 'check snapshot-dir, or set restore-from to a file on this machine, or to old data that operation snapshots lists'
-      : 'set restore-from to one of the names that operation snapshots lists'
+      ? 'check snapshot-dir, or set restore-from to a file on this machine, or to old data that the snapshots operation lists'
+      : 'set restore-from to one of the names that the snapshots operation lists'
   const refuse = (why: string, next = usual): never => {
     throw new Failure({ what: 'cannot choose a snapshot', why, next, each: describeClusters(snapshots) })
   }
@@ -173,7 +173,7 @@ export const refuseSnapshotOfSuccessor = (
   throw new Failure({
     what: 'cannot choose a snapshot',
     why: `cluster ${clusterId} has a newer snapshot than the cluster that was destroyed on these hosts`,
-    next: `set restore-from to ${name}, or to another name that operation snapshots lists`,
+    next: `set restore-from to ${name}, or to another name that the snapshots operation lists`,
   })
 }
 
@@ -193,7 +193,7 @@ export const requireRecentSnapshot = (
       ? `the newest complete one, ${newest.name} on ${newest.member}, is ${formatAge(ageAt(newest, now))} old, and max-snapshot-age is ${formatAge(maxAgeMs)}`
       : `no complete one was found in ${dir}`,
     state: 'all endpoints are healthy',
-    next: 'run operation: backup, and check that it runs on a schedule',
+    next: 'run the backup operation, and check that it runs on a schedule',
     isDiagnosed: true,
   })
 }

@@ -62,7 +62,7 @@ export interface KeysSurveyed {
 }
 
 const NOTHING_IN_LATEST =
-  'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (operation snapshots lists them)'
+  'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (the snapshots operation lists them)'
 
 /**
  * Plans `restore-keys` from the comparison of a snapshot with a cluster that `refusalOfWrites` has accepted.
@@ -168,7 +168,7 @@ const keysOverQuotaFindings = (observed: Observed, surveys: readonly PrefixSurve
       kind: 'keys-exceed-quota',
       about: aboutMembers(member),
       problem: `the keys need up to ${inMebibytes(need)}, and its database has ${inMebibytes(dbSize)} of its quota of ${inMebibytes(quota)}`,
-      next: 'run operation: defrag, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
+      next: 'run the defrag operation, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
     }
   })
 }

@@ -110,6 +110,6 @@ export const otherClustersNotes = ({ snapshots, cluster }: Observed): readonly s
   if (others.length === 0) return []
   const ids = [...new Set(others.map(({ clusterId }) => clusterId))].join(', ')
   return [
-    `the hosts also have ${count(others.length, 'snapshot')} of other cluster IDs (${ids}), such as those from before a restore; snapshot-keep never deletes them, and operation snapshots lists them`,
+    `the hosts also have ${count(others.length, 'snapshot')} of other cluster IDs (${ids}), such as those from before a restore; snapshot-keep never deletes them, and the snapshots operation lists them`,
   ]
 }

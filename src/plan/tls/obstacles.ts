@@ -29,7 +29,7 @@ const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): 
     file !== undefined && ('names' in file || isCertificateValidFor(holder, file.text, caPem, now))
   const fitsPeers = adopted.peerCaPem !== '' && fits(files.peerCertificate, asPeer, adopted.peerCaPem)
   const removeOrRenew = (prefix: string): string =>
-    `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run operation: restart; or first renew that certificate in a deploy without tls`
+    `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run the restart operation; or first renew that certificate in a deploy without tls`
   return [
     ...when(hasTheirs('peer', 'peer-cert-file') && !fitsPeers, {
       what: `a certificate for peers that is not valid for ${asPeer.address} under a CA in --peer-trusted-ca-file`,
@@ -41,7 +41,7 @@ const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): 
     }),
     ...when(listensOnlyPlain(settings, 'client') && namesUsersByCertificate(settings), {
       what: "--client-cert-auth, which beside plain HTTP lets anybody act under the member's name",
-      next: 'remove --client-cert-auth from its settings, and run operation: restart',
+      next: 'remove --client-cert-auth from its settings, and run the restart operation',
     }),
   ].map(({ what, next }) => ({
     kind: 'tls-with-unused-setting',
@@ -65,7 +65,7 @@ export const tlsObstacles = (member: Member, host: AdoptedMember, now: Date): re
       kind: 'tls-with-http-port',
       problem:
         'runs with --listen-client-http-urls, so its client port cannot serve plain HTTP and TLS at once',
-      next: 'point its HTTP clients at the client port, remove that setting, and run operation: restart',
+      next: 'point its HTTP clients at the client port, remove that setting, and run the restart operation',
     }),
     ...unusedSettingFindings(member, host, now),
   ]

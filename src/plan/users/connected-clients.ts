@@ -4,7 +4,7 @@ import { when } from '../findings.js'
 import type { ClusterAuth } from './client-auth.js'
 import { losesReadAccess } from './difference.js'
 
-const CLOSE_WATCHES = 'to close them, run the operation restart after this deploy'
+const CLOSE_WATCHES = 'to close them, run the restart operation after this deploy'
 
 /**
  * Warns of watches that outlive their permission. etcd checks it only when a watch is created

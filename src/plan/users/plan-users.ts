@@ -192,7 +192,7 @@ const refusalOfUnreadUsers = (observed: Observed): BlockedPlan => {
     kind: 'users-unread' as const,
     about: ABOUT_CLUSTER,
     problem: `its users cannot be read: ${observed.usersUnread ?? 'no member answers'}`,
-    next: 'check it with operation health, then run again',
+    next: 'check it with the health operation, then run again',
   }
   return blocked('users and authentication cannot be compared with the inputs', {
     findings: denied.length > 0 ? denied : [unread],

@@ -32,12 +32,12 @@ export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = f
       (isAsked
         ? 'it stays until you remove it from etcd-args, which restarts the members'
         : keepsUnit
-          ? 'remove it where it is set, then run operation: restart'
+          ? 'remove it where it is set, then run the restart operation'
           : 'the next deploy that restarts the member removes the flag'),
   ),
   ...variableRisks(desired, host).map(
     ({ variable, danger }) =>
-      `${host.member}: ${variable} ${danger}; unset it there, then run operation: restart`,
+      `${host.member}: ${variable} ${danger}; unset it there, then run the restart operation`,
   ),
 ]
 

@@ -174,7 +174,7 @@ const adviceForDown = (
 ): NextStep | undefined => {
   if (down.some(({ kind }) => kind === 'refused')) {
     return {
-      next: 'mount the disk and start the service there; if the disk is permanently lost, operation plan shows what to do for each host',
+      next: 'mount the disk and start the service there; if the disk is permanently lost, the plan operation shows what to do for each host',
       nextRun: runOf('plan'),
     }
   }
@@ -188,7 +188,7 @@ const adviceForDown = (
   // Started by hand, the etcd of a host that has not joined would only exit.
   if (verdict.members.length > 0 && !down.every(isListed) && wouldDeployStart(down, verdict))
     return {
-      next: 'operation deploy adds the hosts that are not voters yet, and starts the members that are stopped',
+      next: 'the deploy operation adds the hosts that are not voters yet, and starts the members that are stopped',
       nextRun: runOf('deploy'),
     }
   const start = systemctlOn(
@@ -197,7 +197,7 @@ const adviceForDown = (
   )
   return wouldDeployStart(down, verdict)
     ? {
-        next: `operation deploy starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`,
+        next: `the deploy operation starts ${down.length === 1 ? 'it' : 'them'} (or ${start})`,
         nextRun: runOf('deploy'),
       }
     : { next: `run ${start}: deploy starts no member while an alarm is raised or the members' data differs` }

@@ -173,7 +173,7 @@ export const diagnose = (asked: Run): Promise<void> =>
       throw new Failure({
         what: 'there is nothing to diagnose',
         why: 'no member answers, and no database could be read',
-        next: 'check hosts, and run operation: health, which shows how to recover the members',
+        next: 'check hosts, and run the health operation, which shows how to recover the members',
         nextRun: runOf('health'),
         each: [...each, ...unchecked],
         problems,

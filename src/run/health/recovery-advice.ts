@@ -17,7 +17,7 @@ export const lostQuorumAdvice = async (
   const started = startedByDeploy(desired, observed, startedAt)
   if (started.length > 0) {
     return {
-      next: `operation deploy starts ${started.join(', ')} with the data that is there`,
+      next: `the deploy operation starts ${started.join(', ')} with the data that is there`,
       nextRun: runOf('deploy'),
     }
   }

@@ -49,7 +49,7 @@ const runningWarnings = (
     ...(service?.activeState === 'activating' ? [] : faults.map(({ problem }) => problem)),
     ...misadvertisedUrls(settings ?? []).map(
       (url) =>
-        `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'operation: deploy corrects the unit' : 'correct --advertise-client-urls, then restart it'}`,
+        `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`,
     ),
     ...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
     ...(host.switchTimer && desired.operation !== 'deploy' ? [unprovenSwitchWarning(host.switchTimer)] : []),
@@ -59,7 +59,7 @@ const runningWarnings = (
 }
 
 const forcedStartWarning = (source: string): string =>
-  `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, operation: deploy then adds them again`
+  `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`
 
 /** The signals of a member whose host cannot be read. */
 export const withoutHostSignals = (reason: string): MemberSignals => {

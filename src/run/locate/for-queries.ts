@@ -196,7 +196,7 @@ const requireMemberList = async (
     return lists.flat()
   throw failureBeforeAnyChange({
     what: 'no member returned the member list',
-    next: 'run operation: health, which shows the state of each member',
+    next: 'run the health operation, which shows the state of each member',
     nextRun: runOf('health'),
     ...listOfProblems(
       answers.flatMap((answer, index) =>
