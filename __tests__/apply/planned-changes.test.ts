@@ -15,6 +15,7 @@ const WRITES = [
   'checkSnapshot',
   'clearStaged',
   'closeTurn',
+  'putTurnMarker',
   'saveBaseline',
   'deleteBaseline',
   'forgetTurn',

@@ -1,12 +1,9 @@
+import { finishEarlierTurns } from '../../src/engine/end-of-turn.js'
+import { defineEngine } from '../../src/engine/engine.js'
 import { describe, expect, it } from 'vitest'
 import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import type { HostReading, RollPolicy, ClusterDriver } from '../../src/engine/port.js'
-import {
-  finishTurnsEngine,
-  RESTART_RULES,
-  restartEngine,
-  type RestartHosts,
-} from '../../src/engine/restart.js'
+import { RESTART_RULES, restartEngine, type RestartHosts } from '../../src/engine/restart.js'
 import { mentioning } from '../plan/findings.js'
 import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
 import type { Host } from '../simulation/host.js'
@@ -137,7 +134,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
       hooked,
       start: (afterHook?: HostReading | Error) => restartEngine(hosts)(...engineArguments(afterHook)),
       finish: (afterHook?: HostReading) =>
-        finishTurnsEngine(hosts, ['etcd-2'])(...engineArguments(afterHook)),
+        defineEngine((work) => finishEarlierTurns(work, ['etcd-2']))(...engineArguments(afterHook)),
     }
   }
   const STOPPED = { where: 'etcd-2', kinds: ['client-port'] }

@@ -17,7 +17,7 @@ const workOn = (...members: readonly ReturnType<typeof member>[]) =>
   createState(
     { members, clusterId: 'abc', minorUpgrade: false },
     {} as RollPolicy,
-    { now: () => 0 } as ClusterDriver,
+    { now: () => 0, turns: { unfinished: new Map() } } as unknown as ClusterDriver,
     new AbortController().signal,
     ROLL_RULES,
     {},

@@ -55,6 +55,7 @@ describe('runHook', () => {
     member: 'etcd-1',
     endpoint: 'https://10.0.0.1:2379',
     step: 'roll',
+    version: '3.6.14',
     timeoutMs: 30_000,
     log: (line) => lines.push(line),
     env: { ...process.env, GITHUB_WORKSPACE: folder },
@@ -71,13 +72,13 @@ describe('runHook', () => {
 
   it('runs in the workspace, knows what it is about, and its lines are told', async () => {
     await runHook(
-      'pwd; echo "$ETCD_DEPLOY_MEMBER $ETCD_DEPLOY_ENDPOINT $ETCD_DEPLOY_STEP"; printf "no end" >&2',
+      'pwd; echo "$ETCD_DEPLOY_MEMBER $ETCD_DEPLOY_ENDPOINT $ETCD_DEPLOY_STEP $ETCD_DEPLOY_VERSION"; printf "no end" >&2',
       hook(),
     )
     expect([...lines].sort()).toEqual(
       [
         `before-member etcd-1 | ${folder}`,
-        'before-member etcd-1 | etcd-1 https://10.0.0.1:2379 roll',
+        'before-member etcd-1 | etcd-1 https://10.0.0.1:2379 roll 3.6.14',
         'before-member etcd-1 | no end',
       ].sort(),
     )
@@ -183,7 +184,7 @@ describe('hookEnvironment', () => {
       PLUGIN_SSH_KEY: secret,
       BUILD_URL: 'https://jenkins.example/1',
     }
-    expect(hookEnvironment(env, { member: 'm', endpoint: 'e', step: 'roll' })).toEqual({
+    expect(hookEnvironment(env, { member: 'm', endpoint: 'e', step: 'roll', version: '3.6.14' })).toEqual({
       PATH: '/bin',
       HOME: '/home/ci',
       CI: 'true',
@@ -196,6 +197,7 @@ describe('hookEnvironment', () => {
       ETCD_DEPLOY_MEMBER: 'm',
       ETCD_DEPLOY_ENDPOINT: 'e',
       ETCD_DEPLOY_STEP: 'roll',
+      ETCD_DEPLOY_VERSION: '3.6.14',
     })
   })
 })

@@ -1,3 +1,4 @@
+import { TurnLedger } from './turns.js'
 import { createHost, entriesOf, isOlder, noteHealth, quorumIn, replicate } from './host.js'
 import { restartsOnRevert, restoreFiles } from './host.js'
 import type { Build, Host } from './host.js'
@@ -26,6 +27,7 @@ const CLUSTER_VERSION_MS = 4_000
 export class Cluster {
   readonly hosts: readonly Host[]
   readonly violations: string[] = []
+  readonly turns = new TurnLedger()
   now = 0
   leader: Host | undefined
   term = 1

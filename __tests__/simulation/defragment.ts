@@ -1,3 +1,4 @@
+import { finishTurnsStage, hasTurnsToFinish, withHooks } from './turns.js'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import type { RollPolicy, RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { RollFailure } from '../../src/engine/stop.js'
@@ -28,17 +29,24 @@ export const simulateDefragment = async (
     scenario.behaviours.map(() => build),
     random,
   )
+  if (scenario.checksSoak) cluster.turns.soakMs = scenario.soakMs
   cluster.advance(8_000)
   cluster.moveLeader(cluster.hosts[scenario.leader % cluster.hosts.length]!)
   cluster.advance(2_000)
   const [story, endings]: [string[], string[]] = [[], []]
 
   const play = async (run: RunOfScenario): Promise<void> => {
-    const task = taskOf(cluster, isDone)
+    const task = taskOf(cluster, isDone, run.hooks)
     if (!task) return
     const { world, signal, died, done } = startRun(cluster, run, random)
     const ended = await Promise.race([
-      endOf(engine, task, policyOf(scenario.soakMs, cluster.hosts.length), world, signal),
+      endOf(
+        engine,
+        task,
+        withHooks(policyOf(scenario.soakMs, cluster.hosts.length), run.hooks),
+        world,
+        signal,
+      ),
       died,
     ])
     endings.push(typeof ended === 'string' ? ended : ended.kind)
@@ -69,7 +77,9 @@ export const simulateDefragment = async (
   for (const host of cluster.hosts) if (!host.process && host.againAt === undefined) cluster.start(host)
   cluster.advance(20_000)
   for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(QUIET)
-  if (taskOf(cluster, isDone)) cluster.violations.push('resumability: the runs did not converge')
+  if (taskOf(cluster, isDone, false)) cluster.violations.push('resumability: the runs did not converge')
+  await play({ ...QUIET, hooks: true })
+  cluster.violations.push(...cluster.turns.violationsAtEnd())
   return { violations: [...new Set(cluster.violations)], story, endings }
 }
 
@@ -81,6 +91,7 @@ const endOf = async (
   signal: AbortSignal,
 ): Promise<{ readonly kind: 'done' | 'stopped' | 'cancelled'; readonly sentence: string }> => {
   try {
+    await finishTurnsStage(task, policy, world, signal)
     const { rolled }: RollResult = await engine(task, policy, world, signal)
     return { kind: 'done', sentence: rolled.join(', ') }
   } catch (error) {
@@ -90,8 +101,12 @@ const endOf = async (
 }
 
 /** As a plan would have it; undefined: every member is done. */
-const taskOf = ({ hosts }: Cluster, isDone: (host: Host) => boolean): RollTask | undefined =>
-  hosts.every(isDone)
+const taskOf = (
+  { hosts, turns }: Cluster,
+  isDone: (host: Host) => boolean,
+  hooks: boolean,
+): RollTask | undefined =>
+  hosts.every(isDone) && !hasTurnsToFinish(turns, hooks)
     ? undefined
     : {
         members: hosts.map((host) => ({

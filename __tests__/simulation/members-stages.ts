@@ -1,3 +1,4 @@
+import { finishTurnsStage, withHooks } from './turns.js'
 import type { Engine } from '../../src/engine/engine.js'
 import { createJoinEngine, MEMBER_RULES, removeEngine } from '../../src/engine/members.js'
 import type { RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
@@ -10,6 +11,7 @@ import { isSaved, saveSnapshots, worksOf } from './raft.js'
 
 /** Stages that change who is a member, what is left of one, or what its next start begins with. */
 const KINDS = [
+  'finish-turns',
   'save-snapshots',
   'take-out',
   'make-ready',
@@ -45,6 +47,7 @@ interface Around {
   readonly world: ClusterDriver
   readonly signal: AbortSignal
   readonly version: string
+  readonly hooks: boolean
 }
 
 const POLICY = {
@@ -58,10 +61,11 @@ const POLICY = {
 
 /** What a plan has for the members as they are now, carried out stage by stage. Throws RollFailure. */
 export const carryOut = async (
-  { cluster, isWanted, world, signal, version }: Around,
+  { cluster, isWanted, world, signal, version, hooks }: Around,
   { join, remove: removal, stages, isLost }: Hands,
 ): Promise<string> => {
   const { hosts } = cluster
+  const policy = withHooks(POLICY, hooks)
   const change = async (
     engine: Engine<RollResult>,
     act: 'join' | 'remove',
@@ -85,7 +89,7 @@ export const carryOut = async (
       })),
     ]
     const task: RollTask = { members, act, clusterId: CLUSTER_ID, minorUpgrade: false }
-    await engine(task, POLICY, world, signal, MEMBER_RULES)
+    await engine(task, policy, world, signal, MEMBER_RULES)
   }
   /** Data preservation, for data that is set aside. */
   const clear = async (those: readonly Host[]): Promise<void> => {
@@ -120,7 +124,14 @@ export const carryOut = async (
   const left = hosts.filter((host) => !isWanted(host) && host.life !== undefined)
   // Where members change, it is done after that: one that is down may be what all the others would wait for.
   const changes = [...down, ...begun, ...fresh, ...going].length > 0
+  const finishTurns = (): Promise<void> => {
+    const members = hosts
+      .filter(({ seat }) => seat === 'voter')
+      .map((host) => ({ name: host.name, votes: true, version, roll: [...down, ...going].includes(host) }))
+    return finishTurnsStage({ members, clusterId: CLUSTER_ID, minorUpgrade: false }, policy, world, signal)
+  }
   const acts: Readonly<Record<Kind, () => Promise<void>>> = {
+    'finish-turns': finishTurns,
     'save-snapshots': async () => (changes ? undefined : save()),
     'late-save-snapshots': async () => (changes ? save() : undefined),
     'take-out': () => change(removal, 'remove', down),

@@ -86,7 +86,8 @@ export const simulateMembers = async (
   const mended = new Set<Host>()
   const story: string[] = []
   const wrong: string[] = []
-  for (const each of [...scenario.runs, ...Array.from({ length: RUNS_TO_CONVERGE }, () => QUIET)]) {
+  const quiet = Array.from({ length: RUNS_TO_CONVERGE }, () => QUIET)
+  for (const each of [...scenario.runs, ...quiet, { ...QUIET, hooks: true }]) {
     const isWhole = cluster.hosts.every(
       (host) => (host.seat === 'out' && host.stalledUntil <= cluster.now) || cluster.isHealthy(host),
     )
@@ -105,6 +106,7 @@ export const simulateMembers = async (
       ...new Set([
         ...cluster.violations,
         ...wrong,
+        ...cluster.turns.violationsAtEnd(),
         ...notAsAsked(cluster, isWanted, 'resumability'),
         ...others.map(
           ({ host: { name } }) => `stable identity: ${name} kept its data, and has another member id`,
@@ -179,7 +181,7 @@ const play = async (
   hands: Hands,
 ): Promise<string> => {
   const { world, signal, died, done } = startRun(cluster, run, random)
-  const work = carryOut({ cluster, isWanted, world, signal, version: VERSION }, hands)
+  const work = carryOut({ cluster, isWanted, world, signal, version: VERSION, hooks: run.hooks }, hands)
   try {
     const ended = await Promise.race([work, died])
     const acts = done

@@ -50,6 +50,8 @@ export interface Scenario {
   readonly runs: readonly RunOfScenario[]
   /** Units have the guard that refuses to start etcd where its WAL is gone. */
   readonly guarded: boolean
+  /** Set to verify that no soak is cut short. Slow calls would make the engine's clock differ too much. */
+  readonly checksSoak?: boolean
 }
 
 export const QUIET: RunOfScenario = { faults: [], events: [], hooks: false, delayMs: 0 }

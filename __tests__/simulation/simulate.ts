@@ -1,3 +1,4 @@
+import { finishTurnsStage, hasTurnsToFinish, withHooks } from './turns.js'
 import { minorOf } from '../../src/cluster/version.js'
 import type { RollPolicy, RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
@@ -37,6 +38,7 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
     buildOf(scenario, kind, `new-${index}`, scenario.to),
   )
   const cluster = new Cluster(old, staged, random, scenario.guarded)
+  if (scenario.checksSoak) cluster.turns.soakMs = scenario.soakMs
   cluster.advance(8_000)
   const leader = cluster.hosts[scenario.leader % cluster.hosts.length]!
   cluster.moveLeader(leader)
@@ -45,15 +47,16 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
   const story: string[] = []
   const endings: string[] = []
   const play = async (run: RunOfScenario): Promise<Ended | undefined> => {
-    const task = taskOf(cluster, scenario)
+    const task = taskOf(cluster, scenario, run.hooks)
     if (!task) return undefined
     // As a deploy does it: what was left unconfirmed is settled first, then it is looked, planned and prepared anew.
     const ended = await playRun(cluster, task, run, random, async ({ world, signal }) => {
-      const policy = policyOf(scenario.soakMs, cluster.hosts.length)
+      const policy = withHooks(policyOf(scenario.soakMs, cluster.hosts.length), run.hooks)
       const left = task.members.some(({ unconfirmed }) => unconfirmed)
       const undone = left ? await finishEarlier(task, policy, world, signal) : []
-      const now = left ? taskOf(cluster, scenario) : task
+      const now = left ? taskOf(cluster, scenario, run.hooks) : task
       if (!now) return { rolled: [], reverted: undefined, untouched: [] }
+      await finishTurnsStage(now, policy, world, signal)
       for (const host of cluster.hosts) host.prepared = true
       return engine({ ...now, undone }, policy, world, signal)
     })
@@ -70,7 +73,9 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
   }
   putRight(cluster, buildOf(scenario, 'good', 'mended', scenario.to))
   for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(QUIET)
-  if (taskOf(cluster, scenario)) cluster.violations.push('resumability: the runs did not converge')
+  if (taskOf(cluster, scenario, false)) cluster.violations.push('resumability: the runs did not converge')
+  await play({ ...QUIET, hooks: true })
+  cluster.violations.push(...cluster.turns.violationsAtEnd())
   return { violations: [...new Set(cluster.violations)], story, endings }
 }
 
@@ -114,7 +119,7 @@ export const policyOf = (soakMs: number, size: number): RollPolicy => ({
 })
 
 /** What a plan would ask for, from what runs and what files are in place; undefined: all is as asked. */
-const taskOf = (cluster: Cluster, { to }: Scenario): RollTask | undefined => {
+const taskOf = (cluster: Cluster, { to }: Scenario, hooks: boolean): RollTask | undefined => {
   const members = cluster.hosts.map(({ name, files, staged, process, timerAt }) => ({
     unconfirmed: timerAt !== undefined,
     name,
@@ -123,7 +128,8 @@ const taskOf = (cluster: Cluster, { to }: Scenario): RollTask | undefined => {
     roll: files !== staged || process?.build !== staged,
   }))
   const left = cluster.hosts.filter((_, index) => members[index]!.roll)
-  if (left.length === 0 && cluster.hosts.every(({ timerAt }) => timerAt === undefined)) return undefined
+  const isSettled = cluster.hosts.every(({ timerAt }) => timerAt === undefined)
+  if (left.length === 0 && isSettled && !hasTurnsToFinish(cluster.turns, hooks)) return undefined
   const minorUpgrade = left.some(({ files }) => minorOf(files.version) !== minorOf(to))
   return { members, clusterId: CLUSTER_ID, minorUpgrade }
 }

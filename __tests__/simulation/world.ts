@@ -1,3 +1,4 @@
+import { simulatedTurnMarkers } from './turns.js'
 import type { ClusterView, ClusterDriver } from '../../src/engine/port.js'
 import type { VerifyCertificate } from '../../src/engine/renew.js'
 import { NO_EXIT_REASON } from '../../src/etcd/exit-reason.js'
@@ -146,6 +147,13 @@ export const startRun = (
     unsettled = true
   }
 
+  /** One turn at a time. A repair may go ahead in any case. */
+  const touches = (member: string): void => {
+    const isWhole = cluster.hosts.every(({ name, seat }) => seat === 'out' || healthyThen.includes(name))
+    if (isWhole) cluster.violations.push(...cluster.turns.violationsOfTouching(member, hooks))
+  }
+  cluster.turns.beginRun()
+
   const world: ClusterDriver = {
     now: () => cluster.now,
     // Simulated members are reached by their names.
@@ -171,6 +179,7 @@ export const startRun = (
         return viewOf(cluster, closely)
       }
       const view = await call('observe', '', see, closely?.length ?? cluster.hosts.length)
+      cluster.turns.observed(healthy, at)
       lookedAt = at
       unsettled = false
       healthyThen = healthy
@@ -226,11 +235,14 @@ export const startRun = (
           cluster.violations.push(`${member} was restarted for a new pair, though it ran`)
         stops(host)
         intoOtherLife(host)
+        touches(member)
+        cluster.turns.changed(host)
         // One that was down at the last look may have come back since, which nobody can know.
         cluster.restart(host, 'us', healthyThen.includes(host.name) ? 'us' : 'other')
       }),
-    disarm: (member) =>
+    disarm: (member, _, turn) =>
       onHost('disarm', member, (host) => {
+        if (turn && host.timerAt !== undefined) cluster.turns.markers.set(member, turn)
         host.timerAt = undefined
         host.prepared = false
         if (host.putBack) return 'reverted'
@@ -249,6 +261,8 @@ export const startRun = (
     defragment: async (member) => {
       await onHost('defragment', member, (host) => {
         stops(host, 'defragmented')
+        touches(member)
+        cluster.turns.changed(host)
         defragment(cluster, host, DEFRAGMENT_MS)
       })
       pass(DEFRAGMENT_MS)
@@ -257,7 +271,20 @@ export const startRun = (
     connectedPeers: (member) =>
       Promise.resolve(cluster.hosts.filter(({ name, process }) => name !== member && process).length),
     lastWords: (member) => onHost('lastWords', member, () => NO_EXIT_REASON),
-    hook: (when) => (hooks ? call(`hook-${when}`, '', () => true) : Promise.resolve(false)),
+    turns: simulatedTurnMarkers(cluster, call),
+    hook: async (when, member) => {
+      // A removed member need not be put back.
+      const hasLeft = cluster.hosts.some(({ name, seat }) => name === member && seat === 'out')
+      if (!hooks && when === 'after' && hasLeft) cluster.turns.drained.delete(member)
+      if (!hooks) return false
+      controller.signal.throwIfAborted()
+      await call(`hook-${when}`, '', () => {
+        if (when === 'after') return void cluster.turns.drained.delete(member)
+        touches(member)
+        cluster.turns.drained.add(member)
+      })
+      return true
+    },
     audit: (member) => onHost('audit', member, () => undefined),
     writeGap: () => undefined,
     say: (line) => void said.push(line),

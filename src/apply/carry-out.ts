@@ -1,3 +1,4 @@
+import { finishTurns } from './stages/finish-turns.js'
 import { discardUnrecordedData } from '../host/restore.js'
 import { clearStaged } from '../host/roll.js'
 import { removeTemporary } from '../host/temporary.js'
@@ -71,7 +72,7 @@ const verify = (_: unknown, context: VerifyingContext): Promise<void> => context
 
 const AROUND_TURNS = {
   'cancel-downgrade': downgrade.cancelLeftDowngrade,
-  'finish-turns': restart.finishEarlierTurns,
+  'finish-turns': restart.finishRestartTurns,
   'save-snapshots': raft.saveRaftSnapshots,
   verify,
   'forget-turns': restart.forgetTurns,
@@ -97,6 +98,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     tools: change.installTools,
     certificates: change.renewCertificatesBeforeRoll,
     start: startStoppedMembers,
+    'finish-turns': finishTurns,
     'cancel-downgrade': downgrade.cancelLeftDowngrade,
     'save-snapshots': raft.saveRaftSnapshots,
     'member-rows': completeStoredMemberLists,
@@ -123,6 +125,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
   },
   backup: { snapshot: change.takePlannedSnapshots, 'remove-old-data': removeOldData },
   defrag: {
+    'finish-turns': finishTurns,
     compact: defrag.compactHistory,
     defragment: defrag.defragment,
     disarm: defrag.disarmNoSpaceAlarm,

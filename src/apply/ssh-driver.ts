@@ -3,7 +3,7 @@ import { hasPeerUrl, type Member, portOf } from '../cluster/member.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import { type MemberListed, stepOnAuthenticationError } from '../cluster/status/answers.js'
 import { findRaftMismatch } from '../cluster/status/raft-members.js'
-import type { Successor, ClusterDriver, WriteGap } from '../engine/port.js'
+import type { Successor, ClusterDriver, TurnMarkers, WriteGap } from '../engine/port.js'
 import {
   defrag,
   moveLeader,
@@ -22,7 +22,7 @@ import { countLastingSources } from '../host/connections.js'
 import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
 import { preloadDatabase } from '../host/read-ahead.js'
 import { armRevert, disarmRevert, revertNow } from '../host/revert.js'
-import { readUnconfirmedChange, swapStaged } from '../host/roll.js'
+import { readUnconfirmedChange, ROOTS, swapStaged } from '../host/roll.js'
 import {
   writeAuditEntry,
   type AuditEntry,
@@ -220,6 +220,7 @@ export interface SshDriverOptions {
   readonly run: { readonly url: string; readonly actor: string }
   /** Runs the user's hook on the runner, and returns whether there is one. Throws if the hook fails. */
   readonly hook: (when: 'before' | 'after', member: Member) => Promise<boolean>
+  readonly turns: TurnMarkers
   /** Returns the canary's figures, or undefined if no canary runs. */
   readonly writeGap: () => WriteGap | undefined
   /** Logs the member's journal since its last start, and returns the main error in it. */
@@ -241,6 +242,7 @@ export const sshDriver = ({
   loopbackOf = () => undefined,
   run,
   hook,
+  turns,
   writeGap,
   lastWords,
   say,
@@ -305,10 +307,10 @@ export const sshDriver = ({
     swap: (name) => swapStaged(siteOf(name)),
     restart: (name) => restartService(siteOf(name)).finally(() => onRestarted(name)),
     noteRestart: onRestarted,
-    disarm: async (name, done) => {
+    disarm: async (name, done, turn) => {
       const site = siteOf(name)
       const line = done === undefined ? '' : auditLine(site, auditEntry(done))
-      const outcome = await disarmRevert(site, line)
+      const outcome = await disarmRevert(site, line, ROOTS, turn)
       if (outcome === 'reverted') onReverted(name)
       return outcome
     },
@@ -334,6 +336,7 @@ export const sshDriver = ({
     },
     health: sshHealthHosts(sites, memberOf),
     lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_EXIT_REASON),
+    turns,
     hook: (when, name) => hook(when, memberOf(name)),
     audit: (name, what) => writeAuditEntry(siteOf(name), auditEntry(what)),
     writeGap,

@@ -1,3 +1,4 @@
+import type { TurnMarker } from './roll/turn.js'
 import type { HostHistory } from './data/history.js'
 import type { AdoptedFile, Desired, Layout } from './desired.js'
 import type { EtcdStart, ForeignEtcdFact, DormantEtcdFact, UnexplainedData } from './facts/etcds.js'
@@ -172,6 +173,8 @@ export interface HostObserved extends HostHistory {
   readonly unconfirmed?: boolean
   /** True if that change is a move of its data, which may be in either place. */
   readonly moving?: true
+  /** The marker files of the turns that earlier runs began and did not end; absent if there are none. */
+  readonly unfinishedTurns?: readonly TurnMarker[]
   /** The folders for data and log that exist in the directories of the inputs; absent if none does. */
   readonly dataFolders?: readonly string[]
   /** The certificate that the member serves; absent if it does not run, or could not be checked. */

@@ -1,3 +1,4 @@
+import { soakMember } from './turn-marker.js'
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { errorClause, errorSentence } from '../failure.js'
 import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
@@ -89,17 +90,10 @@ const waitUntilHealthyAgain = (
   before: ClusterView,
   busyMs = 0,
 ): Promise<WaitResult> => {
-  const { driver, policy } = work
   const seen = findMember(before, member)
   const process = seen && { pid: seen.mainPid, restarts: seen.restarts }
-  enterPhase(work, member, 'join')
-  return waitFor(work, steadyMemberCheck(work, { ...memberRequirements(work, member), process }), {
-    until: driver.now() + busyMs + policy.timeoutMs + policy.soakMs,
-    steadyMs: policy.soakMs,
-    closely: [member],
-    onCancel: 'finish',
-    onPass: (at) => enterPhase(work, member, 'soak', at),
-  })
+  const judge = steadyMemberCheck(work, { ...memberRequirements(work, member), process })
+  return soakMember(work, member, { judge, busyMs })
 }
 
 interface Interruption {

@@ -1,3 +1,4 @@
+import { soakMember } from './turn-marker.js'
 import type { RollPhase } from '../cluster/roll/phase.js'
 import { timeForDatabase } from '../cluster/sizes.js'
 import { errorSentence } from '../failure.js'
@@ -231,19 +232,8 @@ const joinMember = async (
 }
 
 const soakNewVoter = async (work: EngineState, member: string): Promise<void> => {
-  const { driver, policy } = work
-  enterPhase(work, member, 'join')
-  const { verdict, cancelled } = await waitFor(
-    work,
-    steadyMemberCheck(work, memberRequirements(work, member)),
-    {
-      until: driver.now() + policy.timeoutMs + policy.soakMs,
-      steadyMs: policy.soakMs,
-      closely: [member],
-      onCancel: 'finish',
-      onPass: (at) => enterPhase(work, member, 'soak', at),
-    },
-  )
+  const judge = steadyMemberCheck(work, memberRequirements(work, member))
+  const { verdict, cancelled } = await soakMember(work, member, { judge })
   if (verdict.ok) return
   if (cancelled) throw cancelledBefore(work, `${member} was seen to stay healthy; it is a voter now`)
   throw rollFailure(work, {

@@ -5,6 +5,7 @@
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
 
+import type { TurnAct, UnfinishedTurn } from '../cluster/roll/turn.js'
 import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll/phase.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { Defragmented } from '../cluster/sizes.js'
@@ -100,6 +101,16 @@ export interface HealthHosts {
   markerPath(member: string): string
 }
 
+/** Access to the marker files of unfinished turns. `save` and `delete` may throw Failure. */
+export interface TurnMarkers {
+  /** By member: the turns that the plan found, and those that this run has recorded since. */
+  readonly unfinished: ReadonlyMap<string, UnfinishedTurn>
+  save(turn: UnfinishedTurn): Promise<void>
+  /** Tells that `ClusterDriver.disarm` has saved the turn. */
+  noteSaved(turn: UnfinishedTurn): void
+  delete(member: string): Promise<void>
+}
+
 /**
  * Everything the engine can do to a cluster. The engine makes one call at a time.
  *
@@ -140,9 +151,9 @@ export interface ClusterDriver {
   /**
    * Confirms the change: stops the timer, makes the swap final and writes `done` to the host's journal.
    * Returns `reverted` if the host has reverted the member since `arm`. Otherwise returns `confirmed`, even
-   * if no timer was running.
+   * if no timer was running. If it confirms a change, it first saves the marker file of `turn`.
    */
-  disarm(member: string, done?: string): Promise<'confirmed' | 'reverted'>
+  disarm(member: string, done?: string, turn?: UnfinishedTurn): Promise<'confirmed' | 'reverted'>
   /**
    * Restores the files of an unconfirmed change now, as the timer would; the call is harmless if the timer
    * already has. Restarts the service only if files were restored and the process recorded by `arm` has
@@ -195,7 +206,11 @@ export interface ClusterDriver {
   readonly health?: HealthHosts
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */
   lastWords(member: string): Promise<ExitReason>
-  /** Runs the user's hook on the runner and returns whether there is one. Throws if it fails. */
+  readonly turns: TurnMarkers
+  /**
+   * Runs the user's hook on the runner and returns whether there is one. The hook gets the step of the
+   * member's unfinished turn, which may be another operation's. Throws if it fails.
+   */
   hook(when: 'before' | 'after', member: string): Promise<boolean>
   /** Writes one line to the host's journal. */
   audit(member: string, text: string): Promise<void>
@@ -219,6 +234,7 @@ export interface RollPolicy {
   readonly cancelGraceMs: number
   /** True if the user accepts that restarting one of one or two voters stops writes. */
   readonly allowDowntime: boolean
+  readonly hasBeforeHook?: boolean
   readonly hasAfterHook?: boolean
 }
 
@@ -263,7 +279,7 @@ export interface RollTask {
     readonly isOld?: true
   }[]
   /** The kind of change; default `roll`. `renew` replaces keys and certificates without a restart. */
-  readonly act?: 'roll' | 'renew' | 'restart' | 'reboot' | 'defragment' | 'join' | 'remove' | 'move'
+  readonly act?: TurnAct | 'renew'
   /** The IDs of members that the plan has left out, such as a learner. The member list may have them. */
   readonly leftOut?: readonly string[]
   /** Members that this run has already reverted because an earlier run left them unconfirmed. */

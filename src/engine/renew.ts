@@ -86,7 +86,7 @@ const renewMember = async (work: EngineState, turn: Turn, prove: VerifyCertifica
   }
   await verifyOrRollBack(work, turn, pending, prove)
   if (!wasCutOff(work, member)) await soakOrRevert(work, turn, pending, view)
-  await confirmSwap(work, pending, 'certificate renewed, without a restart')
+  await confirmSwap(work, pending, { done: 'certificate renewed, without a restart', isSoaked: true })
   work.rolled.push(member)
   endPhase(work, true)
 }

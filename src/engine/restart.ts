@@ -1,4 +1,6 @@
 /** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
+import { soakMember } from './turn-marker.js'
+import { beginTurn, finishTurn } from './end-of-turn.js'
 import { RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
@@ -12,11 +14,10 @@ import {
   waitForCluster,
 } from './engine.js'
 import type { ClusterView, RollResult, Verdict } from './port.js'
-import { requireNoEarlierRegression } from './regression-gate.js'
 import { cancelledBefore, causeFacts, rollFailure, type Stop, thenRunAgain, wordsForTask } from './stop.js'
-import { type Act, actBetweenGates, finishTurn, refuseDowntime, runBeforeHook } from './turns.js'
+import { type Act, actBetweenGates, refuseDowntime } from './turns.js'
 import { findMember } from './view.js'
-import { waitFor, whyUnhealthy } from './wait.js'
+import { whyUnhealthy } from './wait.js'
 import {
   enterPhase,
   type EngineState,
@@ -100,7 +101,7 @@ const restartAsItIs =
 
 /** Waits until a member has stayed healthy in another process than `notPid`. Otherwise throws RollFailure. */
 const requireHealthyAgain = async (work: EngineState, member: string, notPid?: number): Promise<void> => {
-  const { driver, policy, task } = work
+  const { policy, task } = work
   const check = steadyMemberCheck(work, { ...memberRequirements(work, member), notPid })
   const judge = (view: ClusterView, index: string | undefined): Verdict => {
     const verdict = check(view, index)
@@ -108,14 +109,7 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
     const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart')
     return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict
   }
-  enterPhase(work, member, 'join')
-  const { verdict, view, cancelled } = await waitFor(work, judge, {
-    until: driver.now() + policy.timeoutMs + policy.soakMs,
-    steadyMs: policy.soakMs,
-    closely: [member],
-    onCancel: 'finish',
-    onPass: (at) => enterPhase(work, member, 'soak', at),
-  })
+  const { verdict, view, cancelled } = await soakMember(work, member, { judge })
   const stop = { member, inHand: true, shown: true, cancelled }
   if (cancelled)
     throw rollFailure(work, { ...stop, what: 'the run was cancelled before it was seen to be healthy again' })
@@ -134,8 +128,11 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
 /**
  * A unit that ran before and does not run now stops the run, because the same would happen on the next host.
  */
-const finishAndCloseTurn = async (work: EngineState, hosts: RestartHosts, member: string): Promise<void> => {
-  await finishTurn(work, member)
+export const closeRestartTurn = async (
+  work: EngineState,
+  hosts: RestartHosts,
+  member: string,
+): Promise<void> => {
   enterPhase(work, member, 'other services')
   const stop = { what: 'its progress marker could not be written', member, shown: true }
   const down = await callOrStop(work, stop, () => hosts.closeTurn(member))
@@ -160,26 +157,15 @@ export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
     refuseDowntime(work)
     await oneByOneWithSameData(work, `before the first ${act}`, async (turn) => {
       const { member } = turn
-      await runBeforeHook(work, member)
+      await beginTurn(work, member)
       const stop = { what: `it was not ${done} after before-member`, member, shown: true }
       if (await callOrStop(work, stop, () => hosts.isDue(member)))
         await actBetweenGates(work, turn, restartAsItIs(hosts))
       else work.rolled.push(member)
-      await finishAndCloseTurn(work, hosts, member)
+      await finishTurn(work, member)
+      await closeRestartTurn(work, hosts, member)
     })
     await waitForCluster(work, [], 'all members are done, but the cluster is not healthy', false)
     await requireSameData(work, `after the last ${act}`)
     return successResult(work)
-  })
-
-/** Returns the engine that ends the turns of `members`, which an earlier run has restarted. */
-export const finishTurnsEngine = (hosts: RestartHosts, members: readonly string[]): Engine<void> =>
-  defineEngine(async (work) => {
-    await waitForCluster(
-      work,
-      [],
-      'the cluster is not healthy, so the work of an earlier run remains unfinished',
-    )
-    await requireNoEarlierRegression(work, { unfinished: members })
-    for (const member of members) await finishAndCloseTurn(work, hosts, member)
   })

@@ -2,6 +2,7 @@
 // its host, and a systemd timer is started that restores them. Confirming stops the timer. One script serves
 // the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
 
+import { pendingSoak } from './turn-marker.js'
 import { minorOf } from '../cluster/version.js'
 import { errorSentence, errorClause, withoutStop } from '../failure.js'
 import { formatDuration } from '../time/format.js'
@@ -29,20 +30,29 @@ import {
   doneMembers,
 } from './work.js'
 
+export interface Confirmation {
+  readonly done?: string
+  readonly isSoaked?: boolean
+}
+
 /**
  * Confirms a member's change: stops the host's revert timer and writes the text `done` to the host's journal.
  * Returns `reverted` if the timer has fired already. Retries until the host responds, and returns `unknown`
- * once the timer is due or the grace period of a cancel ends.
+ * once the timer is due or the grace period of a cancel ends. Unless the member `isSoaked`, the host also
+ * records that its soak is unfinished.
  */
 export const sendConfirmation = async (
   work: EngineState,
   { member, armedUntil }: { readonly member: string; readonly armedUntil: number },
-  done?: string,
+  { done, isSoaked = false }: Confirmation = {},
 ): Promise<'confirmed' | 'reverted' | 'unknown'> => {
   const { driver, policy } = work
+  const turn = isSoaked ? undefined : pendingSoak(work, member)
   for (;;) {
     try {
-      return await driver.disarm(member, done)
+      const outcome = await driver.disarm(member, done, turn)
+      if (turn && outcome === 'confirmed') driver.turns.noteSaved(turn)
+      return outcome
     } catch (error) {
       const graceEnd = work.cancelledAt === undefined ? Infinity : work.cancelledAt + 2 * policy.cancelGraceMs
       if (driver.now() > Math.min(armedUntil, graceEnd)) return 'unknown'
@@ -367,7 +377,7 @@ const confirmLeftover = async (
   work: EngineState,
   pending: PendingChange,
 ): Promise<'confirmed' | 'reverted'> => {
-  const outcome = await sendConfirmation(work, pending)
+  const outcome = await sendConfirmation(work, pending, { isSoaked: true })
   if (outcome !== 'unknown') return outcome
   const why = 'its host did not answer'
   throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true })

@@ -10,7 +10,7 @@ import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js
 import { type ClusterView, type RollTask, describeRefusal, type Verdict, type RollResult } from './port.js'
 import { revertIfRegressed } from './regression-gate.js'
 import { revertAndExplain, RESERVE_MS, type PendingChange, settleUnconfirmedMembers } from './revert.js'
-import { rollFailure } from './stop.js'
+import { cancelledBefore, rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
 import { type Turn, type Act, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
@@ -198,12 +198,17 @@ const gateAndConfirm = async (
   // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
   if (!isLast && !turn.sick.includes(member)) await revertIfRegressed(work, pending)
 
-  const send = () => confirmSwap(work, pending, `${ROLLED_ENTRY} ${targetVersion(work, member)}`)
+  const send = () =>
+    confirmSwap(work, pending, { done: `${ROLLED_ENTRY} ${targetVersion(work, member)}`, isSoaked: !isLast })
   await (isLast ? send() : callKeepingCachedView(work, send))
   if (!isLast) return noteConfirmed(work, member)
-  const wait = { until: driver.now() + policy.timeoutMs, steadyMs: policy.soakMs }
+  const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, steadyMs: policy.soakMs }
   const soaked = await waitFor(work, judge, { ...common, ...wait })
-  if (!soaked.verdict.ok && !soaked.cancelled) {
+  if (soaked.cancelled && !soaked.verdict.ok) {
+    work.rolled.push(member)
+    throw cancelledBefore(work, `the soak of ${member} was over`)
+  }
+  if (!soaked.verdict.ok) {
     const why = await whyUnhealthy(work, member, soaked.verdict.reason, soaked.view)
     throw rollFailure(work, {
       what: 'it did not stay healthy',

@@ -1,3 +1,4 @@
+import { describeUnfinishedTurn } from '../cluster/roll/turn.js'
 import {
   andThen,
   Failure,
@@ -192,6 +193,7 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
       : undefined,
     unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
+    ...[...work.driver.turns.unfinished.values()].map(describeUnfinishedTurn),
   ].filter((clause) => clause !== undefined)
   const step = stepIn(stop) ?? (cancelled ? RESUME : FIX_AND_RESUME)
   return new RollFailure(

@@ -5,7 +5,13 @@ import type { RollPhase } from '../cluster/roll/phase.js'
 import { errorClause } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import type { ClusterView } from './port.js'
-import { type PendingChange, revertAndExplain, sendConfirmation, awaitAndDescribeRevert } from './revert.js'
+import {
+  type Confirmation,
+  type PendingChange,
+  revertAndExplain,
+  sendConfirmation,
+  awaitAndDescribeRevert,
+} from './revert.js'
 import { causeFacts, rollFailure } from './stop.js'
 import { findMember } from './view.js'
 import { type EngineState, enterPhase } from './work.js'
@@ -97,11 +103,15 @@ export const stepOrRevert = async <T>(
  * Makes a member's new files final: stops the revert timer and writes the text `done` to the host's journal.
  * Throws RollFailure if the timer has fired already or the host does not respond.
  */
-export const confirmSwap = async (work: EngineState, pending: PendingChange, done: string): Promise<void> => {
+export const confirmSwap = async (
+  work: EngineState,
+  pending: PendingChange,
+  confirmation: Confirmation,
+): Promise<void> => {
   const { member, armedUntil } = pending
   const words = swapWords(work)
   enterPhase(work, member, 'confirm')
-  const outcome = await sendConfirmation(work, pending, done)
+  const outcome = await sendConfirmation(work, pending, confirmation)
   if (outcome === 'confirmed') return
   if (outcome === 'reverted') {
     const state = await awaitAndDescribeRevert(work, pending)

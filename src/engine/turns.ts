@@ -1,7 +1,14 @@
 // Members take turns in one place: restarts, defragmentation and membership changes all go through
 // `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
-import { errorClause, retryAfter, runOf } from '../failure.js'
+import {
+  beginTurn,
+  DEPENDENTS_DOWN,
+  earlierTurnsToFinish,
+  finishEarlierTurns,
+  finishTurn,
+} from './end-of-turn.js'
+import { errorClause, runOf } from '../failure.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { requireNoCrash, watchForCrashes } from './crash-gate.js'
@@ -12,7 +19,6 @@ import {
   recordBaseline,
   requireNoEarlierRegression,
   requireNoRegression,
-  requireReopenedPort,
 } from './regression-gate.js'
 import { cancelledBefore, rollFailure, wordsForTask, causeFacts } from './stop.js'
 import { findLeader, voterNames } from './view.js'
@@ -176,6 +182,12 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
     stopIfCancelledOrWritesStalled(work)
     const turn = await chooseNext(work)
     if (!turn) return
+    // The plan leaves earlier turns to this point if a member had to be repaired first.
+    const earlier = turn.sick.length === 0 && work.task.act !== 'renew' ? earlierTurnsToFinish(work) : []
+    if (earlier.length > 0) {
+      await finishEarlierTurns(work, earlier)
+      continue
+    }
     requireNoCrash(work, turn)
     // A repair takes nothing down that runs, and must not wait for other services.
     if (turn.sick.length === 0) {
@@ -188,8 +200,9 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
 }
 
 /**
- * Chooses the next member to change, waiting while an unhealthy one blocks it. Returns undefined when all are
- * done. Throws RollFailure after the health timeout or a cancel.
+ * Chooses the next member to change, waiting while an unhealthy one blocks it. If all are healthy, a member
+ * whose turn an earlier run began goes first. Returns undefined when all are done. Throws RollFailure after
+ * the health timeout or a cancel.
  */
 const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
   const { driver, policy, task, rules } = work
@@ -209,9 +222,13 @@ const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
   if (cancelled) throw cancelledBefore(work, 'the next member was touched')
   if (!verdict.ok) throw rollFailure(work, { what: wordsForTask(task).blocked, ...refusalFacts(verdict) })
   const chosen = next as Next
-  return chosen.kind === 'next'
-    ? { member: chosen.member, sick: sick.map(({ member }) => member), whySick: describeUnhealthy(sick) }
-    : undefined
+  if (chosen.kind !== 'next') return undefined
+  const begun = remainingMembers(work).find((name) => driver.turns.unfinished.has(name))
+  return {
+    member: begun !== undefined && sick.length === 0 && task.act !== 'renew' ? begun : chosen.member,
+    sick: sick.map(({ member }) => member),
+    whySick: describeUnhealthy(sick),
+  }
 }
 
 /**
@@ -226,7 +243,7 @@ export type Act = (work: EngineState, turn: Turn, view: ClusterView) => Promise<
  * RollFailure.
  */
 export const changeMemberWithChecks = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
-  await runBeforeHook(work, turn.member)
+  await beginTurn(work, turn.member)
   await actBetweenGates(work, turn, act)
   await finishTurn(work, turn.member)
 }
@@ -245,32 +262,6 @@ export const actBetweenGates = async (work: EngineState, turn: Turn, act: Act): 
     await gateAfter(work, turn)
     await requireNoRegression(work, turn.sick)
   })
-}
-
-/** Runs `after-member`, and checks the member's client port and dependent units. Throws RollFailure. */
-export const finishTurn = async (work: EngineState, member: string): Promise<void> => {
-  await runAfterHook(work, member)
-  await requireReopenedPort(work, member)
-  await requireDependents(work, member)
-}
-
-/** The facts of a failure because units that depend on etcd are down. */
-export const DEPENDENTS_DOWN = {
-  what: 'units that were stopped with etcd are still down',
-  ...retryAfter('read the journal of each unit there (journalctl -u UNIT) and start it'),
-  kinds: ['dependent-unit-down'],
-} as const
-
-/**
- * A unit that was stopped with etcd and does not run again stops the run, because the same would happen on
- * the next host.
- */
-const requireDependents = async (work: EngineState, member: string): Promise<void> => {
-  if (!work.driver.dependentsDown) return
-  enterPhase(work, member, 'other services')
-  const down = await work.driver.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
-  if (down.length === 0) return
-  throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
 }
 
 /**
@@ -319,36 +310,4 @@ const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<voi
     what: `the cluster is not healthy after ${member} was ${wordsForTask(work.task).done}${itself}`,
     ...refusalFacts(waited.verdict),
   })
-}
-
-export const runBeforeHook = async (work: EngineState, member: string): Promise<void> => {
-  enterPhase(work, member, 'before-member')
-  try {
-    await callHook(work, 'before', member)
-  } catch (cause) {
-    if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
-    throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause })
-  }
-}
-
-/** A hook may change anything, so running one discards the cached observation. */
-const callHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
-  const { cachedView } = work
-  work.cachedView = undefined
-  if (!(await work.driver.hook(when, member))) work.cachedView = cachedView
-}
-
-const runAfterHook = async (work: EngineState, member: string): Promise<void> => {
-  enterPhase(work, member, 'after-member')
-  try {
-    await callHook(work, 'after', member)
-  } catch (cause) {
-    if (work.signal.aborted) throw cancelledBefore(work, 'the next member was touched')
-    throw rollFailure(work, {
-      what: `after-member failed; the member itself was ${wordsForTask(work.task).done}`,
-      member,
-      ...causeFacts(cause),
-      cause,
-    })
-  }
 }

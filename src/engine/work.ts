@@ -161,10 +161,10 @@ export const createState = (
 
 /**
  * Wraps the driver so that `onAction` runs before every call that changes something or takes time.
- * Observations and the user's hooks do not trigger `onAction`; `callHook` in turns.ts handles the hooks.
+ * Observations and the user's hooks do not trigger `onAction`; `callHook` in end-of-turn.ts handles those.
  */
 const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDriver => {
-  const { health } = driver
+  const { health, turns } = driver
   const action =
     <Args extends unknown[], Result>(method: (...args: Args) => Result) =>
     (...args: Args): Result => {
@@ -195,6 +195,7 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     remove: action(driver.remove),
     lastWords: action(driver.lastWords),
     audit: action(driver.audit),
+    turns: { ...turns, save: action(turns.save), delete: action(turns.delete) },
     ...(driver.leftChange && { leftChange: action(driver.leftChange) }),
     ...(driver.dependentsDown && { dependentsDown: action(driver.dependentsDown) }),
     ...(driver.dependentsLeftDown && { dependentsLeftDown: action(driver.dependentsLeftDown) }),

@@ -11,6 +11,7 @@ import { parseHostHistory, withoutUncoveredUnit } from './history.js'
 import { parseEtcds } from './parse-etcds.js'
 import { parseStorage } from './parse-storage.js'
 import { parseServiceState } from './service.js'
+import { parseTurnMarkers } from './turn-marker.js'
 
 /**
  * Returns undefined if the service user does not exist, or the `user` row of sh/inspect/facts.sh has no
@@ -164,6 +165,7 @@ export const parseFacts = (input: FactsText): HostObserved => {
     ...parseHostHistory(layout.serviceName, all),
     bootstrapMarker: output.texts.get('marker'),
     ...(first('unconfirmed') === undefined ? {} : { unconfirmed: true }),
+    ...(first('turn') && { unfinishedTurns: parseTurnMarkers(member, all('turn')) }),
     ...(first('abandoned') && { abandoned: true as const }),
     ...(first('moving') && { moving: true as const, unconfirmed: true }),
     ...(first('folder') && { dataFolders: values('folder') }),

@@ -1,3 +1,5 @@
+import type { TurnMarker } from '../cluster/roll/turn.js'
+import { turnMarkerText } from './turn-marker.js'
 import { shell } from '../advised-command.js'
 import type { Layout } from '../cluster/desired.js'
 import { STORE } from '../cluster/places.js'
@@ -45,7 +47,7 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
 
 /**
  * Confirms a change: removes the revert timer, the saved files and the staged files. Then writes `line`,
- * unless it is empty, to the host's journal.
+ * unless it is empty, to the host's journal. The marker file of `turn` is written before the confirmation.
  *
  * Returns `reverted` if the host has already reverted the change. Otherwise returns `confirmed`, even if no
  * timer was set, so the call can be repeated. Throws Failure, also while a revert is in progress.
@@ -54,8 +56,9 @@ export const disarmRevert = async (
   site: Site,
   line = '',
   roots = ROOTS,
+  turn?: TurnMarker,
 ): Promise<'confirmed' | 'reverted'> => {
-  const args = [...revertArguments(site.layout, roots), line]
+  const args = [...revertArguments(site.layout, roots), line, turn ? turnMarkerText(turn) : '']
   const { stdout } = await runScript(site, {
     ...stateFolderCommand('confirm the change', sh.disarm, args),
     failures: {

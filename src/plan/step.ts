@@ -1,5 +1,5 @@
 import type { TargetState, Target } from '../cluster/target.js'
-import type { Plan } from './plan.js'
+import type { Plan, ReadyPlan } from './plan.js'
 
 /** A plan, and the target of its first step. */
 export interface PlanFor {
@@ -22,9 +22,13 @@ export const asInterim = (step: PlanFor): PlanFor => ({ ...step, target: { ...st
 
 export const interimStep = (plan: Plan, desired: TargetState): PlanFor => asInterim(finalStep(plan, desired))
 
-export const hasWork = ({ plan }: PlanFor): boolean => plan.kind === 'ready' && plan.stages.length > 0
+export const hasWork = ({ plan }: PlanFor): boolean => plan.kind === 'ready' && !hasNoOwnWork(plan)
 
-export const isIdle = ({ plan }: PlanFor): boolean => plan.kind === 'ready' && plan.stages.length === 0
+export const isIdle = ({ plan }: PlanFor): boolean => plan.kind === 'ready' && hasNoOwnWork(plan)
+
+/** Any step finishes the turns of earlier runs, so they are no reason for a step of their own. */
+export const hasNoOwnWork = ({ stages }: Pick<ReadyPlan, 'stages'>): boolean =>
+  stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify')
 
 /** The result of a planner that works out its own target. */
 export interface Planned {

@@ -43,7 +43,7 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
   const made = planRun(asked, observed, { now: new Date(now) })
   // An approved run may have deleted less than it could.
   const approved = digest ? limitedByDigest(digest, made, asked, observed) : undefined
-  const shown = shownPlan(withHostNotices(approved ?? made.plan, observed.hosts))
+  const shown = shownPlan(withHostNotices(approved ?? made.plan, asked, observed))
   const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })
   const { differences, unreported } = comparePlans(plan, planJson(shown))
   const same = differences.length === 0

@@ -225,6 +225,8 @@ export interface Hook {
   readonly endpoint: string
   /** The step that the member goes through, such as `roll`. */
   readonly step: string
+  /** The etcd version that the member is to run after the step; empty if it leaves the cluster. */
+  readonly version: string
   /** Milliseconds. */
   readonly timeoutMs: number
   /** Receives each line of the hook's stdout and stderr, prefixed with the hook's name. */
@@ -253,12 +255,13 @@ export const runHook = async (command: string, hook: Hook): Promise<void> => {
 
 export const hookEnvironment = (
   env: NodeJS.ProcessEnv,
-  { member, endpoint, step }: Pick<Hook, 'member' | 'endpoint' | 'step'>,
+  { member, endpoint, step, version }: Pick<Hook, 'member' | 'endpoint' | 'step' | 'version'>,
 ): Record<string, string> => ({
   ...safeEnvironment(env),
   ETCD_DEPLOY_MEMBER: member,
   ETCD_DEPLOY_ENDPOINT: endpoint,
   ETCD_DEPLOY_STEP: step,
+  ETCD_DEPLOY_VERSION: version,
 })
 
 /** Logs each line of a hook's output. Returns a getter for the last line that was not blank. */

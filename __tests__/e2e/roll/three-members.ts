@@ -1,3 +1,4 @@
+import { sshTurnMarkers } from '../../../src/apply/turn-markers.js'
 import { readFile, stat } from 'node:fs/promises'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
@@ -58,6 +59,10 @@ export const threeMembers = async (): Promise<ThreeMembers> => {
         sites: over.map((session) => siteOf(session, desired.layout)),
         requestMs: 7000,
         run: { url: 'https://ci.test/run/7', actor: 'octocat' },
+        turns: sshTurnMarkers({ desired, observed: { hosts: [] }, sites: [] })({
+          task: { members: [] },
+          members: [],
+        }),
         hook: () => Promise.resolve(false),
         writeGap: () => undefined,
         say: () => undefined,

@@ -18,7 +18,7 @@ describe('a health baseline that an earlier run has left', () => {
     hosts: plain.hosts.with(1, { ...host, ...service({ healthBaselineFile })(host) }),
   }
   const planFor = (observed: Observed) =>
-    readyOf(withHostNotices(makePlan(w.desired, observed, { now: w.now }), observed.hosts))
+    readyOf(withHostNotices(makePlan(w.desired, observed, { now: w.now }), w.desired, observed))
 
   it('adds a warning to an upgrade, and does not change its digest', () => {
     const [before, after] = [planFor(plain), planFor(marked)]

@@ -1,15 +1,10 @@
 /** The stages of `restart` and `reboot`. */
+import { finishTurns } from './finish-turns.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
 import type { RollResult, RollTask } from '../../engine/port.js'
-import {
-  finishTurnsEngine,
-  RESTART_RULES,
-  restartEngine,
-  type RestartHosts,
-  rulesToRevive,
-} from '../../engine/restart.js'
+import { closeRestartTurn, restartEngine, type RestartHosts, rulesToRevive } from '../../engine/restart.js'
 import { RollFailure } from '../../engine/stop.js'
 import { Failure, kindsOf } from '../../failure.js'
 import type { RunLock } from '../../host/lock.js'
@@ -24,6 +19,7 @@ import {
   bootFactsOf,
   describeEdits,
   frozenMembersIn,
+  hasOpenRestartTurn,
   unknownNeedWarning,
 } from '../../plan/stages/restart-turns.js'
 import { hostOf } from '../../plan/state/hosts.js'
@@ -130,12 +126,12 @@ const restartHosts = (context: RestartContext, items: readonly Turn[], spared: S
   }
 }
 
-/** Runs `after-member`, and checks the other units, where an earlier run did not. Throws Failure. */
-export const finishEarlierTurns = (items: readonly Item[], context: RestartContext): Promise<void> => {
-  const members = items.map(({ member }) => member)
-  const engine = finishTurnsEngine(restartHosts(context, [], new Set()), members)
-  return context.runEngine(restartTask(context, []), waitingForDependentUnits(context, engine), RESTART_RULES)
-}
+/** Finishes the turns of an earlier run, including the check of other services. Throws Failure. */
+export const finishRestartTurns = (items: readonly Item[], context: RestartContext): Promise<void> =>
+  finishTurns(items, context, async (work, member) => {
+    if (hasOpenRestartTurn(context.observed, member))
+      await closeRestartTurn(work, restartHosts(context, [], new Set()), member)
+  })
 
 /** Restarts members, or reboots their hosts, one at a time between health checks. Throws Failure. */
 export const restartInTurn = async (items: readonly Turn[], context: RestartContext): Promise<void> => {

@@ -4,6 +4,7 @@
  * members allow both names, get certificates with the new name, and then allow only the new name. Each
  * observation shows which step is next.
  */
+import { hasNoOwnWork } from '../step.js'
 import { type Desired, type DesiredCertificates, isGiven, lastFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -135,7 +136,7 @@ const admittedSubject = (
 export const explainNameStep = (plan: Plan, { kind }: NameStep, asked: Desired): Plan => {
   if (plan.kind === 'blocked') return plan
   const name = describeName(commonNameIn(asked.certificates.subject))
-  if (kind === 'admit' && plan.stages.length === 0) {
+  if (kind === 'admit' && hasNoOwnWork(plan)) {
     const problem = `has ${name}, which members reject because of a --${ALLOWED_CN} that is not in their units`
     const next = 'remove that setting (see systemctl cat of the service), or keep the present common name'
     return blocked(NAMES_REFUSED, {

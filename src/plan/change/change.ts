@@ -1,3 +1,4 @@
+import { summariseEarlierTurns } from '../stages/finish-turns.js'
 import { shell } from '../../advised-command.js'
 import { describeCluster } from '../../cluster/desired.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
@@ -87,7 +88,9 @@ const planWithoutChanges = (
         ? `cancel the downgrade that an earlier run left enabled: ${asAsked}`
         : stages[0]?.kind === 'resume'
           ? `start the units that an earlier run stopped with etcd: ${asAsked}`
-          : `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`
+          : stages[0]?.kind === 'finish-turns'
+            ? `${summariseEarlierTurns(stages)}: ${asAsked}`
+            : `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`
   return { kind: 'ready', stages, units, summary }
 }
 

@@ -1,3 +1,4 @@
+import { summariseEarlierTurns } from '../stages/finish-turns.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
@@ -262,7 +263,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
     stages,
     summary:
       members.length === 0
-        ? `nothing to change: no database of ${named} has enough unused space to defragment (${limit})`
+        ? `${stages.length === 0 ? 'nothing to change' : summariseEarlierTurns(stages)}: no database of ${named} has enough unused space to defragment (${limit})`
         : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${named}, one at a time`,
     units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
     clusterId: cluster?.clusterId,

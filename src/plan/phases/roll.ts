@@ -18,7 +18,7 @@ import { membershipChange, mustRestartFirst, refusalOfBootstrap } from '../membe
 import { bringsMembersBack, type Plan } from '../plan.js'
 import { snapshotsMustWait } from '../release/raft-snapshots.js'
 import { membersIn } from '../stage.js'
-import { asInterim, finalStep, hasWork, interimStep, isIdle, type PlanFor } from '../step.js'
+import { asInterim, finalStep, hasNoOwnWork, hasWork, interimStep, isIdle, type PlanFor } from '../step.js'
 import { type Waypoints, waypointsTo } from '../steps/waypoints.js'
 import { openTlsSteps, planTlsStep } from '../tls/steps.js'
 import {
@@ -116,7 +116,7 @@ const planNextWaypoint = (all: Waypoints, observed: Observed, options: ChangeOpt
     const [desired, waypoints] = [all[index]!, all.slice(index + 1)]
     const plan = planChange(desired, observed, options, waypoints)
     if (plan.kind === 'blocked') return finalStep(plan, desired)
-    if (plan.stages.length === 0 && waypoints.length > 0) continue
+    if (hasNoOwnWork(plan) && waypoints.length > 0) continue
     if (bringsMembersBack(plan)) return interimStep(plan, desired)
     // Replan after the roll: it may unblock pending raft snapshots.
     const savesNext = membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)

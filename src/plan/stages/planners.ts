@@ -1,3 +1,4 @@
+import { finishTurns } from './finish-turns.js'
 import type { Operation } from '../../cluster/operations.js'
 import { count } from '../../text.js'
 import type { Stage, StageKind, StageOf } from '../stage.js'
@@ -32,10 +33,15 @@ export interface Chapter {
 
 const raftSnapshotTitle = (n: number): string => `Save a raft snapshot of ${count(n, 'member')}`
 
+const EARLIER_TURNS = {
+  title: (n) => `Finish ${count(n, 'turn')} of an earlier run`,
+  stages: [finishTurns],
+} satisfies Chapter
+
 /** The stages before the first restart of `restart` and `reboot`. */
 const BEFORE_TURNS = [
   { title: () => 'Cancel the downgrade of an earlier run', stages: [downgrade.cancelDowngrade] },
-  { title: (n) => `Finish ${count(n, 'turn')} of an earlier run`, stages: [restart.finishTurns] },
+  EARLIER_TURNS,
   { title: raftSnapshotTitle, stages: [raft.saveSnapshots] },
 ] satisfies readonly Chapter[]
 
@@ -65,6 +71,7 @@ const CONTENTS = {
     { title: () => 'Prepare the new layout', stages: [newPlaces] },
     { title: (n) => `Give ${count(n, 'member')} a certificate`, stages: [tlsFiles] },
     { title: () => 'Correct the hosts', stages: [change.correct, change.tools] },
+    EARLIER_TURNS,
     { title: (n) => `Renew the certificate of ${count(n, 'member')}`, stages: [change.certificates] },
     {
       title: (n) => `Start ${count(n, 'member')} that ${n === 1 ? 'is' : 'are'} stopped`,
@@ -98,6 +105,7 @@ const CONTENTS = {
     { title: () => 'Remove old data', stages: [removeOldData] },
   ],
   defrag: [
+    EARLIER_TURNS,
     { title: () => 'Compact the history', stages: [defrag.compact] },
     { title: (n) => `Defragment ${count(n, 'member')}`, stages: [defrag.defragment] },
     { title: () => 'Disarm the alarm NOSPACE', stages: [defrag.disarm] },

@@ -30,6 +30,10 @@ const NOTE_COUNTS_MS = 20 * 3_600_000
 export const recentNote = ({ note }: BootFacts): TurnNote | undefined =>
   note && note.ageMs > -60_000 && note.ageMs < NOTE_COUNTS_MS ? note : undefined
 
+/** Checks whether an unfinished run of this operation has restarted the member, and not ended its turn. */
+export const hasOpenRestartTurn = ({ boots = [] }: Pick<Observed, 'boots'>, name: string): boolean =>
+  boots.some((facts) => facts.member === name && recentNote(facts)?.hadEffect && facts.note?.isOpen)
+
 export const unknownNeedWarning = ({ member, need }: BootFacts): string =>
   `${member}: cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`
 

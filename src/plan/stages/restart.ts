@@ -5,7 +5,6 @@ import { bootFactsOf, recentNote, type RestartTurn, restartTurns } from './resta
 declare module '../stage.js' {
   interface StageItems {
     readonly thaw: Item
-    readonly 'finish-turns': Item
     readonly restart: RestartTurn
     readonly reboot: RestartTurn
     readonly 'forget-turns': Item
@@ -19,21 +18,6 @@ export const thaw: StageRecord<'thaw'> = {
   writes: true,
   plan: ({ desired, observed }) =>
     hostsToThaw(desired, observed).map((host) => ({ member: host.member, reason: describeFrozen(host) })),
-}
-
-/** `before-member` may have taken the member out of a load balancer, so its counterpart must not be lost. */
-export const finishTurns: StageRecord<'finish-turns'> = {
-  kind: 'finish-turns',
-  description: 'Runs the `after-member` hooks and unit checks that an interrupted run did not reach.',
-  words: { mark: '~', action: 'finish the remaining steps for', noun: 'member' },
-  writes: true,
-  closes: true,
-  plan: ({ desired, observed }) =>
-    desired.members.flatMap(({ name: member }) => {
-      const note = recentNote(bootFactsOf(observed, member))
-      const reason = `an earlier run was interrupted during its ${desired.operation}`
-      return note?.hadEffect && note.isOpen ? { member, reason } : []
-    }),
 }
 
 export const restart: StageRecord<'restart'> = {

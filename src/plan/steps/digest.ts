@@ -77,8 +77,13 @@ export const digestedFacts = (
   stages: workFingerprint(digestedStages(plan)),
 })
 
-export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] =>
-  stages.filter(({ kind }) => STAGES[kind].digest !== 'nothing')
+export const digestedStages = ({ stages }: ReadyPlan): readonly Stage[] => {
+  // The released digests of `restart` and `reboot` cover `finish-turns`.
+  const isRestart = membersIn(stages, 'forget-turns').length > 0
+  return stages.filter(
+    ({ kind }) => STAGES[kind].digest !== 'nothing' || (isRestart && kind === 'finish-turns'),
+  )
+}
 
 /**
  * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or

@@ -212,6 +212,7 @@ const hostAfter = (
   }
   const effects: readonly (readonly [applies: boolean, Effect])[] = [
     [isIn('resume', 'revert-leftovers', ...STARTS), withoutNotedDependents],
+    [host.unfinishedTurns !== undefined, withoutEndedTurns],
     [parts.includes('layout'), withNewLayout],
     [isIn('join', 'tools') || parts.includes('release'), withRelease],
     [isIn('join') || parts.includes('ca'), withCa],
@@ -229,6 +230,11 @@ const hostAfter = (
     (changed, [applies, effect]) => (applies ? effect(changed, work) : changed),
     host,
   )
+}
+
+const withoutEndedTurns: Effect = ({ unfinishedTurns = [], ...host }, { stages }) => {
+  const ended = membersIn(stages, 'finish-turns', 'take-out', 'remove', ...STARTS)
+  return { ...host, unfinishedTurns: unfinishedTurns.filter(({ member }) => !ended.includes(member)) }
 }
 
 const withoutNotedDependents: Effect = ({ service: { notedDependents, ...service }, ...host }) => ({

@@ -1,4 +1,7 @@
 /** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { unfinishedTurnWarnings } from './unfinished-turns.js'
 import { shell } from '../../advised-command.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { allStages, type Plan, type StepPlan } from '../plan.js'
@@ -22,14 +25,17 @@ export const healthBaselineWarnings = (
   )
 }
 
-const withBaselineWarnings = (plan: Plan, hosts: readonly HostObserved[]): Plan => {
+const withMarkerWarnings = (plan: Plan, asked: Desired, observed: Observed): Plan => {
   if (plan.kind === 'blocked') return plan
-  const warnings = healthBaselineWarnings(allStages(plan), hosts)
+  const warnings = [
+    ...unfinishedTurnWarnings(asked, observed),
+    ...healthBaselineWarnings(allStages(plan), observed.hosts),
+  ]
   if (warnings.length === 0) return plan
   const warnInFirst = <S extends StepPlan>(step: S, index = 0): S =>
     index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step
   return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) }
 }
 
-export const withHostNotices = (plan: Plan, hosts: readonly HostObserved[]): Plan =>
-  withBaselineWarnings(withDependentEffects(plan, hosts), hosts)
+export const withHostNotices = (plan: Plan, asked: Desired, observed: Observed): Plan =>
+  withMarkerWarnings(withDependentEffects(plan, observed.hosts), asked, observed)

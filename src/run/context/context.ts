@@ -1,3 +1,5 @@
+import { sshTurnMarkers } from '../../apply/turn-markers.js'
+import { hookStepOf, runRestoreHook, runTurnHook } from './hooks.js'
 import type { Canary } from '../../apply/canary.js'
 import type { ApplyContext, StageContext } from '../../apply/context.js'
 import { sshDriver } from '../../apply/ssh-driver.js'
@@ -6,7 +8,7 @@ import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { PhaseSpan, RollPhase } from '../../cluster/roll/phase.js'
 import { type Engine, ROLL_RULES } from '../../engine/engine.js'
-import type { RollListener, RollPolicy, RollTask } from '../../engine/port.js'
+import type { RollListener, RollPolicy, RollTask, TurnMarkers } from '../../engine/port.js'
 import { RollFailure } from '../../engine/stop.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
@@ -18,7 +20,6 @@ import { keptLoopback } from '../../observe/loopback.js'
 import type { PlannedUnit, ReadyPlan } from '../../plan/plan.js'
 import { turnLine } from '../../report/turn.js'
 import { encryptStream } from '../../runner/files.js'
-import { runHook } from '../../runner/shell.js'
 import { count } from '../../text.js'
 import { mustHurry, waitAtMost } from '../../time/abort.js'
 import { formatDuration, formatTimeOfDay } from '../../time/format.js'
@@ -153,22 +154,10 @@ const CANCEL_GRACE_MS = 3000
  * reporting.
  */
 const CANARY_STOP_MS = 1200
-const HOOK_MS = 600_000
-
-/** The value of `ETCD_DEPLOY_STEP` for hooks. */
-type Step = 'roll' | 'reboot' | 'defrag' | 'join' | 'remove' | 'move' | 'restore'
-const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
-  roll: 'roll',
-  renew: 'roll',
-  restart: 'roll',
-  reboot: 'reboot',
-  defragment: 'defrag',
-  join: 'join',
-  remove: 'remove',
-  move: 'move',
-}
 
 export interface EngineHosts {
+  readonly observed: Observed
+  readonly turns: TurnMarkers
   /** Sites whose sessions survive a cancel, because work in progress must be finished or reverted. */
   readonly cleanupSites: readonly Site[]
   /** Members that this run has already reverted because an earlier run left them unconfirmed. */
@@ -189,7 +178,16 @@ export interface EngineHosts {
  */
 export const runEngine = async <T>(
   run: Run,
-  { cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [] }: EngineHosts,
+  {
+    observed,
+    turns,
+    cleanupSites: all,
+    undone = [],
+    memberCas,
+    requestMs,
+    places = [],
+    gone = [],
+  }: EngineHosts,
   task: RollTask,
   engine: Engine<T>,
   rules = ROLL_RULES,
@@ -222,7 +220,9 @@ export const runEngine = async <T>(
       gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
       loopbackOf: (name) => loopbacks.get(name),
       run: { url: run.place.runUrl, actor: run.place.actor },
-      hook: (when, member) => runMemberHook(run, when, member, STEPS[task.act ?? 'roll']),
+      turns,
+      hook: (when, member) =>
+        runTurnHook(run, when, member, { observed, task, unfinished: turns.unfinished }),
       writeGap: () => canary?.gap(),
       lastWords: (site) => showLastStart(run, site),
       say: (line) => run.ci.info(line),
@@ -240,7 +240,7 @@ export const runEngine = async <T>(
       recorder.listener,
     )
   } catch (error) {
-    if (error instanceof RollFailure && STEPS[task.act ?? 'roll'] === 'roll') run.progress.roll = error.result
+    if (error instanceof RollFailure && hookStepOf(task.act) === 'roll') run.progress.roll = error.result
     throw error
   } finally {
     gateways.close()
@@ -285,33 +285,9 @@ export const rollPolicy = ({ inputs: { desired }, signal }: Run): RollPolicy => 
     return mustHurry(signal) ? CANCEL_GRACE_MS : Math.max(CANCEL_GRACE_MS, desired.health.timeoutMs)
   },
   allowDowntime: desired.roll.allowDowntime,
+  hasBeforeHook: desired.roll.beforeMember !== '',
   hasAfterHook: desired.roll.afterMember !== '',
 })
-
-/**
- * Runs the user's command `before-member` or `after-member` on the runner, and returns whether that input is
- * set. Throws Failure if the command fails or runs for more than ten minutes.
- */
-const runMemberHook = async (
-  run: Run,
-  when: 'before' | 'after',
-  member: Member,
-  step: Step,
-): Promise<boolean> => {
-  const { beforeMember, afterMember } = run.inputs.desired.roll
-  const command = when === 'before' ? beforeMember : afterMember
-  if (command === '') return false
-  await runHook(command, {
-    name: `${when}-member`,
-    member: member.name,
-    endpoint: member.clientUrl,
-    step,
-    timeoutMs: HOOK_MS,
-    log: (line) => run.ci.info(line),
-    signal: run.signal,
-  })
-  return true
-}
 
 export interface StepContext {
   readonly observed: Observed
@@ -369,6 +345,7 @@ export const createApplyContext = (
   }
   const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '')
   const requestMs = requestTimeoutMs(inputs.desired, observed.hosts)
+  const turnMarkersFor = sshTurnMarkers({ desired: inputs.desired, observed, sites: cleanupSites })
   const hosts = stayingAndLeavingMembers(inputs.desired).flatMap((member) => {
     const site = sites.find((candidate) => candidate.member === member.name)
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
@@ -388,14 +365,15 @@ export const createApplyContext = (
     plan,
     unchangedState,
     materials: makeMaterials(run),
-    restoreHook: (when, member) => runMemberHook(run, when, member, 'restore'),
+    restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
     seal: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
     runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
       const narrowed = runFor(run, { ...inputs.desired, members })
       const places = members.filter((member) => placeOf(member) !== member).map(placeOf)
+      const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] })
       return runEngine(
         narrowed,
-        { cleanupSites, undone, memberCas, requestMs, places, gone },
+        { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone },
         task,
         engine,
         rules,

@@ -1,4 +1,5 @@
 /** Plans the next step of a run, shows it, and checks it against what was approved. */
+import { unfinishedTurnWarnings } from '../../plan/warnings/unfinished-turns.js'
 import { randomBytes } from 'node:crypto'
 import type { Observed } from '../../cluster/observed.js'
 import type { Target } from '../../cluster/target.js'
@@ -93,7 +94,7 @@ const printNextStep = ({ ci }: Run, step: RunStep): void => {
 export const publishPlan = (run: Run, observed: Observed, planned: PlanFor): string => {
   const { ci, inputs, progress, startedAt } = run
   const [{ target }, { desired: asked, origins }] = [planned, inputs]
-  const plan = withOrigins(withHostNotices(planned.plan, observed.hosts), { asked, observed, origins })
+  const plan = withOrigins(withHostNotices(planned.plan, asked, observed), { asked, observed, origins })
   progress.plan = shownPlan(plan)
   progress.recorded = recordFacts(asked, observed, startedAt)
   for (const line of planned.logLines) ci.info(line)
@@ -102,7 +103,10 @@ export const publishPlan = (run: Run, observed: Observed, planned: PlanFor): str
     ci.info(`version comes from ${origins['version']}`)
   const advice = asked.release.version === '' ? releaseWarning(target.release.version) : undefined
   if (advice !== undefined) ci.warning(advice)
-  if (plan.kind === 'blocked') return ''
+  if (plan.kind === 'blocked') {
+    for (const warning of unfinishedTurnWarnings(asked, observed)) ci.warning(warning)
+    return ''
+  }
   const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info
   if (asked.mode !== 'plan') print(plan.summary)
   for (const line of overviewLines(plan, asked)) print(line)

@@ -22,9 +22,10 @@ case $(property "$service" LoadState) in
     systemctl reset-failed -- "$service.service" 2>/dev/null || : ;;
 esac
 
-# A later member on this host must not be compared with this one.
-baseline=/var/lib/etcd-deploy/$service/health-before
-[ ! -e "$baseline" ] || { guard "${baseline%/*}" && durable_remove "$baseline"; }
+# A later member on this host must not be compared with this one, or inherit its turn.
+for marker in "/var/lib/etcd-deploy/$service/health-before" "/var/lib/etcd-deploy/$service/turn"; do
+  [ ! -e "$marker" ] || { guard "${marker%/*}" && durable_remove "$marker"; }
+done
 
 # `aside DIRECTORY NAME` enters the directory and only renames NAME, because the service user could have made
 # that a link to anything.

@@ -8,7 +8,7 @@ drops=$units/$service.service.d notes=$state/destroyed
 # While this drop-in exists, systemd refuses to start the service. lib/allow-start.sh removes it.
 fence=$drops/etcd-deploy-destroyed.conf
 # The action's notes about the cluster. Anything else in the state folder stays.
-state_files='authentication bootstrap dependents dependents-down dependents-started downgrade health-before next previous .previous .done outcome .outcome reboot reboot-without renamed restart restore restore-log restore-port restored users'
+state_files='authentication bootstrap dependents dependents-down dependents-started downgrade health-before next previous .previous .done outcome .outcome reboot reboot-without renamed restart restore restore-log restore-port restored turn users'
 . lib/roll.sh
 . lib/as-user.sh
 

@@ -28,7 +28,7 @@ else
 fi
 discard_new
 # These notes were about the old cluster.
-durable_remove "$state/bootstrap" "$state/downgrade" "$state/health-before"
+durable_remove "$state/bootstrap" "$state/downgrade" "$state/health-before" "$state/turn" "$state"/turn-*
 remove_fence
 # The fence only asserts that its own file is missing. So unless the unit is new, the reload can wait.
 if [ "$2" != disable ] && [ "$loaded" = 'LoadState=loaded NeedDaemonReload=no ' ]; then

@@ -1,8 +1,9 @@
 # Confirms a change and removes its revert timer. Prints `confirmed`, `reverted`, or nothing if no timer was
 # set.
-# Arguments: state folder, revert unit, unit folder, line for the journal or ''.
+# Arguments: state folder, revert unit, unit folder, line for the journal or '', and the marker of the member's
+# unfinished turn or ''.
 
-state=$1 revert=$2 units=$3 line=$4
+state=$1 revert=$2 units=$3 line=$4 turn=${5-}
 . lib/roll.sh
 . lib/journal.sh
 . lib/dependents.sh
@@ -24,6 +25,8 @@ inherit_records() {
 take_lock
 if unconfirmed; then
   [ "$(outcome)" != reverting ] || exit 21
+  # The marker comes first, because no timer reminds the next run of a confirmed change.
+  [ -z "$turn" ] || printf '%s\n' "$turn" | durable_write "$state/turn" || exit 23
   end_change confirmed || exit 23
   # A failure of the journal does not undo the confirmation.
   [ -z "$line" ] || journal "$line" || :

@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+import type { RollTask } from '../../src/engine/port.js'
+import { turnVariables } from '../../src/run/context/hooks.js'
+import { changed, runs } from '../plan/change/worlds.js'
+import * as w from '../plan/world.js'
+
+const name = w.names[0]!
+// The member runs 3.6.14, and somebody has installed a later binary since.
+const observed = changed({ 0: runs('3.6.15') })
+
+it.each<[string, NonNullable<RollTask['act']>, { version: string; roll: boolean }, string]>([
+  ['the target of this step in an upgrade', 'roll', { version: '3.7.0', roll: true }, '3.7.0'],
+  ['the running version for the turn of an earlier run', 'roll', { version: '3.7.0', roll: false }, '3.6.14'],
+  ['the installed version in a restart', 'restart', { version: '', roll: true }, '3.6.15'],
+  ['the running version in a defragmentation', 'defragment', { version: '', roll: true }, '3.6.14'],
+  ['empty for a member that is removed', 'remove', { version: '3.6.14', roll: true }, ''],
+])('ETCD_DEPLOY_VERSION is %s', (_, act, member, version) => {
+  const task = { act, members: [{ name, votes: true, ...member }], clusterId: '', minorUpgrade: false }
+  expect(turnVariables(name, { observed, task, unfinished: new Map() }).version).toBe(version)
+})
+
+it.each([
+  ['the earlier step when only the hook is left', false, 'reboot'],
+  ['the present step when the turn is repeated', true, 'defrag'],
+])('ETCD_DEPLOY_STEP is %s', (_, roll, step) => {
+  const members = [{ name, votes: true, version: '', roll }]
+  const task: RollTask = { act: 'defragment', members, clusterId: '', minorUpgrade: false }
+  const turn = { member: name, act: 'reboot', needsSoak: true, needsHook: true, mayBeDrained: true } as const
+  expect(turnVariables(name, { observed, task, unfinished: new Map([[name, turn]]) }).step).toBe(step)
+})

@@ -1,0 +1,67 @@
+import type { Desired } from '../cluster/desired.js'
+import type { Member } from '../cluster/member.js'
+import type { TurnMarker, UnfinishedTurn } from '../cluster/roll/turn.js'
+import type { RollTask, TurnMarkers } from '../engine/port.js'
+import type { Site } from '../host/site.js'
+import { putTurnMarker, turnMarkerPath } from '../host/turn-marker.js'
+import { type RecordedTurn, recordedTurns, type TurnFacts } from '../plan/state/unfinished-turns.js'
+
+export interface TurnHosts {
+  readonly desired: Pick<Desired, 'members'>
+  readonly observed: TurnFacts
+  readonly sites: readonly Site[]
+}
+
+/** The members of one engine's run, including those that are down and being removed. */
+export interface TurnMembers {
+  readonly task: Pick<RollTask, 'members'>
+  readonly members: readonly Member[]
+}
+
+/**
+ * Returns a function that gives each engine of a step access to the marker files. They share what is known
+ * about the files, because the hosts are not observed again in between.
+ */
+export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
+  const unfinished = new Map(recordedTurns(observed).map((turn) => [turn.member, turn]))
+  const put = (turn: RecordedTurn, marker: TurnMarker | undefined): Promise<void> => {
+    const site = sites.find(({ member }) => member === turn.host)!
+    // If the turn renames the service, the next run may find the member under either name.
+    const former = observed.hosts.find(({ member }) => member === turn.host)?.adopted?.layout.serviceName
+    const services = new Set([site.layout.serviceName, former ?? site.layout.serviceName])
+    return putTurnMarker(
+      site,
+      [...services].map((service) => turnMarkerPath(service, turn)),
+      marker,
+    )
+  }
+  /** Returns a host that stays in the cluster and whose member answers, or else any that stays. */
+  const hostThatStays = (leaving: string): string => {
+    const staying = desired.members.map(({ name }) => name).filter((name) => name !== leaving)
+    const answers = (name: string) => observed.cluster?.statuses?.some(({ member }) => member === name)
+    return staying.find(answers) ?? staying[0] ?? leaving
+  }
+  return ({ task, members }: TurnMembers): TurnMarkers => {
+    const withPlace = (turn: UnfinishedTurn): RecordedTurn => {
+      const earlier = unfinished.get(turn.member)
+      if (earlier?.removal) return { ...turn, host: earlier.host, removal: earlier.removal }
+      const id = task.members.find(({ name }) => name === turn.member)?.leaves
+      if (id === undefined) return { ...turn, host: turn.member }
+      const endpoint = members.find(({ name }) => name === turn.member)?.clientUrl ?? ''
+      return { ...turn, host: hostThatStays(turn.member), removal: { id, endpoint } }
+    }
+    return {
+      unfinished,
+      save: async (turn) => {
+        const placed = withPlace(turn)
+        await put(placed, placed)
+        unfinished.set(turn.member, placed)
+      },
+      noteSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
+      delete: async (member) => {
+        await put(unfinished.get(member)!, undefined)
+        unfinished.delete(member)
+      },
+    }
+  }
+}

@@ -1,0 +1,14 @@
+# Writes or deletes the marker file of an unfinished turn.
+# Arguments: the text of the file, or '' to delete it, then its paths.
+
+. lib/private-way.sh
+. lib/durable.sh
+. lib/own-state.sh
+text=$1
+shift
+
+for file; do
+  if [ -n "$text" ]; then own_state "${file%/*}" && printf '%s\n' "$text" | durable_write "$file" || exit 23
+  elif [ -d "${file%/*}" ]; then guard "${file%/*}" && durable_remove "$file" "$file.part" || exit 23
+  fi
+done

@@ -1,0 +1,58 @@
+/** The marker file that tells a later run what is left of a member's turn. */
+import { STATE_DIR } from '../cluster/places.js'
+import { TURN_ACTS, type TurnMarker } from '../cluster/roll/turn.js'
+import type { HostSession } from '../ssh/port.js'
+import { visibleLine } from '../text.js'
+import { fromBase64 } from './etcdctl.js'
+import { jsonStringField } from './history.js'
+import { runScript } from './refusal.js'
+import { sh } from './scripts.js'
+
+export const turnMarkerPath = (serviceName: string, { removal }: Pick<TurnMarker, 'removal'>): string =>
+  `${STATE_DIR}/${serviceName}/${removal ? `turn-${removal.id}` : 'turn'}`
+
+export const turnMarkerText = (marker: TurnMarker): string =>
+  JSON.stringify({
+    member: marker.member,
+    act: marker.act,
+    soak: marker.needsSoak ? 'pending' : 'passed',
+    hooks: marker.mayBeDrained ? 'both' : marker.needsHook ? 'after' : 'none',
+    endpoint: marker.removal?.endpoint,
+  })
+
+/**
+ * Parses the `turn` rows of sh/facts/history.sh on the host of `member`. A row has the name of a marker file
+ * and its text. A damaged file counts as a turn of which everything is left.
+ */
+export const parseTurnMarkers = (
+  member: string,
+  rows: readonly (readonly string[])[],
+): readonly TurnMarker[] =>
+  rows.flatMap(([file = '', coded]): readonly TurnMarker[] => {
+    const [name, id] = /^turn(?:-([0-9a-f]{1,16}))?$/.exec(file) ?? []
+    if (name === undefined) return []
+    const field = (key: string): string => visibleLine(jsonStringField(fromBase64(coded), key))
+    const turn = {
+      act: TURN_ACTS.find((act) => act === field('act')) ?? (id ? 'remove' : 'roll'),
+      needsSoak: field('soak') !== 'passed',
+      needsHook: field('hooks') !== 'none',
+      mayBeDrained: !['none', 'after'].includes(field('hooks')),
+    }
+    // The host's own member may have been renamed since.
+    if (id === undefined) return [{ member, ...turn }]
+    return [{ member: field('member') || id, ...turn, removal: { id, endpoint: field('endpoint') } }]
+  })
+
+/** Writes the marker to each of `paths`, or deletes those files if there is no marker. Throws Failure. */
+export const putTurnMarker = async (
+  session: HostSession,
+  paths: readonly string[],
+  marker: TurnMarker | undefined,
+): Promise<void> => {
+  await runScript(session, {
+    label: `${marker ? 'write' : 'delete'} the marker file of the turn`,
+    script: sh['turn-marker'],
+    args: [marker ? turnMarkerText(marker) : '', ...paths],
+    timeoutMs: 15_000,
+  })
+}
