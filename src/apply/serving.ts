@@ -86,7 +86,7 @@ const exitFailure = ({ member, site }: HostContext, state: ServiceState): Failur
 
 const timeoutFailure = ({ member, site }: HostContext, names: string, timeoutMs: number): Failure =>
   new Failure({
-    what: `etcd was started but did not join the cluster within ${formatDuration(timeoutMs)}`,
+    what: `etcd was started but did not join the cluster within ${formatDuration(timeoutMs)} (health-timeout)`,
     where: names,
     next: `see the last lines of the journal (${shell`journalctl -u ${site.layout.serviceName}`}) in the log, and check that the peer port is open between the hosts`,
     member: member.name,

@@ -11,7 +11,7 @@ import {
   refusalFacts,
   type RollTask,
 } from './port.js'
-import { cancelledBefore, rollFailure, causeFacts } from './stop.js'
+import { cancelledBefore, rollFailure, causeFacts, waitLonger } from './stop.js'
 import { oneByOne, changeMemberWithChecks, refuseDowntime, type Act } from './turns.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 import { type WaitResult, waitFor, whyUnhealthy } from './wait.js'
@@ -126,6 +126,7 @@ export const startLearnerAndCatchUp = async (
     if (waited.verdict.ok) return
     if (waited.cancelled) throw cancelledBefore(work, `${member} had caught up; ${STILL_A_LEARNER}`)
     if (hasExited(waited) && again < MAX_START_RETRIES) continue
+    const isCopying = waited.verdict.condition === 'caught up'
     const why = await whyUnhealthy(work, member, waited.verdict.reason, waited.view)
     throw rollFailure(work, {
       what: 'it did not catch up with the others',
@@ -133,6 +134,7 @@ export const startLearnerAndCatchUp = async (
       why,
       shown: true,
       state: STILL_A_LEARNER,
+      ...(isCopying && waitLonger(`${member} was still copying the data`)),
     })
   }
 }

@@ -114,7 +114,7 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
   if (cancelled)
     throw rollFailure(work, { ...stop, what: 'the run was cancelled before it was seen to be healthy again' })
   if (verdict.ok) return
-  const late = verdict.final ? '' : ` within ${formatDuration(policy.timeoutMs)}`
+  const late = verdict.final ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
   throw rollFailure(work, {
     ...stop,
     what: `it did not become healthy after its ${wordsForTask(task).act}${late}`,

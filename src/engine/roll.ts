@@ -238,7 +238,8 @@ const requirePeersWithTls = async (work: EngineState, turn: Turn, pending: Pendi
 const revertReason = ({ verdict, cancelled, view }: WaitResult, timeoutMs: number) => {
   if (cancelled) return { what: 'the run was cancelled before it was confirmed', seen: view }
   const why = verdict.ok ? '' : verdict.reason
-  const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s`
+  const late =
+    !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s (health-timeout)`
   return { what: `it did not become healthy after its restart${late}`, why, seen: view }
 }
 

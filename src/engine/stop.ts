@@ -195,7 +195,6 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
     ...[...work.driver.turns.unfinished.values()].map(describeUnfinishedTurn),
   ].filter((clause) => clause !== undefined)
-  const step = stepIn(stop) ?? (cancelled ? RESUME : FIX_AND_RESUME)
   return new RollFailure(
     {
       what,
@@ -205,14 +204,28 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
       cause,
       kinds: stop.kinds,
       member: stop.blames ?? (stop.shown ? undefined : member),
-      ...(work.slowMember === undefined || cancelled
-        ? step
-        : joinSteps([diagnoseSlowMember(work.slowMember), step])),
+      ...nextStepAfter(work, stop),
     },
     { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched },
     cancelled,
   )
 }
+
+const nextStepAfter = ({ slowMember, startingMember }: EngineState, stop: Stop): NextStep => {
+  if (stop.cancelled) return stepIn(stop) ?? RESUME
+  const step = stepIn(stop) ?? FIX_AND_RESUME
+  if (startingMember !== undefined) {
+    const longer = waitLonger(`${startingMember} was still starting and had not exited`)
+    return { ...longer, next: `${longer.next}; otherwise ${step.next}` }
+  }
+  return slowMember === undefined ? step : joinSteps([diagnoseSlowMember(slowMember), step])
+}
+
+/** Has no command, because only the user can tell how long the member needs. */
+export const waitLonger = (situation: string): NextStep => ({
+  next: `${situation}: if it only needs more time, as with a large database, run again with a larger health-timeout, which does not change the plan digest`,
+  nextRun: null,
+})
 
 const diagnoseSlowMember = (member: string): NextStep => ({
   next: `${member} answers but does not keep up, and operation: diagnose shows whether its disk or a link is slow`,

@@ -196,6 +196,7 @@ export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<v
     }
     await act(turn)
     work.slowMember = undefined
+    work.startingMember = undefined
   }
 }
 

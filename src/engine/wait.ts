@@ -16,8 +16,8 @@ export interface WaitOptions {
   /**
    * The effect of a cancel.
    * - `stop` (default): stops observing.
-   * - `finish`: continues while the check can still pass within `cancelGraceMs`, unless the cancel came during
-   *   the soak. Whoever cancels then may have seen something that the check does not.
+   * - `finish`: continues while the check can still pass within `cancelGraceMs`, unless the cancel came
+   *   during the soak. Whoever cancels then may have seen something that the check does not.
    * - `shorten`: continues for at most `cancelGraceMs`.
    */
   readonly onCancel?: 'stop' | 'finish' | 'shorten'
@@ -57,6 +57,13 @@ const slowMemberIn = (
   if (member === undefined) return undefined
   const own = judgeMember(view, { name: member, clusterId: '', memberId: undefined, index })
   return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined
+}
+
+/** Returns the member that a refusal blames, if its service is still in its first attempt to start. */
+const startingMemberIn = (view: ClusterView | undefined, verdict: Verdict): string | undefined => {
+  const seen = view?.members.find(({ name }) => !verdict.ok && name === verdict.member)
+  const hasExited = seen?.restarts !== 0 || seen.subState.startsWith('auto-restart')
+  return seen?.activeState === 'activating' && !hasExited ? seen.name : undefined
 }
 
 /**
@@ -119,6 +126,7 @@ export const waitFor = async (
     }
     if (driver.now() + policy.pollMs > deadline()) {
       work.slowMember ??= slowMember
+      work.startingMember ??= startingMemberIn(view, verdict)
       const unsteady = notYet('it was healthy, but not long enough before the deadline')
       return { verdict: verdict.ok ? unsteady : withEarlierReason(verdict, answered), view, cancelled }
     }

@@ -115,6 +115,8 @@ export interface EngineState {
   cachedView: ViewWithIndex | undefined
   /** The first member that has made a wait of this turn fail by being slow, not down. */
   slowMember?: string | undefined
+  /** The first member that was still starting when a wait of this turn timed out. */
+  startingMember?: string | undefined
   /** Set for each turn that restarts a member. */
   healthWatch?: HealthWatch
   /** The baselines that are known to be in marker files, by member. */

@@ -145,7 +145,7 @@ const awaitEndByLeader = async (
   }
   throw new Failure({
     what: 'a downgrade of the cluster is still enabled',
-    why: `the leader has not ended it within ${formatDuration(pollOptions.timeoutMs)}`,
+    why: `the leader has not ended it within ${formatDuration(pollOptions.timeoutMs)} (health-timeout)`,
     state: 'the cluster keeps serving, but accepts no new members',
     ...retryAfter('run downgrade cancel with an etcdctl of 3.6'),
   })

@@ -142,7 +142,7 @@ export const waitForEachMember = async (
   if (why === undefined) return
   throw raftSnapshotFailure({
     where: namesOf(late),
-    why: `${why}, after ${formatDuration(pollOptions.timeoutMs)}`,
+    why: `${why}, after ${formatDuration(pollOptions.timeoutMs)} (health-timeout)`,
     ...(stepOnAuthenticationError(why) ?? retryAfter('check the journals of all members')),
     member: late[0]?.name,
   }).withFacts(what === undefined ? {} : { what })

@@ -63,7 +63,7 @@ export const requirePeerLinks = async (
   const dead = deadLinks(replies)
   if (dead.length === 0) return
   throw new Failure({
-    what: `not every member can reach every other one after ${formatDuration(timeoutMs)}`,
+    what: `not every member can reach every other one after ${formatDuration(timeoutMs)} (health-timeout)`,
     why: dead.map(describeDeadLink).join('; '),
     state: 'every endpoint is healthy, but some will not be if another member goes down',
     next: DEAD_LINK_ADVICE,
