@@ -222,6 +222,13 @@ it.each([
   expect(sourceOf({ ...given, words: [`--${name}=${value}`] }).read(name)).toBe(read)
 })
 
+it('a command in a hook does not take the version of the member for its own input', () => {
+  const env = { ETCD_DEPLOY_MEMBER: 'etcd-1', ETCD_DEPLOY_STEP: 'roll', ETCD_DEPLOY_VERSION: '3.5.16' }
+  const source = sourceOf({ env })
+  expect([source.read('version'), source.warnings]).toEqual(['', []])
+  expect(sourceOf({ env, words: ['deploy', '--version=3.6.14'] }).read('version')).toBe('3.6.14')
+})
+
 describe('variables with our prefix that belong to no input', () => {
   it('tells which variable of ours an input was taken from', () => {
     const env = { ETCD_DEPLOY_VERSION: '3.5.16', ETCD_DEPLOY_HOSTS: '', INPUT_OPERATION: 'plan' }

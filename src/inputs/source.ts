@@ -240,6 +240,8 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, noticed: Notice
   }
   const variables: Partial<Record<string, string>> = {}
   const ownVariable = (name: InputName): string | undefined => {
+    // In a hook, this variable describes the member, and must not upgrade a cluster that the hook works on.
+    if (name === 'version' && env['ETCD_DEPLOY_STEP']) return undefined
     const text = variableText(name)
     if (text) variables[name] = variableOf(name)
     return text || undefined
