@@ -1,8 +1,8 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { DEFRAGMENT_RULES, defragmentEngine } from '../../src/engine/defragment.js'
 import { ROLL_RULES } from '../../src/engine/engine.js'
 import type { ClusterDriver, RollListener, RollPolicy, RollTask } from '../../src/engine/port.js'
-import { rollEngine } from '../../src/engine/roll.js'
+import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
 import type { Behaviour } from '../simulation/host.js'
 import { QUIET } from '../simulation/scenario.js'
 import { finishTurnsStage, withHooks } from '../simulation/turns.js'
@@ -158,6 +158,28 @@ describe('a member whose change did not happen', () => {
     expect(message).toMatchInlineSnapshot(
       `"etcd-2: the progress of its turn could not be recorded: no space left on device; no member was updated; not touched: etcd-1, etcd-2, etcd-3; fix this problem and run again: the next run continues from here."`,
     )
+  })
+})
+
+describe('a member that a killed run has left unconfirmed', () => {
+  it('is recorded as upgraded, and is soaked only once', async () => {
+    const { cluster, task, run } = setUp(['good', 'good', 'good'])
+    const turn = {
+      member: 'etcd-2',
+      act: 'roll',
+      needsSoak: true,
+      needsHook: true,
+      mayBeDrained: true,
+    } as const
+    await run.world.turns.save(turn)
+    await run.world.arm('etcd-2', 120)
+    await run.world.swap('etcd-2')
+    await run.world.restart('etcd-2')
+    const disarm = vi.fn(run.world.disarm)
+    const members = task.members.map((member) => ({ ...member, roll: member.name !== 'etcd-2' }))
+    await finishEarlier({ ...task, members }, withHooks(POLICY, true), { ...run.world, disarm }, run.signal)
+    expect(disarm).toHaveBeenCalledWith('etcd-2', 'rolled, serves 3.5.30', undefined)
+    expect(cluster.turns.markers.get('etcd-2')).toEqual({ ...turn, needsSoak: false })
   })
 })
 

@@ -1,6 +1,7 @@
 // The hooks around a member's change, and the last steps of its turn. A run also takes those steps for the
 // turns that an earlier run left unfinished.
 
+import { watchForCrashes } from './crash-gate.js'
 import { shell } from '../advised-command.js'
 import { canAdvanceTurn } from '../cluster/roll/turn.js'
 import { errorClause, retryAfter } from '../failure.js'
@@ -110,7 +111,7 @@ const requireHealthyBeforeHook = async (work: EngineState, member: string): Prom
   const judge = steadyMemberCheck(work, { ...memberRequirements(work, member), version: '' }, [member])
   const soakMs = turn?.needsSoak === false ? 0 : work.policy.soakMs
   const { verdict, view, cancelled } = await soakMember(work, member, { judge, soakMs })
-  if (verdict.ok) return
+  if (verdict.ok) return watchForCrashes(work, { member, sick: [] })
   if (cancelled) throw cancelledBefore(work, `the turn of ${member} was finished`)
   throw rollFailure(work, {
     what: 'it is not healthy, so the turn that an earlier run began cannot be finished',

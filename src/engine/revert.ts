@@ -2,7 +2,8 @@
 // its host, and a systemd timer is started that restores them. Confirming stops the timer. One script serves
 // the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
 
-import { pendingSoak } from './turn-marker.js'
+import { ROLLED_ENTRY } from '../cluster/roll/history.js'
+import { pendingSoak, recordSoakPassed } from './turn-marker.js'
 import { minorOf } from '../cluster/version.js'
 import { errorSentence, errorClause, withoutStop } from '../failure.js'
 import { formatDuration } from '../time/format.js'
@@ -31,7 +32,7 @@ import {
 } from './work.js'
 
 export interface Confirmation {
-  readonly done?: string
+  readonly done?: string | undefined
   readonly isSoaked?: boolean
 }
 
@@ -370,14 +371,18 @@ const soakAndConfirm = async (
       throw await revertAndExplain(work, pending, { what, why: errorClause(cause), cause })
     })
   }
-  return confirmLeftover(work, pending)
+  const version = view && findMember(view, member)?.status?.version
+  const outcome = await confirmLeftover(work, pending, version && `${ROLLED_ENTRY} ${version}`)
+  if (outcome === 'confirmed') await recordSoakPassed(work, member)
+  return outcome
 }
 
 const confirmLeftover = async (
   work: EngineState,
   pending: PendingChange,
+  done?: string,
 ): Promise<'confirmed' | 'reverted'> => {
-  const outcome = await sendConfirmation(work, pending, { isSoaked: true })
+  const outcome = await sendConfirmation(work, pending, { done, isSoaked: true })
   if (outcome !== 'unknown') return outcome
   const why = 'its host did not answer'
   throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true })
