@@ -44,7 +44,6 @@ it('does not point to the journal of a host that a check without root cannot rea
       endpoint: 'port of a',
       report: failed(NO_SESSION),
       check: undefined,
-      isHostUnreachable: true,
     } as const,
   ]
   expect(evaluateHealth({ from: 'metrics', ports, expected }).findings[0]?.next).toMatch(

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { Duplex } from 'node:stream'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { timePipelined, timingsOf } from '../../src/observe/health/pipeline.js'
-import { measureReadLatency } from '../../src/observe/health/read-latency.js'
+import { measureReadLatency, watchReadLatency, withStalls } from '../../src/observe/health/read-latency.js'
 import { connectToEndpoint } from '../../src/runner/endpoint-connection.js'
 
 describe('timingsOf', () => {
@@ -66,6 +66,11 @@ describe('measureReadLatency', () => {
     expect(new Set(port.paths)).toEqual(new Set([path]))
   })
 
+  it('keeps the measured latency if a read fails while it watches', async () => {
+    const measured = { latencyMs: 3, latencyMethod: 'reads' } as const
+    expect(await watchReadLatency(await portWith(503), { version: '3.6.1' }, measured)).toBe(measured)
+  })
+
   it.each([301, 401, 404, 503])('does not count status %i as a read', async (status) => {
     expect(await measureReadLatency(await portWith(status), { version: '3.6.1' })).toBeUndefined()
   })
@@ -78,5 +83,24 @@ describe('measureReadLatency', () => {
     const port = await portWith(200)
     await measureReadLatency(port, { version: '3.6.1', tookMs })
     expect(port.paths).toHaveLength(reads)
+  })
+})
+
+describe('withStalls', () => {
+  const measured = { latencyMs: 3, latencyMethod: 'reads', slowestReadMs: 5 } as const
+  /** Reads of 3 ms over a path of 80 ms. */
+  const fast = (length: number): number[] => Array.from({ length }, () => 83)
+
+  it.each([
+    ['leaves out the path from the runner', fast(30), 3, 5],
+    ['ignores jitter on that path', [...fast(10), 150, 160, 170, 170], 3, 5],
+    ['reports stalls although most reads are fast', [...fast(20), 780, 790], 700, 710],
+    ['keeps one short stall out of the latency', [...fast(27), 380], 3, 300],
+  ])('%s', (_, durations, latencyMs, slowestReadMs) => {
+    expect(withStalls(measured, durations)).toEqual({ latencyMs, latencyMethod: 'reads', slowestReadMs })
+  })
+
+  it('gives an upper bound if no reads were timed before', () => {
+    expect(withStalls(undefined, [83, 780, 790])).toMatchObject({ latencyMs: 790, latencyMethod: 'request' })
   })
 })

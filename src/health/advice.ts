@@ -135,7 +135,7 @@ export const healthNextStep = (verdict: HealthVerdict, { askedFrom }: AdviceCont
   const onRootCauses = rootCauseAdvice(verdict)
   if (onRootCauses.next !== '') return onRootCauses
   if (hasProblem('tls')) return { next: adviceOnTls(askedFrom) }
-  if (firstDownEndpoint(verdict)) return adviceOnDownMembers(verdict.problems, askedFrom)
+  if (hasProblem('down')) return adviceOnDownMembers(verdict.problems, askedFrom)
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
   if (alarm !== undefined) return alarmStep(alarm)
   const steps = verdict.findings.filter(({ severity, next }) => severity === 'error' && next !== '')

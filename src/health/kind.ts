@@ -26,6 +26,7 @@ export type HealthKind =
   | 'no-tls'
   | 'peer-link'
   | 'raft'
+  | 'recovered'
   | 'restarts'
   | 'restore-unfinished'
   | 'settings'

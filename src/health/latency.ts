@@ -4,6 +4,7 @@ import type { EndpointHealth, LatencyMethod } from './verdict.js'
 export interface ReadLatency {
   readonly latencyMs: number
   readonly latencyMethod: LatencyMethod
+  readonly slowestReadMs?: number
 }
 
 const OVERHEADS: Readonly<Partial<Record<LatencyMethod, string>>> = {
@@ -35,5 +36,5 @@ export const withLatency = (
   const { tookMs: latencyMs } = health
   if (latencyMs === undefined) return health
   if (!hasServedRead(health)) return { ...health, latencyMs, latencyMethod: 'timeout' }
-  return { ...health, latencyMs, latencyMethod: checkedBy, ...timed }
+  return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...timed }
 }

@@ -41,8 +41,6 @@ export interface MetricsAnswers {
   readonly report: Answer<SelfReport>
   /** Undefined without a report, and for a release that has no harmless check. */
   readonly check: SelfCheck | undefined
-  /** True if there is no SSH connection to its host. */
-  readonly isHostUnreachable?: true
 }
 
 /** The reasons why a member's metrics port cannot be asked. They say nothing about the member. */
@@ -52,6 +50,16 @@ export const NO_LISTENER = 'nothing listens there, nor on any other host'
 
 /** Checks whether an endpoint's error is one of those. */
 export const isUnasked = (error: string): boolean => [NO_FORWARDING, NO_SESSION, NO_LISTENER].includes(error)
+
+/**
+ * Checks whether the members that could not be asked must be down: others answer, and none of those has a
+ * connection to a member that does not.
+ */
+export const areUnaskedDown = (members: readonly MetricsAnswers[]): boolean => {
+  const reports = members.flatMap(({ report }) => (report.ok ? report.value : []))
+  const ids = reports.map(({ memberId }) => memberId)
+  return reports.length > 0 && reports.every(({ peers }) => peers.every((id) => ids.includes(id)))
+}
 
 /** The reason for a member whose metrics port is closed. */
 export const NOBODY_LISTENS = 'nothing listens there'

@@ -8,7 +8,7 @@ import type { HealthKind } from './kind.js'
 /**
  * `reads`: the median of several linearizable reads on an open connection. `batch`: their mean, with a share
  * of the path from the runner, because the responses arrived together. `etcdctl`: one read on a new
- * connection. `request`: one request from the runner to the metrics port. `timeout`: the time until the check
+ * connection. `request`: a request from the runner, with its path. `timeout`: the time until the check
  * failed.
  */
 export type LatencyMethod = 'reads' | 'batch' | 'etcdctl' | 'request' | 'timeout'
@@ -27,6 +27,8 @@ export interface EndpointHealth {
   /** The read latency in milliseconds; absent without `tookMs`. */
   readonly latencyMs?: number | undefined
   readonly latencyMethod?: LatencyMethod | undefined
+  /** The slowest read that was timed in any attempt, by the method of `latencyMs`; absent if none was served. */
+  readonly slowestReadMs?: number | undefined
   readonly isLeader: boolean
   readonly isLearner: boolean
   readonly version: string
@@ -101,6 +103,8 @@ export interface RuleResult {
 
 export interface HealthVerdict extends ReportedState, RulesVerdict {
   readonly findings: readonly HealthFinding[]
+  /** The time from the start of the check to the end of its last failed attempt. */
+  readonly waitedMs?: number
 }
 
 export const reportedVerdict = (verdict: HealthVerdict): HealthVerdict => ({

@@ -9,7 +9,12 @@ import { unescape } from 'node:querystring'
 import { connect as connectTls, type SecureContextOptions } from 'node:tls'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import { bareHost, isPlainUrl, portOf } from '../cluster/member.js'
-import { authenticationRefusal, DEADLINE_EXCEEDED, type HealthEntry } from '../cluster/status/answers.js'
+import {
+  authenticationRefusal,
+  DEADLINE_EXCEEDED,
+  type HealthEntry,
+  NO_ALARM_LIST,
+} from '../cluster/status/answers.js'
 import { alarmEntries, asString, type Fields } from '../etcd/api/replies.js'
 import { ALARMS_RPC, authenticateRpc, decodeMessage, READ_RPC, type Rpc } from '../etcd/api/rpc.js'
 import { healthError } from '../health/state.js'
@@ -81,7 +86,13 @@ const checkReadAndAlarms = async (endpoint: string, send: Send): Promise<HealthE
   })
   const tookMs = Number((performance.now() - began).toFixed(6))
   const value = { endpoint, healthy: true, took: `${tookMs}ms`, tookMs, error: '', cause: '' }
-  const error = healthError({ ok: true, value }, alarmEntries(await send(ALARMS_RPC)))
+  const error = await send(ALARMS_RPC).then(
+    (reply) => healthError({ ok: true, value }, alarmEntries(reply)),
+    (failure: unknown) => {
+      if (failure instanceof RpcError && failure.message.endsWith(DEADLINE_EXCEEDED)) return NO_ALARM_LIST
+      throw failure
+    },
+  )
   return { ...value, healthy: error === '', error }
 }
 

@@ -2,6 +2,7 @@ import { type Ci, STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
 import { isOperationWord } from '../cluster/operations.js'
 import { type Failure, failureFacts } from '../failure.js'
+import type { Attempt } from '../health/attempts.js'
 import { reportedVerdict } from '../health/verdict.js'
 import type { RunLock } from '../host/lock.js'
 import type { Inputs } from '../inputs/read.js'
@@ -29,6 +30,8 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   hasInvalidInput?: true
   /** The checks that were left out on the way. Each later verdict names them. */
   leftOut?: readonly string[]
+  /** The attempts of a health check that reached no host. */
+  failedConnections?: readonly Attempt[]
   /** The position of the run, for the message of a cancel: `during "Plan"`. */
   at: string
 }

@@ -8,13 +8,15 @@ import type { EtcdSession, Site } from '../host/site.js'
 import { environmentWithCredentials, startLocalCommand } from '../runner/shell.js'
 import { isUnreachable } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { combineHostFailures, type OpenOptions, openReachable } from '../ssh/session.js'
+import { combineHostFailures, type OpenOptions, openReachable, openSession } from '../ssh/session.js'
 import { sudoLogWarning } from '../ssh/sudo-log.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
 import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
+import { untilAnyHostAnswers } from './health/first-connection.js'
+import type { Logins } from './health/host-routes.js'
 import { findMembers } from './locate/for-queries.js'
 import { type ServiceLock, overSessions, locksOf, withEtcdLogin } from './locate/sites.js'
 import { unitQuery } from './locate/units.js'
@@ -26,6 +28,8 @@ import { type Run, runFor } from './run.js'
  * `cleanupSessions` are the same connections without that limit, for work that must be finished or reverted.
  */
 type Work<T> = (sessions: readonly EtcdSession[], cleanupSessions: readonly EtcdSession[]) => Promise<T>
+
+type WorkWithoutRoot<T> = (logins: Logins) => Promise<T>
 
 /**
  * Opens a session to every host, does `work` with them and closes them whatever happens. Throws Failure if a
@@ -67,11 +71,19 @@ const withAdviceOnLoss = (failure: unknown, advice: string | undefined): unknown
  * Runs `work` with the hosts on which the login becomes root. Warns about the others, and fails if there is
  * none, unless `withoutRoot` is given: that then gets the sessions that can only forward connections.
  */
-export const withReachable = async <T>(run: Run, work: Work<T>, withoutRoot?: Work<T>): Promise<T> => {
+export const withReachable = async <T>(
+  run: Run,
+  work: Work<T>,
+  withoutRoot?: WorkWithoutRoot<T>,
+): Promise<T> => {
   const { members, operation } = run.inputs.desired
+  let failures: Logins['failures'] = new Map()
   const sessions = await connectToHosts(run, async (options) => {
-    const opened = await openReachable(members, { ...options, mayLackRoot: withoutRoot !== undefined })
-    if (opened.sessions.length === 0) throw combineHostFailures(opened.failures, members.length)
+    const opened = await untilAnyHostAnswers(run, () =>
+      openReachable(members, { ...options, mayLackRoot: withoutRoot !== undefined }),
+    )
+    const missing = members.filter(({ name }) => !opened.sessions.some(({ member }) => member === name))
+    failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]))
     const hasRoot = opened.sessions.some(isRootSession)
     const refusals = hasRoot ? opened.sessions.flatMap(({ whyNotRoot }) => whyNotRoot ?? []) : []
     const isCheckedAnyway = hasRoot && OPERATIONS[operation].judgesHealth
@@ -81,9 +93,11 @@ export const withReachable = async <T>(run: Run, work: Work<T>, withoutRoot?: Wo
       )
     return opened.sessions
   })
+  const logIn: Logins['logIn'] = ({ name, ssh }) =>
+    openSession({ ...sshOptions(run), mayLackRoot: true, member: name, target: ssh })
   return useAndClose(run, sessions, (all, forCleanup) =>
     withoutRoot && !all.some(isRootSession)
-      ? withoutRoot(all, forCleanup)
+      ? withoutRoot({ sessions: all, failures, logIn })
       : work(all.filter(isRootSession), forCleanup.filter(isRootSession)),
   )
 }
@@ -274,7 +288,11 @@ type HostWork = (run: Run, sites: readonly Site[], cleanupSites: readonly Site[]
  * locks that the operation needs, and explains a failure. A failure may name an unfinished restore.
  * `withoutRoot` runs instead if the login becomes root on no host.
  */
-export const withLocatedMembers = (asked: Run, work: HostWork, withoutRoot?: Work<void>): Promise<void> => {
+export const withLocatedMembers = (
+  asked: Run,
+  work: HostWork,
+  withoutRoot?: WorkWithoutRoot<void>,
+): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
   const { hosts, locks } = OPERATIONS[operation]
   const findAndWork: Work<void> = async (opened, openedForCleanup) => {

@@ -44,6 +44,18 @@ export const isUnreachable = (error: unknown): boolean => {
   return trouble?.kind === 'forward' && trouble.failure.kind !== 'prohibited'
 }
 
+/**
+ * Checks whether a later connection may succeed, as after a reboot or a restart of sshd. A name that does not
+ * exist, a rejected key and a wrong host key stay as they are. pam_nologin rejects logins during a boot.
+ */
+export const isTransient = (error: unknown): boolean => {
+  const [trouble] = troublesIn(error)
+  if (trouble?.kind === 'socket') return trouble.code !== 'ENOTFOUND'
+  if (trouble?.kind === 'login') return trouble.said.includes('System is booting up')
+  if (trouble?.kind === 'closed') return trouble.said === ''
+  return trouble?.kind === 'timeout' || isUnreachable(error)
+}
+
 export const showsOtherHostKey = (error: unknown): boolean =>
   troublesIn(error).some(({ kind }) => kind === 'host-key')
 

@@ -104,6 +104,8 @@ const withSocketMethods = (stream: Duplex): Duplex => {
   })
 }
 
+export const CONNECTION_LOST = 'the SSH connection is lost'
+
 /** SSH_OPEN_ADMINISTRATIVELY_PROHIBITED (RFC 4254 5.1). */
 const PROHIBITED = 1
 
@@ -116,7 +118,7 @@ export const openTcpOver = (
 ): Promise<Duplex> =>
   new Promise((resolve, reject) => {
     const lost = connection.lost()
-    if (lost !== undefined) return reject(new OpenFailure('failed', `the SSH connection is lost: ${lost}`))
+    if (lost !== undefined) return reject(new OpenFailure('failed', `${CONNECTION_LOST}: ${lost}`))
     let late = false
     const timer = setTimeout(() => {
       late = true
@@ -158,9 +160,7 @@ const channelStream = (channel: ClientChannel, connection: Connection): Duplex =
       done(error)
     },
   })
-  stopListening = connection.onLost((reason) =>
-    stream.destroy(new Error(`the SSH connection is lost: ${reason}`)),
-  )
+  stopListening = connection.onLost((reason) => stream.destroy(new Error(`${CONNECTION_LOST}: ${reason}`)))
   channel.on('data', (chunk: Buffer) => {
     if (!stream.destroyed && !stream.push(chunk)) channel.pause()
   })

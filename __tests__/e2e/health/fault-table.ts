@@ -140,7 +140,7 @@ export const NETWORK_FAULTS = {
   slowLink: {
     title: 'The link to a member is congested',
     ...onlyRoot('warnings', 'slow-link'),
-    sideEffects: ['slow-requests'],
+    sideEffects: ['slow-requests', 'recovered'],
   },
   leaderChanges: { title: 'The leader keeps changing', ...everywhere({ warnings: ['leader-changes'] }) },
   certificateDue: {

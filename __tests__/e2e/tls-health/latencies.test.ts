@@ -50,7 +50,9 @@ test('max-latency fails the job after health-timeout, and passes once the reads 
       const started = run({ ...inputs, ...limit, operation: 'health' }, { onText })
     })
   })
-  passed(await waiting)
+  const recovered = await waiting
+  passed(recovered)
+  expect(reportOf(recovered).verdict?.findings?.map(({ kind }) => kind)).toContain('recovered')
 })
 
 test('a delay between the members shows in every mode, with authentication enabled', () =>

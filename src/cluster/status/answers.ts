@@ -30,6 +30,9 @@ export interface HealthEntry {
 /** The error of etcd's client for any timeout. */
 export const DEADLINE_EXCEEDED = 'context deadline exceeded'
 
+/** The error of `endpoint health` if its read succeeded and its next request did not (ep_command.go). */
+export const NO_ALARM_LIST = 'Unable to fetch the alarm list'
+
 /**
  * A row of `endpoint status`. IDs are lower-case hex without leading zeros, raft numbers decimal text (both
  * 64-bit).

@@ -4,12 +4,13 @@ import {
   authenticationRefusal,
   DEADLINE_EXCEEDED,
   isLockedOut,
+  NO_ALARM_LIST,
   stepOnAuthenticationError,
 } from '../../cluster/status/answers.js'
 import { adviceOnDownMembers, adviceOnTls, SLOW_LOGIN, diagnoseSlowness, SLOW_LOGIN_STEP } from '../advice.js'
 import type { HealthFinding, HealthStep } from '../finding.js'
 import type { HealthKind } from '../kind.js'
-import { isUnasked, type MetricsAnswers } from '../metrics-port.js'
+import { areUnaskedDown, isUnasked, type MetricsAnswers, NO_FORWARDING, NO_SESSION } from '../metrics-port.js'
 import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
 import { ALARM_PREFIX, healthError, withoutStatus } from '../state.js'
 import { describeEndpoint, type EndpointHealth, type HealthProblem, type Unchecked } from '../verdict.js'
@@ -24,7 +25,7 @@ export const SERVING: HealthRule = {
     return members.flatMap(({ name, health }, index) =>
       (answers
         ? answerProblems(answers.endpoints[index]!, state.alarms ?? [])
-        : selfCheckProblems(health, ports![index]!)
+        : selfCheckProblems(health, ports![index]!, ports!)
       ).map((problem) => withAdvice(problem, [name], input)),
     )
   },
@@ -69,22 +70,25 @@ const adviceOnFailedQuery = (problem: HealthProblem, from: RuleInput['from']): H
   const askedFrom = from === 'endpoints' ? 'runner' : 'hosts'
   if (problem.kind === 'tls') return { next: adviceOnTls(askedFrom) }
   if (problem.symptom === 'slow-login') return SLOW_LOGIN_STEP
-  return problem.kind === 'down'
-    ? adviceOnDownMembers([problem], askedFrom)
+  if (problem.text.endsWith(NO_FORWARDING)) return { next: 'let the login forward to the metrics port' }
+  return problem.kind === 'down' || problem.symptom === 'host-unreachable'
+    ? adviceOnDownMembers([{ ...problem, kind: 'down' }], askedFrom)
     : diagnoseSlowness((clause) => `check the load on the hosts, and run again; ${clause}`)
 }
 
 const selfCheckProblems = (
   health: EndpointHealth,
-  { report, isHostUnreachable }: MetricsAnswers,
+  { report }: MetricsAnswers,
+  all: readonly MetricsAnswers[],
 ): readonly HealthProblem[] => {
   if (!health.down) return []
   const state = isUnasked(health.error) ? 'cannot be checked' : 'is unhealthy'
+  const mayBeUp = [NO_SESSION, NO_FORWARDING].includes(health.error) && !areUnaskedDown(all)
   return [
     {
-      kind: 'down',
+      kind: mayBeUp ? 'status' : 'down',
       text: `${describeEndpoint(health)} ${state}: ${health.error}`,
-      ...(isHostUnreachable && { symptom: 'host-unreachable' }),
+      ...(health.error === NO_SESSION && { symptom: 'host-unreachable' }),
       ...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
     },
   ]
@@ -114,6 +118,13 @@ const answerProblems = (
   const ownError = healthError(health, [])
   if (isLoginSlow(answers))
     return [{ kind: 'down', text: `${name} ${SLOW_LOGIN}: ${ownError}`, symptom: 'slow-login' }]
+  if (ownError === NO_ALARM_LIST)
+    return [
+      {
+        kind: 'unread',
+        text: `${name} serves reads, but did not list the alarms in time, which takes a write`,
+      },
+    ]
   if (ownError !== '') {
     const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
     const message = `${ownError}${cause}`

@@ -1,7 +1,8 @@
 import type { Duplex } from 'node:stream'
 import { parseVersion } from '../../cluster/version.js'
+import { COMMAND_TIMEOUT_MS } from '../../etcd/api/etcdctl.js'
 import type { ReadLatency } from '../../health/latency.js'
-import { rejectIfLate } from '../../time/abort.js'
+import { pause, rejectIfLate } from '../../time/abort.js'
 import { percentilesOf } from './percentiles.js'
 import { timePipelined } from './pipeline.js'
 
@@ -52,12 +53,73 @@ export const measureReadLatency = async (
       timePipelined(connection, requests, BUDGET_MS),
       2 * BUDGET_MS,
     ).finally(() => connection.destroy())
+    const { p50, max } = percentilesOf(samples)
     return {
-      latencyMs: Number(percentilesOf(samples).p50.toFixed(3)),
+      latencyMs: rounded(p50),
       latencyMethod: isUpperBound ? 'batch' : 'reads',
+      slowestReadMs: rounded(max),
     }
   } catch {
     // The health check decides whether the member serves, and has a figure of its own.
     return undefined
+  }
+}
+
+const rounded = (ms: number): number => Number(ms.toFixed(3))
+
+const WATCH_MS = 3000
+const WATCH_PAUSE_MS = 20
+/** etcd's default heartbeat interval. A shorter delay may be jitter on the path from the runner. */
+const MIN_STALL_MS = 100
+
+/**
+ * Reads through a member one request at a time for a few seconds, and adds its stalls to the `measured`
+ * latency. Returns `measured` if a read fails. Never rejects.
+ */
+export const watchReadLatency = async (
+  route: ReadRoute,
+  { version }: ServingMember,
+  measured: ReadLatency | undefined,
+): Promise<ReadLatency | undefined> => {
+  let connection: Duplex | undefined
+  try {
+    const url = new URL(linearizableReadPath(version, route), route.url)
+    connection = await route.connect()
+    const durations: number[] = []
+    const end = performance.now() + WATCH_MS
+    do {
+      const began = performance.now()
+      await timePipelined(connection, [{ url }], COMMAND_TIMEOUT_MS)
+      durations.push(performance.now() - began)
+      await pause(WATCH_PAUSE_MS)
+    } while (performance.now() < end)
+    return withStalls(measured, durations)
+  } catch {
+    return measured
+  } finally {
+    connection?.destroy()
+  }
+}
+
+/**
+ * `durations` are those of consecutive reads, with the path from the runner. Their median would hide stalls,
+ * because hundreds of fast reads fit between two slow ones. So each read is weighted by the time that it
+ * covers, and the figure is the duration that was reached for a quarter of that time.
+ */
+export const withStalls = (measured: ReadLatency | undefined, durations: readonly number[]): ReadLatency => {
+  const sorted = [...durations].sort((a, b) => b - a)
+  let leftMs = sorted.reduce((sum, ms) => sum + ms + WATCH_PAUSE_MS, 0) / 4
+  const slowMs = sorted.find((ms) => (leftMs -= ms + WATCH_PAUSE_MS) <= 0)!
+  const [slowestMs, fastestMs] = [sorted[0]!, sorted.at(-1)!]
+  if (!measured)
+    return { latencyMs: rounded(slowMs), latencyMethod: 'request', slowestReadMs: rounded(slowestMs) }
+  // The fastest read shows how long the path from the runner is at most.
+  const pathMs = Math.max(0, fastestMs - measured.latencyMs)
+  const stalled = (ms: number, otherwise: number): number =>
+    ms - fastestMs < MIN_STALL_MS ? otherwise : Math.max(otherwise, rounded(ms - pathMs))
+  return {
+    ...measured,
+    latencyMs: stalled(slowMs, measured.latencyMs),
+    slowestReadMs: stalled(slowestMs, measured.slowestReadMs ?? measured.latencyMs),
   }
 }

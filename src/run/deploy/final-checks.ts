@@ -13,7 +13,7 @@ import { membersIn, replacesCa } from '../../plan/stage.js'
 import { certifiedIn } from '../../plan/stages/planners.js'
 import { noteCertificateDays, observedPems, readMemberPems } from '../certificates/expiry.js'
 import { gateOnHealth } from '../health/check.js'
-import { withQueryTimeout, probeFromHosts, clientCollector } from '../health/client-collector.js'
+import { probeFromHosts, clientCollector } from '../health/client-collector.js'
 import { probeCommits } from '../health/commit-latency.js'
 import { readPeerLinks, requirePeerLinks } from '../health/peer-links.js'
 import { findRaftMismatches } from '../health/raft-members.js'
@@ -53,7 +53,7 @@ export const readWhilePlanning = async (
   const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? []
   const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length)
   if (operation !== 'deploy' || !isComplete) return undefined
-  const probe = withReadsAhead(withQueryTimeout(run, probeFromHosts(run, sites)), recentReads)
+  const probe = withReadsAhead(probeFromHosts(run, sites), recentReads)
   // Planning blocks the event loop, so the commands must be sent first.
   await setImmediate()
   return probe
@@ -119,7 +119,7 @@ export const finalChecks = (
       ...collector,
       earlyReads,
       // After early reads, a second set of connections is needed only if the first probe fails.
-      timeReads: earlyReads ? (members) => openTimer()(members) : openTimer(),
+      timeReads: earlyReads ? (...args) => openTimer()(...args) : openTimer(),
     })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await requirePeerLinks(run, sites, replies)

@@ -2,9 +2,9 @@
 import { OPERATIONS, type Operation } from '../../cluster/operations.js'
 import { databaseQuota } from '../../etcd/flags/flags.js'
 import { cannotBeJudged, healthAdvice, alarmWarnings } from '../../health/advice.js'
+import { attemptOf, withAttempts } from '../../health/attempts.js'
 import { withChecksLeftOut, evaluateHealth } from '../../health/evaluate.js'
-import { findingMessage } from '../../health/finding.js'
-import { isUnasked } from '../../health/metrics-port.js'
+import { findingMessage, type HealthFinding } from '../../health/finding.js'
 import type {
   DetailSignals,
   HealthSignals,
@@ -29,7 +29,9 @@ export interface Waited {
   /** The first probe passed, so signals that were read beside it are still current. */
   readonly passedAtOnce: boolean
   /** The reads that are timed while the details are collected. */
-  readonly reads?: TimedReads
+  readonly reads: TimedReads
+  /** The details from the start of the wait, if there are any. */
+  readonly earlier?: DetailSignals | undefined
 }
 
 /** Reads signals. Health checks differ only in their collector. */
@@ -38,7 +40,7 @@ export interface Collector {
   readonly probe: () => Promise<ProbeSignals>
   /** The pause between two probes. */
   readonly everyMs: number
-  /** Reads the other signals, once. One that cannot be read is a failed answer, not an exception. */
+  /** Reads the other signals. One that cannot be read is a failed answer, not an exception. */
   readonly details: (waited: Waited) => Promise<DetailSignals>
   /** Absent: the latency of a member is the duration of its probe. */
   readonly timeReads?: ReadTimer
@@ -46,6 +48,8 @@ export interface Collector {
   readonly earlyReads?: TimedReads | undefined
   /** Checks whether the cluster is stopped, which ends the wait. Must not throw. */
   readonly isStopped?: () => Promise<boolean>
+  /** Checks whether a host denies the check its access, which also ends the wait. */
+  readonly isRejected?: () => boolean
 }
 
 export interface HealthResult {
@@ -54,36 +58,30 @@ export interface HealthResult {
   readonly isStopped: boolean
 }
 
-/** Waits up to `health-timeout` for the probe to pass, and then evaluates all rules. */
+/** Waits up to `health-timeout` for the probe to pass, and then evaluates all rules and all attempts. */
 export const assessHealth = async (run: Run, collector: Collector): Promise<HealthResult> => {
   const { desired } = run.inputs
   const { timeoutMs } = desired.health
   const context = ruleContext(run, collector.from)
-  let probed!: ProbeSignals
-  let probes = 0
+  const attempts = [...(run.progress.failedConnections ?? [])]
+  let first: Observation | undefined
+  let last!: Observation
   let isStopped = false
-  let followUp: FollowUp | undefined
   const waited = await waitHealthy({
     observe: async () => {
-      probed = await collector.probe()
-      probes++
-      const verdict = evaluateHealth({
-        ...context,
-        ...probed,
-        expected: { ...context.expected, maxLatencyMs: undefined },
-      })
-      followUp = verdict.healthy
-        ? followProbe(collector, { verdict, passedAtOnce: probes === 1 }, followUp)
-        : undefined
-      return followUp ? evaluateHealth({ ...context, ...probed, reads: await followUp.reads }) : verdict
+      const began = performance.now()
+      last = await observeOnce(collector, context, first === undefined)
+      first ??= last
+      attempts.push(attemptOf(began, performance.now(), last.verdict))
+      return last.verdict
     },
     isHopeless: async (verdict) => {
-      if (isWaitingPointless(verdict, context)) return true
+      if (isWaitingPointless(verdict, context) || collector.isRejected?.()) return true
       isStopped =
         !verdict.endpoints.some(({ healthy }) => healthy) && (await collector.isStopped?.()) === true
       return isStopped
     },
-    timeoutMs,
+    timeoutMs: timeoutMs - (attempts[0] ? performance.now() - attempts[0].from : 0),
     everyMs: collector.everyMs,
     signal: run.signal,
     onWaiting: (text) => {
@@ -91,8 +89,17 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
       run.ci.info(`waiting up to ${formatDuration(timeoutMs)}: ${text}`)
     },
   })
-  followUp ??= followProbe(collector, { verdict: waited, passedAtOnce: false })
-  const [reads, details] = await untilAborted(Promise.all([followUp.reads, followUp.details]), run.signal)
+  // After a wait, the details are read again, so that their metrics cover all of it.
+  const earlier = last.details ? undefined : await first?.details
+  const timed = last.reads ? Promise.resolve(last.reads) : timeReads(collector, waited)
+  const [reads, details] = await untilAborted(
+    Promise.all([
+      timed,
+      last.details ??
+        collectDetails(collector, { verdict: waited, passedAtOnce: false, reads: timed, earlier }),
+    ]),
+    run.signal,
+  )
   const members = waited.endpoints.map(({ name }, index) => {
     const read = details.members?.[index]
     // The flags of a cluster that is checked through `endpoints` are unknown.
@@ -101,34 +108,63 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
       quota: read?.quota ?? (desired.members.length > 0 ? databaseQuota(desired, name) : undefined),
     }
   })
-  const signals = { ...context, ...probed, ...details, members, reads }
-  return { signals, verdict: withChecksLeftOut(evaluateHealth(signals), run.progress.leftOut), isStopped }
+  const signals = { ...context, ...last.probed, ...details, members, reads }
+  const verdict = withAttempts(evaluateHealth(signals), attempts, run.progress.changed)
+  return { signals, verdict: withChecksLeftOut(verdict, run.progress.leftOut), isStopped }
 }
 
-interface FollowUp {
-  readonly reads: TimedReads
-  readonly details: Promise<DetailSignals>
+interface Observation {
+  readonly probed: ProbeSignals
+  /** The verdict on the probe and the reads. */
+  readonly verdict: HealthVerdict
+  /** Absent if the probe failed. */
+  readonly reads?: Awaited<TimedReads>
+  /** Only a first probe that passes has them. They are collected in the round trip of its reads. */
+  readonly details?: Promise<DetailSignals> | undefined
 }
 
-/**
- * Times reads and collects the details, in the same round trip. While the check waits only for `max-latency`,
- * it keeps the details of the `previous` probe, because hashing all keys again would add load to a slow
- * cluster.
- */
-const followProbe = (collector: Collector, waited: Waited, previous?: FollowUp): FollowUp => {
-  const early = waited.passedAtOnce ? collector.earlyReads : undefined
-  const reads = early ?? collector.timeReads?.(membersToTime(waited.verdict)) ?? Promise.resolve([])
-  const details =
-    previous?.details ?? giveHeadStart(reads).then(() => collector.details({ ...waited, reads }))
-  // If a later probe fails, nothing awaits these details.
-  details.catch(() => undefined)
-  return { reads, details }
+const observeOnce = async (
+  collector: Collector,
+  context: RuleContext,
+  isFirst: boolean,
+): Promise<Observation> => {
+  const probed = await collector.probe()
+  const evaluate = (signals: DetailSignals): HealthVerdict =>
+    evaluateHealth({ ...context, ...probed, ...signals })
+  const verdict = evaluateHealth({
+    ...context,
+    ...probed,
+    expected: { ...context.expected, maxLatencyMs: undefined },
+  })
+  if (!verdict.healthy) return { probed, verdict }
+  const timed = (isFirst && collector.earlyReads) || timeReads(collector, verdict)
+  const details = isFirst
+    ? collectDetails(collector, { verdict, passedAtOnce: true, reads: timed })
+    : undefined
+  // After a cancel, nothing awaits the details.
+  details?.catch(() => undefined)
+  let reads = await timed
+  // The reads take milliseconds, so luck decides whether they meet a stall. With any sign of trouble, the
+  // limit is judged on several seconds instead.
+  if (context.expected.maxLatencyMs !== undefined && collector.timeReads) {
+    const hasTrouble = !isFirst || evaluate({ ...(await details), reads }).findings.some(isAboutSpeed)
+    if (hasTrouble) reads = await collector.timeReads(membersToTime(verdict), reads)
+  }
+  return { probed, verdict: evaluate({ reads }), reads, details }
 }
+
+const isAboutSpeed = ({ kind }: HealthFinding): boolean =>
+  ['latency', 'slow-disk', 'slow-link', 'slow-requests'].includes(kind)
+
+const timeReads = (collector: Collector, verdict: HealthVerdict): TimedReads =>
+  collector.timeReads?.(membersToTime(verdict)) ?? Promise.resolve([])
+
+const collectDetails = (collector: Collector, waited: Waited): Promise<DetailSignals> =>
+  giveHeadStart(waited.reads).then(() => collector.details(waited))
 
 /** Waiting brings neither a login, nor permissions, nor another cluster. */
 const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): boolean =>
   cannotBeJudged(verdict) ||
-  verdict.endpoints.some(({ error }) => isUnasked(error)) ||
   (expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId)
 
 const ruleContext = (

@@ -9,17 +9,6 @@ import type { Collector } from './check.js'
 
 const POLL_INTERVAL_MS = 250
 
-/**
- * Returns the timeout of one query: etcdctl's 5 s or a shorter `health-timeout`, but at least 2 s for a busy
- * host.
- */
-export const commandTimeoutMs = (timeoutMs: number): number => Math.min(5000, Math.max(2000, timeoutMs))
-
-export const withQueryTimeout = ({ inputs: { desired } }: Run, probe: HealthProbe): HealthProbe => ({
-  ...probe,
-  commandTimeoutMs: commandTimeoutMs(desired.health.timeoutMs),
-})
-
 /** Returns a probe that queries each endpoint from its own host, with the etcdctl and certificate there. */
 export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Site[]): HealthProbe => {
   const able = sites.filter(canQuery)
@@ -46,21 +35,22 @@ export const clientCollector = (
   probe: HealthProbe,
   { first, compared, details, isStopped }: ClientCollectorOptions,
 ): Collector => {
-  const limited = withQueryTimeout(run, probe)
   let attempts = 0
   let answers: ClusterAnswers | undefined
   return {
     from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
     everyMs: POLL_INTERVAL_MS,
     probe: async () => {
-      answers = await probeHealth(first && !answers ? first : limited, attempts++)
+      answers = await probeHealth(first && !answers ? first : probe, attempts++)
       return { answers }
     },
     details: async (waited) => {
       const [others, data] = await Promise.all([
         details?.(waited),
         // Data is compared only once: waiting does not heal a difference, and hashing all keys is expensive.
-        compared ?? (answers && compareData(comparableMembers(answers), dataQueries(limited, answers))),
+        compared ??
+          waited.earlier?.data ??
+          (answers && compareData(comparableMembers(answers), dataQueries(probe, answers))),
       ])
       return { ...others, data }
     },

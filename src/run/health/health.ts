@@ -43,7 +43,7 @@ export const healthFromRunner = (run: Run): Promise<void> =>
  */
 export const health = async (run: Run): Promise<void> => {
   if (run.inputs.desired.endpoints.length > 0) await healthFromRunner(run)
-  else await withLocatedMembers(run, healthFromHosts, (sessions) => healthWithoutRoot(run, sessions))
+  else await withLocatedMembers(run, healthFromHosts, (logins) => healthWithoutRoot(run, logins))
   enforceFailOn(run)
 }
 

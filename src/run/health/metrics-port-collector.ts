@@ -1,11 +1,12 @@
-import { NO_SESSION } from '../../health/metrics-port.js'
-import type { Site } from '../../host/site.js'
+import { COMMAND_TIMEOUT_MS } from '../../etcd/api/etcdctl.js'
+import { type MetricsAnswers, NO_FORWARDING } from '../../health/metrics-port.js'
 import { askMemberItself } from '../../observe/health/self-report.js'
 import { keptLoopback } from '../../observe/loopback.js'
+import { waitAtMost } from '../../time/abort.js'
 import type { Run } from '../run.js'
 import type { Collector } from './check.js'
-import { commandTimeoutMs } from './client-collector.js'
-import { metricsFromProbe, UNREACHED_SOURCE } from './metrics-sources.js'
+import type { HostRoute } from './host-routes.js'
+import { metricsFromProbe } from './metrics-sources.js'
 import { withMetrics } from './metrics.js'
 import { readTimerOverSsh } from './read-latency.js'
 import { withoutHostSignals } from './running-members.js'
@@ -13,40 +14,43 @@ import { withoutHostSignals } from './running-members.js'
 /** Each observation reads all metrics of every member, some hundred kilobytes. */
 const POLL_INTERVAL_MS = 1000
 
-const UNREACHED = {
-  report: { ok: false, reason: NO_SESSION },
-  check: undefined,
-  isHostUnreachable: true,
-} as const
-
-/** Returns the collector for a login that can only forward to `metricsUrl`. Call `close` after the check. */
+/**
+ * Returns the collector for a login that can only forward to `metricsUrl`. `hosts` are in the order of the
+ * members. Call `close` after the check.
+ */
 export const metricsPortCollector = (
   run: Run,
-  sites: readonly Site[],
+  hosts: readonly HostRoute[],
   metricsUrl: string,
 ): Collector & { close(): void } => {
-  const { members, health } = run.inputs.desired
-  const ports = new Map(sites.map((site) => [site.member, keptLoopback(site)]))
-  const timeoutMs = commandTimeoutMs(health.timeoutMs)
-  const probed = new Map([...ports].map(([name, { ask }]) => [name, metricsFromProbe(ask)]))
-  const sources = members.map(({ name }) => probed.get(name) ?? UNREACHED_SOURCE)
+  const { members } = run.inputs.desired
+  const routes = hosts.map((host) => ({ ...host, metricsUrl }))
+  const clients = routes.map(keptLoopback)
+  const sources = clients.map(({ ask }) => metricsFromProbe(ask))
+  let ports: readonly MetricsAnswers[] | undefined
   const collector: Collector = {
     from: 'metrics',
     everyMs: POLL_INTERVAL_MS,
-    probe: async () => ({
-      ports: await Promise.all(
-        members.map(async ({ name, address }) => {
-          const port = probed.get(name)
-          const answers = port ? await askMemberItself(port.ask, timeoutMs) : UNREACHED
+    probe: async () => {
+      const isRetry = ports !== undefined
+      ports = await Promise.all(
+        members.map(async ({ name, address }, index) => {
+          // A slower login goes on, and serves a later probe.
+          if (isRetry) await waitAtMost(hosts[index]!.reconnect(), COMMAND_TIMEOUT_MS)
+          const answers = await askMemberItself(sources[index]!.ask, COMMAND_TIMEOUT_MS)
           return { name, endpoint: `${metricsUrl} on ${address}`, ...answers }
         }),
-      ),
-    }),
-    timeReads: readTimerOverSsh(run.inputs.desired, sites),
+      )
+      return { ports }
+    },
+    isRejected: () =>
+      hosts.some((host) => host.isRejected()) ||
+      ports?.some(({ report }) => !report.ok && report.reason === NO_FORWARDING) === true,
+    timeReads: readTimerOverSsh(run.inputs.desired, routes),
     details: () => Promise.resolve({ members: members.map(() => withoutHostSignals('this needs root')) }),
   }
   return {
-    ...withMetrics(run, collector, { sources, sites }),
-    close: () => ports.forEach((port) => port.close()),
+    ...withMetrics(run, collector, { sources }),
+    close: () => clients.forEach((client) => client.close()),
   }
 }

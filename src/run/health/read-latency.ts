@@ -4,7 +4,12 @@ import type { Observed } from '../../cluster/observed.js'
 import { hasServedRead, type ReadLatency } from '../../health/latency.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
-import { measureReadLatency, type ReadRoute, type ServingMember } from '../../observe/health/read-latency.js'
+import {
+  measureReadLatency,
+  type ReadRoute,
+  type ServingMember,
+  watchReadLatency,
+} from '../../observe/health/read-latency.js'
 import { connectedAhead } from '../../observe/loopback.js'
 import { connectToEndpoint } from '../../runner/endpoint-connection.js'
 import { waitAtMost } from '../../time/abort.js'
@@ -13,8 +18,14 @@ import type { Run } from '../run.js'
 
 export type TimedReads = Promise<readonly (ReadLatency | undefined)[]>
 
-/** Times reads through the members that are given, in the order of the endpoints. Never rejects. */
-export type ReadTimer = (members: readonly (ServingMember | undefined)[]) => TimedReads
+/**
+ * Times reads through the members that are given, in the order of the endpoints. With the result of such a
+ * call as `measured`, it watches the members for a few seconds and adds their stalls. Never rejects.
+ */
+export type ReadTimer = (
+  members: readonly (ServingMember | undefined)[],
+  measured?: Awaited<TimedReads>,
+) => TimedReads
 
 const OPEN_MS = 2000
 const HEAD_START_MS = 60
@@ -30,16 +41,20 @@ export const membersToTime = ({ endpoints }: HealthVerdict): readonly (ServingMe
 
 const timerOnRoutes =
   (routes: readonly (ReadRoute | undefined)[]): ReadTimer =>
-  (members) =>
+  (members, measured) =>
     Promise.all(
       routes.map(async (route, index) => {
         const member = members[index]
-        return route && member && measureReadLatency(route, member)
+        if (!route || !member) return undefined
+        return measured ? watchReadLatency(route, member, measured[index]) : measureReadLatency(route, member)
       }),
     )
 
 /** Returns a timer that uses each member's metrics port. It connects now, which saves a round trip later. */
-export const readTimerOverSsh = ({ members }: Desired, sites: readonly Site[]): ReadTimer =>
+export const readTimerOverSsh = (
+  { members }: Desired,
+  sites: readonly Pick<Site, 'member' | 'openTcp' | 'metricsUrl'>[],
+): ReadTimer =>
   timerOnRoutes(
     members.map(({ name, clientUrl }) => {
       const site = sites.find(({ member }) => member === name)

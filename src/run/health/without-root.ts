@@ -7,11 +7,11 @@ import { healthAdvice } from '../../health/advice.js'
 import { isUnasked, NO_FORWARDING, NO_LISTENER } from '../../health/metrics-port.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
-import type { HostSession } from '../../ssh/port.js'
 import { issueCheckedCertificates } from '../certificates/client-access.js'
 import { makeSite } from '../locate/sites.js'
 import type { Run } from '../run.js'
 import { gateOnHealth } from './check.js'
+import { hostRoute, type Logins } from './host-routes.js'
 import { metricsPortCollector } from './metrics-port-collector.js'
 
 /**
@@ -19,10 +19,11 @@ import { metricsPortCollector } from './metrics-port-collector.js'
  * if the cluster is not healthy, if no port can be reached, or if an input asks for a check that needs more
  * permissions.
  */
-export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession[]): Promise<void> => {
+export const healthWithoutRoot = async (run: Run, logins: Logins): Promise<void> => {
+  const { sessions } = logins
   const { desired } = run.inputs
   const metricsUrl = namedMetricsUrl(desired) ?? METRICS_URL
-  const sites = sessions.map((session) => ({ ...makeSite(session, desired), metricsUrl }))
+  const sites = sessions.map((session) => makeSite(session, desired))
   const refusals = listOfProblems(
     sessions.flatMap(({ member, whyNotRoot }) =>
       whyNotRoot
@@ -36,7 +37,8 @@ export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession
   requireNoNeedOfRoot(run, sites, refusals)
   for (const { member, whyNotRoot } of sessions)
     run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is queried`)
-  const collector = metricsPortCollector(run, sites, metricsUrl)
+  const hosts = desired.members.map((member) => hostRoute(member, logins))
+  const collector = metricsPortCollector(run, hosts, metricsUrl)
   run.progress.readings = { from: 'metrics', members: [] }
   try {
     await gateOnHealth(run, collector)
@@ -47,6 +49,7 @@ export const healthWithoutRoot = async (run: Run, sessions: readonly HostSession
       : error
   } finally {
     collector.close()
+    await Promise.all(hosts.map((host) => host.close()))
   }
   await issueCheckedCertificates(run, [], { unread: 'the SSH user cannot become root' })
 }
@@ -118,8 +121,7 @@ const failureByMetrics = (
       next: isForbidden
         ? `let the login forward to ${host} (AllowTcpForwarding and PermitOpen in sshd_config, port-forwarding and permitopen="${host}" in authorized_keys), or let it become root`
         : 'check the hosts named here: without root, a member can be queried only on its own host',
-      ...(isForbidden && refusals),
-      kinds: [isForbidden ? 'no-forwarding' : 'down'],
+      ...(isForbidden && { ...refusals, kinds: ['no-forwarding'] }),
     })
   }
   if (verdict.endpoints.some(({ memberId }) => memberId !== '')) return failure

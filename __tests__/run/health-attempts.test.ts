@@ -1,0 +1,130 @@
+import { describe, expect, it } from 'vitest'
+import { type ClusterAnswers, NO_ALARM_LIST } from '../../src/cluster/status/answers.js'
+import { healthAdvice } from '../../src/health/advice.js'
+import { attemptOf, withAttempts } from '../../src/health/attempts.js'
+import type { ReadLatency } from '../../src/health/latency.js'
+import type { HealthVerdict } from '../../src/health/verdict.js'
+import type { RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
+import { assessHealth, type Collector, type Waited } from '../../src/run/health/check.js'
+import { clientCollector } from '../../src/run/health/client-collector.js'
+import { endpoint, good, nameOf, unhealthy, urlOf, withEndpoint } from '../cluster/answers.fixture.js'
+import { verdictOn } from '../health/signals.fixture.js'
+import type { Texts } from '../inputs/setting.js'
+import { healthRun } from './health-run.fixture.js'
+
+const HOSTS = { hosts: '10.0.0.1\n10.0.0.2\n10.0.0.3' }
+const downAt = (index: number): ClusterAnswers =>
+  withEndpoint(index, (answers) => unhealthy(answers, 'context deadline exceeded'))
+const readsOf = (...latencies: number[]): ReadLatency[] =>
+  latencies.map((latencyMs) => ({ latencyMs, latencyMethod: 'reads', slowestReadMs: latencyMs }))
+const found = ({ findings }: HealthVerdict): string[] =>
+  findings.map(({ kind, members }) => [kind, ...members].join(' '))
+
+/** Each probe takes the next of `probes`, and the last one repeats. */
+const check = async (probes: ClusterAnswers[], texts: Texts = {}, more: Partial<Collector> = {}) => {
+  const waits: Waited[] = []
+  const { verdict } = await assessHealth(healthRun({ ...HOSTS, ...texts }), {
+    from: 'hosts',
+    everyMs: 1,
+    probe: async () => ({ answers: probes.length > 1 ? probes.shift()! : probes[0]! }),
+    details: async (waited) => (waits.push(waited), {}),
+    ...more,
+  })
+  return { verdict, waits }
+}
+
+describe('a check with several attempts', () => {
+  it('warns of every member that failed before it passed', async () => {
+    const { verdict } = await check([downAt(2), downAt(1), good])
+    expect(verdict.healthy).toBe(true)
+    expect(found(verdict)).toEqual([`recovered ${nameOf(1)} ${nameOf(2)}`])
+  })
+
+  it('reports what failed, and for how long', () => {
+    const attempts = [
+      attemptOf(1000, 8000, verdictOn({}, downAt(1))),
+      attemptOf(9000, 16_000, verdictOn({}, downAt(1))),
+      attemptOf(21_000, 26_000, verdictOn({}, downAt(2))),
+      attemptOf(27_000, 28_000, verdictOn({})),
+    ]
+    const { findings, waitedMs } = withAttempts(verdictOn({}), attempts, false)
+    expect(waitedMs).toBe(25_000)
+    expect(findings).toMatchObject([
+      {
+        severity: 'warning',
+        cause: 'the check failed for 25.0 s, in 3 attempts, before it passed',
+        evidence:
+          `for 15.0 s, ${nameOf(1)} (${urlOf(1)}) is unhealthy: context deadline exceeded; ` +
+          `for 5.0 s, ${nameOf(2)} (${urlOf(2)}) is unhealthy: context deadline exceeded`,
+      },
+    ])
+  })
+
+  it.each([
+    [7000, []],
+    [12_000, [`recovered ${nameOf(1)}`]],
+  ])('after a change, reports a failure that is still there after %i ms as %j', (atMs, findings) => {
+    const attempts = [0, atMs].map((from) => attemptOf(from, from + 5000, verdictOn({}, downAt(1))))
+    expect(found(withAttempts(verdictOn({}), attempts, true))).toEqual(findings)
+  })
+
+  it('reports only the lasting problem if it fails', async () => {
+    const { verdict } = await check([downAt(2), downAt(1)], { 'health-timeout': '1s' })
+    expect(found(verdict)).toEqual([`down ${nameOf(1)}`])
+  })
+})
+
+describe('max-latency', () => {
+  const LIMIT = { 'max-latency': '500ms' }
+
+  it('adds no reads and no finding to a healthy check', async () => {
+    let rounds = 0
+    const { verdict, waits } = await check([good], LIMIT, {
+      timeReads: async () => (rounds++, readsOf(2, 3, 4)),
+    })
+    expect([found(verdict), rounds, waits.length]).toEqual([[], 1, 1])
+  })
+
+  it('keeps the slowest read, and collects the details again after the wait', async () => {
+    const rounds = [readsOf(2, 900, 4), readsOf(2, 900, 4)]
+    const { verdict, waits } = await check([good], LIMIT, {
+      timeReads: async () => rounds.shift() ?? readsOf(2, 3, 4),
+    })
+    expect(found(verdict)).toEqual([`recovered ${nameOf(1)}`])
+    expect(verdict.endpoints[1]).toMatchObject({ latencyMs: 3, slowestReadMs: 900 })
+    expect(waits.map(({ passedAtOnce }) => passedAtOnce)).toEqual([true, false])
+  })
+
+  it.each([0, 1, 2])(
+    'reports the same members if only the first reads of member %i meet a stall',
+    async (unlucky) => {
+      const timeReads: Collector['timeReads'] = async (_, measured) =>
+        readsOf(...[0, 1, 2].map((index) => (measured || index === unlucky ? 700 : 3)))
+      const { verdict } = await check([good], { ...LIMIT, 'health-timeout': '1s' }, { timeReads })
+      expect(found(verdict)).toEqual([0, 1, 2].map((index) => `latency ${nameOf(index)}`))
+    },
+  )
+})
+
+describe('a slow member', () => {
+  it('gets 5 s for each query, however short health-timeout is', async () => {
+    const timeouts = new Set<string | undefined>()
+    const etcdctl: RunEtcdctl = async (argv) => {
+      timeouts.add(argv.find((word) => word.startsWith('--command-timeout')))
+      return { code: 1, stdout: '', stderr: 'no answer' }
+    }
+    const probe = { endpoints: [{ endpoint: urlOf(0), name: '' }], from: [etcdctl] }
+    await clientCollector(healthRun({ 'health-timeout': '1s' }), probe, {}).probe()
+    expect([...timeouts]).toEqual(['--command-timeout=5000ms'])
+  })
+
+  it('is not down if it has served the read', () => {
+    const slow = { ...unhealthy(endpoint(1), NO_ALARM_LIST), status: endpoint(1).status }
+    const verdict = verdictOn(
+      {},
+      withEndpoint(1, () => slow),
+    )
+    expect(found(verdict)).toEqual([`unread ${nameOf(1)}`])
+    expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('diagnose')
+  })
+})

@@ -1,0 +1,17 @@
+import type { Ci } from '../../src/ci/port.js'
+import { type NewRun, newRun, type Run } from '../../src/run/run.js'
+import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
+
+/** Returns a run of `health` that passes each line of its log to `onLine`. */
+export const healthRun = (texts: Texts, onLine: (line: string) => void = () => {}): Run => {
+  const ci: Partial<Ci> = {
+    info: onLine,
+    warning: onLine,
+    progress: () => {},
+    debug: () => {},
+    state: () => {},
+    group: (_, work) => work(),
+  }
+  const inputs = readWith({ ...deploy, operation: 'health', 'ca-cert': '', 'ca-key': '', ...texts })
+  return newRun({ ci, inputs, place: {}, startedAt: now, signal: new AbortController().signal } as NewRun)
+}
