@@ -328,6 +328,11 @@ inputs:
   soak:
     description: >-
       How long each member must stay healthy before the next member is changed. Default: `5s`.
+  stop-after:
+    description: >-
+      Rolls a change out in stages: a number of members, or `all-but-one`. `deploy` succeeds once that many members have
+      the requested version and settings, and restarts no others. The number is a total, so repeating a run changes
+      nothing, and a lower number undoes nothing. By default, all members are changed.
   max-write-gap:
     description: >-
       Stops a rolling restart before the next member if writes were interrupted for longer than this, for example `2s`.
@@ -548,6 +553,11 @@ outputs:
       The plan as Markdown, short enough for a pull request comment. Set only by `plan` and the `plan-` operations.
 
   # Rolling restarts and backups
+  remaining:
+    description: >-
+      JSON list of the members that still need the requested change after a `deploy`, or after the plan that `plan`
+      shows; see `stop-after`. `[]` if none does. `null` if the run failed, or if the plan cannot show the whole run.
+      Empty for other operations.
   max-write-gap-ms:
     description: Longest interval without a successful write during the restarts, in milliseconds; see `canary`.
   failed-writes:

@@ -15,7 +15,7 @@ export interface Job {
   readonly inputs?: Texts
   /** If a run that passes is wrong: what its failure must say. */
   readonly mustFail?: RegExp
-  /** The job that makes a cluster again after this one. */
+  /** The job that completes the operation after this one, such as a restore after `destroy`. */
   readonly followedBy?: Job
   /** Done once, before its first run. */
   before?(): Promise<unknown>

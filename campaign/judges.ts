@@ -5,6 +5,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { parse } from 'yaml'
+import type { RunResult } from '../lab/runner.js'
 import { type Acknowledged, type Call, type Clients, LEDGER, type Seen } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
 import { below, type Connection, connectionTo, headerOf } from './etcd.js'
@@ -364,4 +365,33 @@ export const judgeStep = async (
   const { ignored } = cluster.ground
   if (!ignored.includes('dependents')) await judgeDependents(cluster, withDependent)
   if (!ignored.includes('piled-up')) await judgeLeftOvers(cluster)
+}
+
+/**
+ * Checks that a stage has changed the version of as many members as `stop-after` allows, and that `remaining`
+ * counts the others. A second change in the same step may restore the version `before`, or leave one member.
+ */
+export const judgeStage = async (
+  cluster: Cluster,
+  { outputs }: RunResult,
+  { limit, before }: { readonly limit: '1' | 'all-but-one'; readonly before: string },
+): Promise<void> => {
+  const versionOn = (host: number): Promise<string> =>
+    cluster.at(host, async (member) => (await member.ask('Maintenance/Status')).text(2))
+  const readVersions = () => Promise.all(cluster.wanted.members.map(versionOn))
+  // A fault may have stopped a member after the run's last check. The next deploy starts it.
+  const versions = await readVersions().catch(() => undefined)
+  if (versions === undefined) return
+  const { length: remaining } = JSON.parse(outputs['remaining']!) as readonly string[]
+  const sizes = [...new Set(versions)].map((one) => versions.filter((version) => version === one).length)
+  const updated = limit === '1' ? 1 : versions.length - 1
+  const isRight =
+    sizes.length === 1
+      ? remaining === 0 && (versions[0] === before || versions.length === 1)
+      : sizes.length === 2 && sizes.includes(updated) && remaining === versions.length - updated
+  if (!isRight)
+    throw new Harm(
+      'false-green',
+      `stop-after ${limit}: ${versions.join(', ')}; remaining ${outputs['remaining']}`,
+    )
 }

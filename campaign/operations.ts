@@ -7,7 +7,7 @@ import { below, headerOf } from './etcd.js'
 import { Harm } from './harm.js'
 import { eventually, loseData, reinstall, releasesOf, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
-import { FIXED, judgeBackup, judgeDiagnosis, reportsUnreadDatabase } from './judges.js'
+import { FIXED, judgeBackup, judgeDiagnosis, judgeStage, reportsUnreadDatabase } from './judges.js'
 import type { Random } from './random.js'
 import { hasOwnLayout, spareHosts, withInputs } from './wanted.js'
 import { type Wish, WISHES, type WishName } from './wishes.js'
@@ -105,6 +105,9 @@ const loseDataOf = (cluster: Cluster, hosts: readonly number[]) =>
 
 const hasThree = ({ wanted }: Cluster): boolean => wanted.members.length >= 3
 
+const versionChangesOf = ({ wanted, lab }: Cluster): readonly Wish[] =>
+  [WISHES.patch, WISHES.upgrade].filter((wish) => wish.fits(wanted, releasesOf(lab)))
+
 const EVENTS = {
   nothing: { runs: ['deploy'], allows: 'others', begin: () => [DEPLOY] },
   health: { runs: ['health'], allows: 'others', begin: () => [{ operation: 'health' }] },
@@ -155,6 +158,26 @@ const EVENTS = {
   'bad-setting': {
     runs: ['deploy'],
     begin: () => [{ ...DEPLOY, inputs: FAILS_AT_START, mustFail: START_FAILURE }],
+  },
+  staged: {
+    runs: ['deploy'],
+    inputs: ['version', 'stop-after'],
+    fits: (cluster) => hasThree(cluster) && versionChangesOf(cluster).length > 0,
+    allows: 'others',
+    begin: (cluster, random) => {
+      const before = cluster.wanted.inputs['version']!
+      const wish = random.pick('change', versionChangesOf(cluster))
+      cluster.wanted = wish.edit(cluster.wanted, random, releasesOf(cluster.lab))
+      const stage = (limit: '1' | 'all-but-one'): Job => ({
+        ...DEPLOY,
+        inputs: { 'stop-after': limit },
+        after: (result) => judgeStage(cluster, result, { limit, before }),
+      })
+      return random.pick<readonly Job[]>('stages', [
+        [{ ...stage('1'), followedBy: DEPLOY }],
+        [stage('1'), { operation: 'health' }, { ...stage('all-but-one'), followedBy: DEPLOY }],
+      ])
+    },
   },
   'new-ca': {
     runs: ['deploy'],

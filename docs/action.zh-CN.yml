@@ -172,6 +172,7 @@ inputs:
   allow-downgrade: >-
     `true`：当 `version` 要求时，允许 `deploy` 回退一个次版本（从 3.7 到 3.6，或从 3.6 到 3.5）。它只针对一次运行，不能写在 `etcd-clusters.yml` 中。
   soak: 每个成员需要持续健康多久，才会开始处理下一个，例如 `5s`。
+  stop-after: 分阶段发布变更：填成员数量或 `all-but-one`。达到所需版本和配置的成员数满足该值后，`deploy` 即成功，不再重启其他成员。该值是总数，因此重复运行不会产生变更，改小也不会回退。默认变更全部成员。
   max-write-gap: 写入中断超过此值时，滚动更新在处理下一个成员之前停止，例如 `2s`。需要启用 `canary`。默认不限制。
   canary: '`true`：在滚动更新期间持续写入一个带租约的 key，并测量最长写入中断时间。'
   before-member: >-
@@ -265,6 +266,7 @@ outputs:
     `plan` 或其他 `plan-` 操作的计划页面，Markdown 格式，长度适合作为拉取请求（pull request）的评论。其他操作时为空。
 
   # 滚动更新
+  remaining: JSON 列表：`deploy` 之后（对 `plan` 而言是执行该计划之后）仍需变更的成员；见 `stop-after`。没有则为 `[]`。运行失败或计划无法显示完整过程时为 `null`。其他操作为空。
   max-write-gap-ms: 滚动更新期间的最长写入中断时间，毫秒；见 `canary`。
   failed-writes: 写入探测失败的次数。
   snapshot: 快照在主机上的路径；使用 `endpoints` 时为空。

@@ -295,6 +295,11 @@ spec:
     soak:
       description: "How long each member must stay healthy before the next member is changed. Default: `5s`."
       default: ""
+    stop-after:
+      description: "Rolls a change out in stages: a number of members, or `all-but-one`. `deploy` succeeds once that many
+        members have the requested version and settings, and restarts no others. The number is a total, so repeating a
+        run changes nothing, and a lower number undoes nothing. By default, all members are changed."
+      default: ""
     max-write-gap:
       description: Stops a rolling restart before the next member if writes were interrupted for longer than this, for example
         `2s`. Requires `canary`. There is no limit by default.
@@ -494,6 +499,7 @@ spec:
     ETCD_DEPLOY_ALLOW_DOWNTIME: '$[[ inputs.allow-downtime ]]'
     ETCD_DEPLOY_ALLOW_DOWNGRADE: '$[[ inputs.allow-downgrade ]]'
     ETCD_DEPLOY_SOAK: '$[[ inputs.soak ]]'
+    ETCD_DEPLOY_STOP_AFTER: '$[[ inputs.stop-after ]]'
     ETCD_DEPLOY_MAX_WRITE_GAP: '$[[ inputs.max-write-gap ]]'
     ETCD_DEPLOY_CANARY: '$[[ inputs.canary ]]'
     ETCD_DEPLOY_BEFORE_MEMBER: { value: '$[[ inputs.before-member ]]', expand: false }

@@ -17,6 +17,12 @@ import {
   withStatus,
 } from '../cluster/answers.fixture.js'
 
+it('reports members on different patch releases in a note, and passes', () => {
+  const verdict = judgeClusterHealth(withStatus(0, { version: '3.6.99' }), expected)
+  expect(verdict).toMatchObject({ healthy: true, findings: [] })
+  expect(verdict.notes).toEqual([expect.stringContaining(`staged or unfinished (${nameOf(0)} runs 3.6.99;`)])
+})
+
 describe('a cluster with nothing wrong', () => {
   const verdict = judgeClusterHealth(good, { ...expected, clusterId: CLUSTER, maxLatencyMs: 3 })
 

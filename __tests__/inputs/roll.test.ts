@@ -34,6 +34,16 @@ describe('what is said of changing a running cluster', () => {
     expect(expectPlan).toBe('')
   })
 
+  it.each([
+    ['', undefined],
+    ['0', 0],
+    [' 2 ', 2],
+    ['all-but-one', 'all-but-one'],
+  ])('reads stop-after "%s" for deploy and plan', (text, value) => {
+    for (const operation of ['deploy', 'plan'])
+      expect(readWith({ ...deploy, operation, 'stop-after': text }).desired.stopAfter).toBe(value)
+  })
+
   it('is read', () => {
     const digest = 'AB'.repeat(32)
     const { roll, snapshot, expectPlan } = readWith({
@@ -77,6 +87,13 @@ describe('what is said of changing a running cluster', () => {
       { canary: 'false', 'max-write-gap': '2s' },
       'max-write-gap "2s" needs canary to be true',
     ],
+    [
+      'a negative stage',
+      { 'stop-after': '-1' },
+      'stop-after "-1" is neither a number of members nor all-but-one',
+    ],
+    ['a stage in percent', { 'stop-after': '50%' }, 'stop-after "50%" is neither'],
+    ['a misspelled stage', { 'stop-after': 'all-but-on' }, 'did you mean'],
     ['a gap of nothing', { 'max-write-gap': '0s' }, 'max-write-gap "0s" is too short'],
     ['a canary that is none', { canary: 'yellow' }, 'canary "yellow" is neither true nor false'],
     [

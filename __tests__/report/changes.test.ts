@@ -37,6 +37,16 @@ it.each<[string, Outcome]>([
   expect(finalSentence(ended).split(' (')[0]).toBe(`${change}; 3 of 3 endpoints healthy`)
 })
 
+it('the last line of a stage has the new version and the remaining members', () => {
+  const stages = [release('a')]
+  const upgrade = { from: [], to: '3.7.3', minor: true }
+  const rollout = { updated: [], remaining: ['b', 'c'] }
+  const plan = { kind: 'ready', summary: '', stages, upgrade, rollout } as const
+  expect(finalSentence({ ...rolled(3), plan, applied: stages, remaining: rollout.remaining })).toContain(
+    'Upgraded 1 member to 3.7.3; 3 of 3 endpoints healthy; stop-after leaves b, c for a later run (',
+  )
+})
+
 it('only the first deploy explains how to get a client certificate', () => {
   const created = OUTCOMES['a bootstrap']!
   expect(followUpLines(created)).toEqual([expect.stringContaining('health with client-certificates: ')])

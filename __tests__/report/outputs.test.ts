@@ -123,6 +123,15 @@ describe('renderOutputs', () => {
     expect(outputs['cluster-id']).toBe('cdf818194e3a8c32')
   })
 
+  it.each([
+    [{ operation: 'deploy', remaining: ['m2', 'm3'] }, '["m2","m3"]'],
+    [{ operation: 'plan', remaining: [] }, '[]'],
+    [{ operation: 'deploy' }, 'null'],
+    [{ operation: 'health' }, ''],
+  ] as const)('lists the remaining members of %j as %s', (known, text) =>
+    expect(renderOutputs(outcome(known)).remaining).toBe(text),
+  )
+
   it('keeps 64-bit numbers exact', () => {
     expect(JSON.parse(renderOutputs(outcome()).endpoints)[0].raftIndex).toBe('18446744073709551615')
   })

@@ -35,6 +35,7 @@ const VALUES: Partial<Record<InputName, readonly string[]>> = {
   prune: ['true'],
   'ca-cert': CAS.slice(1).map(({ certPem }) => certPem),
   'ca-rotation': ['finish'],
+  'stop-after': ['1', 'all-but-one'],
   users: ['{"app":{"read":["/a/"]}}', '{"app":{"read":["/b/"]}}'],
   authentication: ['true'],
   'certificate-mode': ['shared'],

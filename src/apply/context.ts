@@ -1,6 +1,6 @@
-import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
+import type { TargetState } from '../cluster/target.js'
 import type { Engine } from '../engine/engine.js'
 import type { RollResult, RollTask } from '../engine/port.js'
 import type { RollRules } from '../engine/work.js'
@@ -61,7 +61,7 @@ export interface HostContext extends MemberAtSite {
 
 /** What the stages of every operation get. carry-out.ts says which operation gives more. */
 export interface StageContext {
-  readonly desired: Desired
+  readonly desired: TargetState
   /** The hosts and the cluster as they were when the plan was made. */
   readonly observed: Observed
   /** In the order of `hosts`. */
@@ -91,7 +91,7 @@ export interface StageContext {
 /** The context of a step that was planned from an observation of the hosts and the cluster. */
 export interface ApplyContext extends StageContext {
   readonly hosts: readonly HostContext[]
-  readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade'>
+  readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade' | 'rollout'>
   /** A clause for failures that describes the state before this step has changed anything. */
   readonly unchangedState: string
   readonly materials: Materials

@@ -13,6 +13,7 @@ import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import { hostOf } from '../plan/state/hosts.js'
 import { listedAt } from '../plan/state/member-list.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/state/moved-members.js'
+import { servedVersion } from '../plan/state/versions.js'
 import { fullDatabases } from '../plan/warnings/risks.js'
 import type { ApplyContext } from './context.js'
 
@@ -24,6 +25,14 @@ const hasUnconfirmedPeerTls = ({ hosts }: Observed, name: string): boolean =>
     ({ member, unconfirmed, adopted }) =>
       member === name && unconfirmed && readDropIn(adopted?.override.unitText ?? '').tls?.step === 'peers',
   )
+
+const isHeldBack = ({ rollout }: TaskInput['plan'], name: string): boolean =>
+  rollout?.remaining.includes(name) === true
+
+const versionAfter = ({ desired: { release }, observed, plan }: TaskInput, member: Member): string =>
+  release.kept || isHeldBack(plan, member.name)
+    ? servedVersion(hostOf(observed, member), observed.cluster)
+    : release.version
 
 /** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
 export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
@@ -45,7 +54,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       name: member.name,
       votes: isVoter(observed, member),
       mendsLinks: linksMendedBy(desired, observed, member),
-      version: desired.release.version,
+      version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
       roll: rolling.includes(member.name),
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
@@ -58,7 +67,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
     upgradesFrom,
     clusterId: cluster?.clusterId ?? '',
     full: fullDatabases(observed),
-    minorUpgrade: plan.upgrade?.minor ?? false,
+    minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
   }
 }
 
@@ -67,10 +76,18 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
  * only brings back members that are stopped or whose certificates are rejected, the task gets the act
  * `renew`: there may be no quorum to read the member list.
  */
-export const leftoversTask = (input: TaskInput): RollTask => ({
-  ...rollTask(input),
-  ...(bringsMembersBack(input.plan) ? { act: 'renew' as const } : {}),
-})
+export const leftoversTask = (input: TaskInput): RollTask => {
+  const task = rollTask(input)
+  return {
+    ...task,
+    // `roll` gets a member rolled back. One that is held back must not keep new files for its next start.
+    members: task.members.map((member) => ({
+      ...member,
+      roll: member.roll || isHeldBack(input.plan, member.name),
+    })),
+    ...(bringsMembersBack(input.plan) ? { act: 'renew' as const } : {}),
+  }
+}
 
 /**
  * Builds the engine's task for renewing certificates. It requires no version, because a rolling restart may

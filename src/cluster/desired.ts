@@ -292,6 +292,8 @@ export interface Desired extends Asked {
   readonly allowV2Loss?: true
   /** A deploy may take the cluster back by one minor version; absent: a run that would is refused. */
   readonly allowDowngrade?: true
+  /** The total number of members that a deploy brings to the requested version and settings; absent: all. */
+  readonly stopAfter?: number | 'all-but-one'
   /** A deploy may put the old cluster back after a restore that was interrupted before its commit. */
   readonly cancelRestore?: true
   /** A backup deletes data that was set aside longer ago, milliseconds; absent: it deletes none. */

@@ -30,7 +30,7 @@ export interface TargetCertificates extends DesiredCertificates {
 }
 
 export interface TargetRelease extends DesiredRelease {
-  /** The running release stays and nothing is installed, usually because `version` is not set. */
+  /** Each member keeps its release, usually because `version` is not set. `version` is then the oldest. */
   readonly kept?: true
 }
 

@@ -1,4 +1,6 @@
 /** An etcd release: X.Y.Z, no pre-releases. */
+import { groupBy } from './group-by.js'
+
 export interface Version {
   readonly major: number
   readonly minor: number
@@ -41,6 +43,20 @@ export const compareMinors = (a: string, b: string): number => {
 /** Returns the minor (X.Y) of a cluster's or storage's version if that is below a member's own release. */
 export const minorIfBelow = (version: string, release: string): string | undefined =>
   version !== '' && compareMinors(version, release) < 0 ? minorOf(version) : undefined
+
+/** Returns a clause that lists which members run which version; undefined if all run the same. */
+export const describeMixedVersions = (
+  members: readonly { readonly member: string; readonly version: string }[],
+): string | undefined => {
+  const groups = groupBy(
+    members.filter(({ version }) => version !== ''),
+    ({ version }) => version,
+  ).map(
+    (group) =>
+      `${group.map(({ member }) => member).join(', ')} ${group.length === 1 ? 'runs' : 'run'} ${group[0].version}`,
+  )
+  return groups.length < 2 ? undefined : `an upgrade is staged or unfinished (${groups.join('; ')})`
+}
 
 /** Returns the oldest of several versions. If none is valid, returns the first text that is not empty. */
 export const lowestVersion = (texts: readonly string[]): string => {

@@ -1,3 +1,4 @@
+import { describeMixedVersions } from '../cluster/version.js'
 import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
 import { causeWithEvidence, type HealthFinding } from './finding.js'
 import { withLatency } from './latency.js'
@@ -22,9 +23,13 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   const findings = results.flatMap((result) => result.findings)
   const unchecked = results.flatMap((result) => result.unchecked)
   const errors = findings.filter(({ severity }) => severity === 'error')
+  const mixed = describeMixedVersions(
+    state.endpoints.map(({ name, endpoint, version }) => ({ member: name || endpoint, version })),
+  )
   const notes = [
     ...(answers && !expected.members ? membershipNotes(answers) : []),
     ...uncomparedDataNotes(input),
+    ...(mixed === undefined ? [] : [mixed]),
   ]
   return {
     healthy: errors.length === 0 && state.endpoints.every(({ healthy }) => healthy),

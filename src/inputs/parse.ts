@@ -143,6 +143,13 @@ export const integerParser =
       ? good(Number(text))
       : bad(text, `is not a whole number from ${min} to ${max}`, example)
 
+export const parseStopAfter: Parser<number | 'all-but-one'> = (text) => {
+  if (text === 'all-but-one') return good(text)
+  if (/^\d{1,15}$/.test(text)) return good(Number(text))
+  const rule = `is neither a number of members nor all-but-one${didYouMean(text, ['all-but-one'])}`
+  return bad(text, rule, '1')
+}
+
 export const portParser =
   (example: string): Parser<number> =>
   (text) =>

@@ -8,7 +8,14 @@ import type { Asked, Operation } from '../cluster/operations.js'
 import { withoutEndingSlashes } from '../cluster/places.js'
 import type { RebootAsked } from '../cluster/roll/restarts.js'
 import { type Form, ifComplete } from './form.js'
-import { durationUpTo, parseBoolean, parseClusterId, parseMemberName, choiceParser } from './parse.js'
+import {
+  durationUpTo,
+  parseBoolean,
+  parseClusterId,
+  parseMemberName,
+  parseStopAfter,
+  choiceParser,
+} from './parse.js'
 import { parsePrefixes, PREFIX_EXAMPLE } from './prefixes.js'
 import { parseRestoreFrom } from './restore-from.js'
 import { decodeLayers } from './secret-text.js'
@@ -164,6 +171,7 @@ export const readOperationSpecificInputs = (
   | 'maxSnapshotAgeMs'
   | 'allowV2Loss'
   | 'allowDowngrade'
+  | 'stopAfter'
   | 'cancelRestore'
   | 'removeOldDataMs'
 > => {
@@ -178,12 +186,14 @@ export const readOperationSpecificInputs = (
   const allowV2Loss = form.ask('allow-v2-loss', parseBoolean)
   const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parseBoolean)
   const allowDowngrade = operation === 'deploy' && form.ask('allow-downgrade', parseBoolean)
+  const stopAfter = operation === 'deploy' ? form.askOr('stop-after', parseStopAfter, undefined) : undefined
   const removeOldDataMs =
     operation === 'backup' && form.askOr('remove-old-data', durationUpTo(10 * YEAR_MS, '30d'), undefined)
   return {
     ...(allowV2Loss && { allowV2Loss }),
     ...(cancelRestore && { cancelRestore }),
     ...(allowDowngrade && { allowDowngrade }),
+    ...(stopAfter !== undefined && { stopAfter }),
     ...(typeof removeOldDataMs === 'number' && { removeOldDataMs }),
     ...(restore && { restore }),
     ...(reboot && operation === 'reboot' && { reboot }),

@@ -20,6 +20,8 @@ export interface MemberChange {
   readonly mendsLinks: MendsLinks | undefined
   /** The version that it runs, X.Y.Z; empty if unknown. */
   readonly version: string
+  /** Set if it stays on `version`, whatever the target's release is. */
+  readonly keepsVersion?: true
   /** The parts that need a restart, each with its reasons. */
   readonly parts: ReadonlyMap<Restarted, readonly string[]>
   /** Reasons for changes without a restart, as are `tools` and `renew`. */

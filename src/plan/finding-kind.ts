@@ -152,6 +152,9 @@ const REMEDIES = {
   'snapshot-tool-missing': 'manual',
   'v2-keys-dropped': 'manual',
   'v2-switched-off': 'manual',
+  'stage-cannot-pause': 'run',
+  'stage-crosses-minor': 'run',
+  'stage-removes-old-member': 'run',
   'version-ambiguous': 'manual',
   // Changes of members and addresses
   'address-not-served': 'manual',

@@ -17,6 +17,7 @@ import { planNextStep } from './phases.js'
 import {
   type BlockedPlan,
   bringsMembersBack,
+  describeRemaining,
   type Plan,
   type PlanOptions,
   type ReadyPlan,
@@ -98,7 +99,7 @@ const planToTheEnd = (inputs: Desired, first: PlannedStep, options: PlanOptions)
   for (let asked = inputs; ;) {
     const { plan, target, observed } = steps.at(-1)!
     const { cluster } = observed
-    if (target.isFinal) return joinSteps(steps)
+    if (target.isFinal) return withRemaining(joinSteps(steps), plan)
     if (cluster === undefined || bringsMembersBack(plan) || membersIn(plan.stages, 'force').length > 0)
       return endOpen('the state of the members is known only once they serve again')
     if (observed.hosts.some(({ moving }) => moving)) return endOpen('the data of a member is being moved')
@@ -112,13 +113,22 @@ const planToTheEnd = (inputs: Desired, first: PlannedStep, options: PlanOptions)
         ? withExpectedRefusal(joinSteps(steps), next.plan)
         : refusalOfLaterStep(next.plan, steps)
     }
-    if (next.plan.stages.length === 0) return joinSteps(steps)
+    if (next.plan.stages.length === 0) return withRemaining(joinSteps(steps), next.plan)
     const step = { plan: next.plan, target: next.target, observed: forecast }
     if (steps.some((earlier) => isSameWork(earlier, step)))
       return endOpen('only the hosts can show whether these changes are enough')
     steps.push(step)
   }
 }
+
+const withRemaining = (plan: ReadyPlan, { rollout }: ReadyPlan): ReadyPlan =>
+  rollout === undefined
+    ? plan
+    : {
+        ...plan,
+        remaining: rollout.remaining,
+        summary: `${plan.summary}; ${describeRemaining(rollout.remaining)}`,
+      }
 
 const isSameWork = (a: PlannedStep, b: PlannedStep): boolean =>
   workFingerprint(a.plan.stages) === workFingerprint(b.plan.stages) &&
@@ -162,7 +172,8 @@ const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
     const previous = (following[index - 1] ?? first).target
     // The summary of a step names the waypoints that follow it.
     const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target))
-    const summary = isNamed ? describeWaypoint(previous, target) : (plan.brief ?? plan.summary)
+    const summary =
+      isNamed && !plan.rollout ? describeWaypoint(previous, target) : (plan.brief ?? plan.summary)
     if (!isNamed) summaries.push(summary, ...(plan.followedBy ?? []))
     return { ...firstStep(plan, target), summary }
   })
@@ -183,7 +194,7 @@ const isSameWaypoint = (a: TargetState, b: TargetState): boolean =>
  * without unit texts and with the release and members of `target`.
  */
 export const firstStep = (
-  { kind, units, steps, openEnd, brief, followedBy, ...step }: ReadyPlan,
+  { kind, units, steps, openEnd, remaining, brief, followedBy, ...step }: ReadyPlan,
   target: Target,
 ): RunStep =>
   steps?.[0] ?? {

@@ -2,6 +2,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { nextNameStep } from './certificates/common-name.js'
+import { withoutIneffectiveLimit } from './change/rollout.js'
 import { withSourcesKept } from './members/networks.js'
 import * as changes from './phases/changes.js'
 import * as checks from './phases/checks.js'
@@ -52,7 +53,7 @@ const PHASES: readonly Phase[] = [
 
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanFor => {
-  const asked = withSourcesKept(inputs, observed)
+  const asked = withSourcesKept(withoutIneffectiveLimit(inputs), observed)
   const step =
     planOtherOperation(asked, observed, options.now) ??
     withCrashesChecked(planDeployStep(asked, observed, options), observed)
@@ -65,7 +66,9 @@ const planDeployStep = (asked: Desired, observed: Observed, options: PlanOptions
   const state = runState(stop?.desired ?? asked, observed, options)
   for (const phase of PHASES) {
     const step = planPhase(phase, state)
-    if (step) return checks.withPeerNamesChecked(step, asked, observed, stop)
+    if (!step) continue
+    const checked = checks.withPeerNamesChecked(step, asked, observed, stop)
+    return checks.withLimitChecked(checked, asked, observed, stop)
   }
   throw new Error('bootstrapOrRoll or enableTls must return a step, even an empty one')
 }

@@ -113,6 +113,8 @@ export interface ReadyPlan extends StepPlan {
   readonly steps?: readonly RunStep[]
   /** Why the plan cannot show what follows its last step, one clause; absent if it shows the whole run. */
   readonly openEnd?: string
+  /** The members that `stop-after` leaves for a later run; absent if there are none. */
+  readonly remaining?: readonly string[]
 }
 
 /** One step of a run, with the main facts of its target. */
@@ -137,6 +139,8 @@ export interface StepPlan<S = Stage> {
   readonly quorum?: QuorumPlan | undefined
   /** Absent if no version changes. */
   readonly upgrade?: UpgradePlan | undefined
+  /** Absent unless `stop-after` holds members back in this step, which then never completes an upgrade. */
+  readonly rollout?: Rollout | undefined
   /** Text files that will be written differently; absent if there are none. */
   readonly files?: readonly FileChange[]
   /** The part of this step in a change of the CA; absent if there is none. */
@@ -169,6 +173,14 @@ export interface UpgradePlan {
   readonly to: string
   /** The upgrade reaches a newer minor version. After the last member, there is no going back. */
   readonly minor: boolean
+}
+
+/** The progress of a staged rollout, as member names in the order of `hosts`. */
+export interface Rollout {
+  /** The members that had the requested version and settings before the step. */
+  readonly updated: readonly string[]
+  /** The members that still need them after the step. */
+  readonly remaining: readonly string[]
 }
 
 export interface FileChange {
@@ -211,6 +223,9 @@ export const summaryOf = (
   summary: `${clusterNamed(clusterId)}: ${work}`,
   brief: work,
 })
+
+export const describeRemaining = (names: readonly string[]): string =>
+  `stop-after leaves ${names.join(', ')} for a later run`
 
 export const aboutMembers = (...names: readonly string[]): About => ({ kind: 'members', names })
 

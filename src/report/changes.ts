@@ -1,6 +1,6 @@
 /** Describes what a successful run has changed: "upgraded 3 members to 3.5.30". */
 import { isDowngrade } from '../cluster/version.js'
-import { allStages } from '../plan/plan.js'
+import { allStages, stepsIn } from '../plan/plan.js'
 import { membersIn, type Restarted, type Stage, type StageKind } from '../plan/stage.js'
 import { count } from '../text.js'
 import type { Outcome } from './outcome.js'
@@ -75,7 +75,7 @@ const RESTART_PURPOSES: readonly (readonly [Restarted, string])[] = [
 ]
 
 const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): readonly string[] => {
-  const { operation, roll, before = [], verdict } = outcome
+  const { operation, roll, before = [], verdict, plan } = outcome
   if (operation === 'restart' || operation === 'reboot') {
     const done = roll?.rolled.length ?? 0
     return done === 0 ? [] : [`${operation}ed ${count(done, operation === 'reboot' ? 'host' : 'member')}`]
@@ -85,7 +85,9 @@ const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): reado
   const members = (some: typeof items): string =>
     count(new Set(some.map(({ member }) => member)).size, 'member')
   const changing = (part: Restarted): typeof items => items.filter(({ parts }) => parts.includes(part))
-  const to = verdict?.version ?? ''
+  // The verdict has the lowest version, which is the old one between the stages of an upgrade.
+  const staged = plan?.kind === 'ready' ? stepsIn(plan).find(({ rollout }) => rollout) : undefined
+  const to = staged?.upgrade?.to ?? verdict?.version ?? ''
   const from = before.map(({ version }) => version).filter((version) => version !== '' && version !== to)
   if (to !== '' && from.length > 0 && changing('release').length > 0)
     return [`${isDowngrade(from, to) ? 'downgraded' : 'upgraded'} ${members(changing('release'))} to ${to}`]

@@ -4,7 +4,7 @@ import { isUnasked } from '../health/metrics-port.js'
 import type { SignalSource } from '../health/signals.js'
 import { type HealthVerdict, uncheckedItems } from '../health/verdict.js'
 import { when } from '../plan/findings.js'
-import type { BlockedPlan, ShownPlan } from '../plan/plan.js'
+import { type BlockedPlan, describeRemaining, type ShownPlan } from '../plan/plan.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { describeChangesMade, hasCreatedCluster } from './changes.js'
@@ -95,7 +95,11 @@ export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): 
 /** Returns the last line of a successful run's log. */
 export const finalSentence = (outcome: Outcome): string => {
   const total = outcome.timings.reduce((sum, { ms }) => sum + ms, 0)
-  const text = headline(outcome)
+  const { remaining = [] } = outcome
+  // The summary of a plan lists them already.
+  const rest =
+    remaining.length === 0 || isPlanOnly(outcome.operation) ? '' : `; ${describeRemaining(remaining)}`
+  const text = headline(outcome) + rest
   // A diagnosis may start with the name of a member.
   const sentence = outcome.operation === 'diagnose' ? text : text.charAt(0).toUpperCase() + text.slice(1)
   const result = isPlanOnly(outcome.operation) ? `Plan: ${text}` : sentence

@@ -101,6 +101,8 @@ export interface RunResults {
   readonly upgradeEvidence?: readonly MemberEvidence[] | undefined
   /** The stages that `deploy` or `defrag` has applied. A second `plan` lacks the earlier ones. */
   readonly applied?: readonly Stage[] | undefined
+  /** The members that still need the requested change after a deploy or its plan; absent if unknown. */
+  readonly remaining?: readonly string[] | undefined
   /** The data that the plan was made from. */
   readonly recorded?: RecordedFacts | undefined
   /** The plan's digest; absent if there is no plan or it is blocked. */

@@ -45,6 +45,7 @@ export const OUTPUT_NAMES = [
   'certificate-days-left',
   'clusters',
   'waves',
+  'remaining',
   'diagnosis',
   'findings',
   'report',
@@ -94,12 +95,17 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   clusters: '',
   waves: '',
   // New outputs go here: GitLab's limit on variables drops empty ones from the end.
+  remaining: remainingText(outcome),
   diagnosis:
     outcome.operation === 'diagnose' ? JSON.stringify(published('Diagnosis', outcome.diagnosis ?? null)) : '',
   findings: JSON.stringify((outcome.findings ?? outcome.verdict?.findings ?? []).flatMap(findingEntries)),
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })
+
+/** An unknown list is `null`, because `[]` would report the rollout as complete. */
+const remainingText = ({ operation, remaining }: Outcome): string =>
+  operation === 'deploy' || operation === 'plan' ? JSON.stringify(remaining ?? null) : ''
 
 const restoreOutputs = (outcome: Outcome) => {
   const { restored, startedAt, changed, failure } = outcome

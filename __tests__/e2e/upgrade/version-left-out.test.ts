@@ -117,7 +117,7 @@ describe('a cluster whose version nobody asks for', () => {
     given = { ...given, 'etcd-args': inputs['etcd-args'] }
   })
 
-  test('is refused while its members run several, each of them named, until one is given', async () => {
+  test('keeps the version of each member while they differ, until one is given', async () => {
     const upgrade = { ...given, ...(await lab.inputs(HOSTS, VERSION)) }
     const hook = { 'before-member': `mkdir '${newer.dist}/one-member'` }
     const stopped = failed(await run({ ...upgrade, ...hook }, cache.options))
@@ -125,16 +125,10 @@ describe('a cluster whose version nobody asks for', () => {
     const versions = await Promise.all(HOSTS.map((host) => lab.on(host, '/proc/$(pidof etcd)/exe --version')))
     const ran = versions.map((text) => /etcd Version: (\S+)/.exec(text)?.[1])
     expect(new Set(ran)).toEqual(new Set([FOUNDED, VERSION]))
-    const refusal = await refused(lab, leftOut, HOSTS)
-    expect(findingsOf(refusal)).toEqual(
-      lab.hosts
-        .slice(0, HOSTS.length)
-        .map(({ address }, index) =>
-          finding('version-ambiguous', `etcd-${address}`, `runs ${ran[index]}`, 'set version'),
-        ),
-    )
-    const planned = await run({ ...leftOut, operation: 'plan' })
-    expect(planned).toMatchObject({ exitCode: 1, outputs: { failure: refusal.failure } })
+    const kept = await run(leftOut)
+    passed(kept)
+    expect(kept.outputs).toMatchObject({ changed: 'false', version: FOUNDED })
+    expect(kept.log).toContain('an upgrade is staged or unfinished')
     const finished = await run(upgrade, cache.options)
     passed(finished)
     expect(finished.outputs['version']).toBe(VERSION)

@@ -113,11 +113,6 @@ describe('version left out where a cluster exists is what runs', () => {
   const versions = (...list: readonly string[]) => ({ cluster: { ...cluster, statuses: statuses(0, list) } })
   const refusals: readonly [string, Observed, readonly unknown[]][] = [
     [
-      'members of several versions, as a roll leaves them that died half-way',
-      running('3.6.14', '3.5.33', '3.5.33'),
-      [ambiguous(0, '3.6.14'), ambiguous(1, '3.5.33'), ambiguous(2, '3.5.33')],
-    ],
-    [
       'one that is down and would start another',
       changed(
         { 1: all(runs('3.5.33'), down) },

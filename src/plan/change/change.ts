@@ -4,7 +4,9 @@ import { describeCluster } from '../../cluster/desired.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
+import { describeMixedVersions } from '../../cluster/version.js'
 import type { UpgradeCheck } from '../../etcd/releases/upgrade.js'
+import { count } from '../../text.js'
 import { overrideChanges } from '../adopted/differences.js'
 import { blockedIfAny } from '../blocked.js'
 import { caNotes, caSummary, caWarnings } from '../certificates/ca-summary.js'
@@ -25,6 +27,7 @@ import {
   subjectName,
   type Finding,
   type PlanOptions,
+  type Rollout,
 } from '../plan.js'
 import {
   enablingFindings,
@@ -34,6 +37,7 @@ import {
 } from '../release/downgrade.js'
 import { limitChangesUntilRaftSnapshots, type WhileSnapshotsWait } from '../release/raft-snapshots.js'
 import {
+  changesVersion,
   laterFindings,
   laterReleases,
   snapshotCountNotes,
@@ -52,9 +56,11 @@ import { isAdopted } from '../state/adopted.js'
 import { membershipDifferences } from '../state/member-list.js'
 import type { Moved } from '../state/moved-members.js'
 import { knownChangesFor } from '../warnings/known-changes.js'
+import { servedVersions } from '../state/versions.js'
 import { otherEtcdNotes, riskWarnings } from '../warnings/risks.js'
 import { memberChange } from './member.js'
 import { judgeReadiness, judgeQuorum, type QuorumCheck, type Readiness } from './quorum.js'
+import { type LimitedChanges, limitRollout, refusalOfPause } from './rollout.js'
 import { summariseChange } from './summary.js'
 
 /**
@@ -68,16 +74,24 @@ const onlyCutOffRenewal = (change: MemberChange): MemberChange => ({
   renew: change.cutOff ? change.renew : [],
 })
 
+const describePresent = (desired: TargetState, observed: Observed, rollout: Rollout | undefined): string => {
+  const { members, release } = desired
+  if (rollout)
+    return `${rollout.updated.length} of ${count(members.length, 'member')} with the requested version and settings`
+  const version = release.kept ? servedVersions(observed).join(' and ') : release.version
+  return describeCluster({ ...desired, release: { ...release, version } })
+}
+
 /**
  * Returns the plan for a cluster that already matches the inputs. Its stages, if any, only finish the work of
  * earlier runs.
  */
 const planWithoutChanges = (
-  desired: TargetState,
-  { hosts, cluster }: Observed,
+  { desired, observed, limit }: Assessment,
   { stages, units }: { readonly stages: readonly Stage[]; readonly units: readonly PlannedUnit[] },
 ): ReadyPlan => {
-  const what = describeCluster(desired)
+  const { hosts, cluster } = observed
+  const what = describePresent(desired, observed, limit.rollout)
   const asAsked = `${cluster ? `${clusterNamed(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`
   // Markers that an interrupted run has left would be mistaken for an unfinished bootstrap one day.
   const summary = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
@@ -113,6 +127,7 @@ export const planChange = (
   const change = assessChange(desired, observed, options, waypoints)
   return (
     refusalOfImpossible(change) ??
+    refusalOfPause(change.limit.findings) ??
     blockedIfAny('the hosts are not ready for this change', change.readiness.findings) ??
     planQuorumRepair(change) ??
     refusalOfRelease(change) ??
@@ -133,13 +148,14 @@ interface Assessment {
   /** The changes that need a restart. */
   readonly rolling: readonly MemberChange[]
   readonly trust: Trust
+  readonly limit: Omit<LimitedChanges, 'changes'>
   readonly raftSnapshots: Omit<WhileSnapshotsWait, 'changes'>
   readonly voters: QuorumCheck
   /** There is no quorum, and new certificates or tools may bring it back. */
   readonly repairsQuorum: boolean
   readonly snapshotOn: MemberChange | undefined
   readonly readiness: Readiness
-  /** Undefined if no member is restarted. */
+  /** Undefined if no member is restarted, or if members on different versions all keep theirs. */
   readonly release: UpgradeCheck | undefined
   /** Advice for a `version` that is older than what all members run; undefined if it is not. */
   readonly staleAdvice: string | undefined
@@ -161,12 +177,16 @@ const assessChange = (
   const wanted = desired.members.map((member) =>
     memberChange(desired, observed, member, { trust, now, moved }),
   )
-  const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, wanted)
+  const { changes: staged, ...limit } = limitRollout(desired, observed, wanted, releases)
+  const { changes, ...raftSnapshots } = limitChangesUntilRaftSnapshots(desired, observed, staged)
   const rolling = changes.filter(({ parts }) => parts.size > 0)
   const voters = judgeQuorum(desired, observed, changes, rolling)
   const repairsQuorum = !voters.held && mayRestoreQuorum(changes)
   const restarts = !repairsQuorum && rolling.length > 0
-  const versionChanges = rolling.some(({ version }) => version !== desired.release.version)
+  const versionChanges = changesVersion(desired, rolling)
+  const staysMixed =
+    !versionChanges &&
+    changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version)
   const snapshotOn = restarts ? snapshotMember(desired, changes, versionChanges) : undefined
   const possible = repairsQuorum ? changes.map(onlyCutOffRenewal) : changes
   return {
@@ -177,12 +197,13 @@ const assessChange = (
     changes,
     rolling,
     trust,
+    limit,
     raftSnapshots,
     voters,
     repairsQuorum,
     snapshotOn,
     readiness: judgeReadiness(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
-    release: restarts ? judgeRelease(desired, observed, changes, releases) : undefined,
+    release: restarts && !staysMixed ? judgeRelease(desired, observed, changes, releases) : undefined,
     staleAdvice: staleVersionAdvice(
       desired.release.version,
       changes.map(({ version }) => version),
@@ -283,6 +304,7 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   const { desired, observed, waypoints, releases, changes, rolling, release } = change
   const clusterId = observed.cluster?.clusterId
   const upgrade = upgradeOf(desired, rolling, changes, release?.ok === true && release.minor)
+  const { rollout } = change.limit
   const snapshotOn = snapshotBeforeRoll(change.snapshotOn)
   const stages = stagesFor({
     ...NO_WORK,
@@ -292,6 +314,7 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
     changes,
     snapshotOn,
     upgrade,
+    rollout,
     enablesDowngrade: enablesDowngrade(change),
     skipsVerdict: false,
   })
@@ -300,9 +323,9 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
     clusterId: clusterId || undefined,
     ...notesAndWarnings(change, stages),
     caStep: desired.certificates.caChange?.step,
+    ...(rollout && { rollout }),
   }
-  if (onlyFinishesEarlierWork(stages))
-    return { ...planWithoutChanges(desired, observed, { stages, units }), ...common }
+  if (onlyFinishesEarlierWork(stages)) return { ...planWithoutChanges(change, { stages, units }), ...common }
   const files = changes
     .filter(({ rewritten }) => rewritten)
     .flatMap(({ host, unit, override }) =>
@@ -350,7 +373,10 @@ const notesAndWarnings = (
     ...environment.notes,
     ...otherEtcdNotes(desired, observed),
   ]
+  const mixed = desired.release.kept && describeMixedVersions(observed.cluster?.statuses ?? [])
   const warnings = [
+    ...(mixed ? [`${mixed}: to continue or undo it, set version`] : []),
+    ...change.limit.warnings,
     ...known.warnings,
     ...(staleAdvice === undefined || enablesDowngrade(change)
       ? []

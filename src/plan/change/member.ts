@@ -38,10 +38,15 @@ export const memberChange = (
   member: Member,
   context: ChangeContext,
 ): MemberChange => {
-  const [forMember, host] = [desiredFor(desired, member), hostOf(observed, member)]
-  return forMember.layout.adopted && isAdopted(host)
-    ? adoptedChange(forMember, observed, member, host, context)
-    : changeInOurLayout(forMember, observed, member, context)
+  const host = hostOf(observed, member)
+  const { release } = desired
+  const version = release.kept ? servedVersion(host, observed.cluster) : release.version
+  const forMember = { ...desiredFor(desired, member), release: { ...release, version } }
+  const change =
+    forMember.layout.adopted && isAdopted(host)
+      ? adoptedChange(forMember, observed, member, host, context)
+      : changeInOurLayout(forMember, observed, member, context)
+  return release.kept ? { ...change, keepsVersion: true } : change
 }
 
 const changeInOurLayout = (

@@ -11,7 +11,7 @@ import { countVoters } from '../../cluster/status/answers.js'
 import { describeAlarm } from '../../cluster/status/alarms.js'
 import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/status/divergence.js'
 import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
-import { isDowngrade, minorOf } from '../../cluster/version.js'
+import { describeMixedVersions, isDowngrade, minorOf } from '../../cluster/version.js'
 import { canBumpRevision, BUMPS_SINCE } from '../../etcd/releases/upgrade.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
@@ -235,7 +235,7 @@ const snapshotHostFindings = (
 /** Neither an alarm reported here nor a member that is down or silent blocks a backup. */
 const backupWarnings = (
   { hosts, silent = [] }: Observed,
-  { alarms = [] }: ClusterObserved,
+  { alarms = [], statuses = [] }: ClusterObserved,
 ): readonly string[] => [
   ...hosts
     .filter(
@@ -245,4 +245,5 @@ const backupWarnings = (
     .map(({ member, service }) => `${member} is down: its service is ${service.activeState}`),
   ...silent.map(({ member, reason }) => `${member} does not answer: ${reason}`),
   ...alarms.map((alarm) => `the cluster has raised ${describeAlarm(alarm)}`),
+  ...[describeMixedVersions(statuses) ?? []].flat(),
 ]

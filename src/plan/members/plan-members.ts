@@ -40,7 +40,7 @@ import type { Planned } from '../step.js'
 import { caChangeSteps } from '../steps/waypoints.js'
 import {
   unknownFlagFindings,
-  resolveRelease,
+  releaseOfCluster,
   type ResolvedRelease,
 } from '../unset-inputs/release-and-token.js'
 import { riskWarnings } from '../warnings/risks.js'
@@ -354,7 +354,7 @@ const runningRelease = (asked: Desired, observed: Observed): ResolvedRelease => 
   const { release } = asked
   const version = lowestVersion(observed.hosts.map((host) => servedVersion(host, observed.cluster)))
   return (release.version === '' && !hasDowngradeNote(observed.hosts)) || version === ''
-    ? resolveRelease({ ...asked, release: { ...release, version: '' } }, observed, 'existing')
+    ? releaseOfCluster({ ...asked, release: { ...release, version: '' } }, observed)
     : { ok: true, release: { ...release, version }, logLine: '' }
 }
 

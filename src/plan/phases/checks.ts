@@ -12,6 +12,7 @@ import {
   peerNameFindings,
 } from '../certificates/common-name.js'
 import { refusalOfExpiredCa } from '../certificates/outdated-ca.js'
+import { refusalOfUnlimitedStep } from '../change/rollout.js'
 import { refusalOfLockedOut } from '../checks/authentication.js'
 import { refusalWithoutMoveData } from '../members/move-data.js'
 import { refusalInOtherLayout } from '../members/needs-our-unit.js'
@@ -81,6 +82,19 @@ export const withPeerNamesChecked = (
   if (stop === undefined) return step
   const explained = { ...step, plan: explainNameStep(step.plan, stop, asked) }
   return hasWork(step) ? asInterim(explained) : explained
+}
+
+/** Refuses a step that `stop-after` cannot limit. */
+export const withLimitChecked = (
+  step: PlanFor,
+  asked: Desired,
+  observed: Observed,
+  stop: NameStep | undefined,
+): PlanFor => {
+  if (step.plan.kind === 'blocked') return step
+  const work = { stages: step.plan.stages, changesCommonName: stop !== undefined }
+  const refusal = refusalOfUnlimitedStep(asked, observed, work)
+  return refusal ? finalStep(refusal, asked) : step
 }
 
 /** Refuses a run that would end among members that reject its login. */

@@ -62,6 +62,7 @@ const PART_OF_FIELD = {
   destroy: 'every',
   cancelRestore: 'every',
   allowDowngrade: 'every',
+  stopAfter: 'every',
   allowV2Loss: 'every',
   maxFsyncMs: 'every',
   maxSnapshotAgeMs: 'every',

@@ -18,6 +18,7 @@ import { membershipChange, mustRestartFirst, refusalOfBootstrap } from '../membe
 import { bringsMembersBack, type Plan } from '../plan.js'
 import { snapshotsMustWait } from '../release/raft-snapshots.js'
 import { membersIn } from '../stage.js'
+import { servedVersions } from '../state/versions.js'
 import { asInterim, finalStep, hasNoOwnWork, hasWork, interimStep, isIdle, type PlanFor } from '../step.js'
 import { type Waypoints, waypointsTo } from '../steps/waypoints.js'
 import { openTlsSteps, planTlsStep } from '../tls/steps.js'
@@ -88,9 +89,12 @@ const planCluster = (input: ChangeInput): PlanFor => {
   const { release } = chosen
   const logLines = when(chosen.logLine !== '' && input.request.release.version === '', chosen.logLine)
   // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
-  const findings = target.release.version === '' ? unknownFlagFindings(target, release.version) : []
-  if (findings.length > 0)
-    return refuse(blocked(`etcd ${release.version} would not start with etcd-args`, { findings }))
+  const versions = release.kept ? servedVersions(observed) : [release.version]
+  for (const version of target.release.version === '' ? versions : []) {
+    const findings = unknownFlagFindings(target, version)
+    if (findings.length > 0)
+      return refuse(blocked(`etcd ${version} would not start with etcd-args`, { findings }))
+  }
   if (situation.kind === 'existing') {
     const waypoints = waypointsTo({ ...withFlagsKept(target, input), release }, observed, now)
     return { ...planNextWaypoint(waypoints, observed, { now, moved: moving }), logLines }

@@ -64,6 +64,11 @@ export const releaseFinding = ({
   ...(advice && { advice }),
 })
 
+export const changesVersion = (
+  { release }: Pick<TargetState, 'release'>,
+  rolling: readonly MemberChange[],
+): boolean => rolling.some(({ version, keepsVersion }) => !keepsVersion && version !== release.version)
+
 /**
  * Describes the change of version for the plan; undefined if no restarted member changes its version. `minor`
  * is true for an upgrade to a later minor.
@@ -74,7 +79,7 @@ export const upgradeOf = (
   changes: readonly MemberChange[],
   minor: boolean,
 ): UpgradePlan | undefined =>
-  rolling.some(({ version }) => version !== release.version)
+  changesVersion({ release }, rolling)
     ? {
         from: changes.map(({ member, version }) => ({ member: member.name, version })),
         to: release.version,

@@ -4,7 +4,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { FolderMove } from '../../cluster/places.js'
 import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange, MembershipChange } from '../changes.js'
-import type { Difference, UpgradePlan } from '../plan.js'
+import type { Difference, Rollout, UpgradePlan } from '../plan.js'
 import type { Item } from '../stage.js'
 import type { Moved } from '../state/moved-members.js'
 
@@ -62,6 +62,8 @@ export interface PlannedWork {
   readonly snapshotOn: Item | undefined
   /** Undefined if no version changes. */
   readonly upgrade: UpgradePlan | undefined
+  /** Absent unless `stop-after` holds members back. */
+  readonly rollout?: Rollout | undefined
   /** The data must be prepared for an older minor before the restarts. */
   readonly enablesDowngrade?: boolean
   /** The step ends without the health verdict, because another observation follows. */

@@ -34,7 +34,8 @@ export const saveSnapshots: StageRecord<'save-snapshots'> = {
 
 /**
  * A later restart could lose a change of members, including one from before the upgrade to 3.6. If the run
- * has further steps, the next observation of the hosts shows whether snapshots are needed first.
+ * has further steps, the next observation of the hosts shows whether snapshots are needed first. A staged
+ * upgrade saves them in its last stage, because all members must run 3.6.
  */
 export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
   kind: 'late-save-snapshots',
@@ -45,7 +46,7 @@ export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
   plan: (facts) => {
     const { desired, later, observed, membership, upgrade } = facts
     const { version } = desired.release
-    if (!canLoseMembers(version) || later.length > 0) return []
+    if (!canLoseMembers(version) || later.length > 0 || facts.rollout) return []
     if (upgrade?.from.some(({ version: from }) => minorOf(from) !== minorOf(version))) {
       return desired.members.map(({ name }) => ({ member: name, reason: AFTER_UPGRADE }))
     }

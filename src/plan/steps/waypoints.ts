@@ -62,7 +62,11 @@ export type Waypoints = readonly [TargetState, ...TargetState[]]
  * final release.
  */
 export const waypointsTo = (asked: TargetState, observed: Observed, now: Date): Waypoints => {
-  const releases = withV2LogCleared(upgradePath(asked, observed), asked, observed)
+  const upgradesNone =
+    asked.stopAfter === 0 || (asked.stopAfter === 'all-but-one' && asked.members.length === 1)
+  const releases: Waypoints = upgradesNone
+    ? [asked]
+    : withV2LogCleared(upgradePath(asked, observed), asked, observed)
   const caSteps = caChangeSteps(asked, observed.hosts, now)
   if (caSteps === undefined) return releases
   const [certificates, ...others] = caSteps

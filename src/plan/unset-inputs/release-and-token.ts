@@ -7,7 +7,7 @@ import type { HostObserved } from '../../cluster/observed-host.js'
 import { hasDowngradeNote, type Observed } from '../../cluster/observed.js'
 import { toolPath } from '../../cluster/places.js'
 import type { TargetState, TargetRelease } from '../../cluster/target.js'
-import { compareMinors } from '../../cluster/version.js'
+import { compareMinors, lowestVersion } from '../../cluster/version.js'
 import { whyFlagUnknown, judgeFlag } from '../../etcd/flags/check-flag.js'
 import { TUNING, type TuningFlag, flagsToKeep, TOKEN } from '../../etcd/flags/flags.js'
 import { RECOMMENDED } from '../../etcd/releases/release.js'
@@ -17,7 +17,7 @@ import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding, type Plan, aboutMembers } from '../plan.js'
 import { versionInMarker, bootstrapMarker, sameMarker, begunToken } from '../state/bootstrap-marker.js'
-import { servedVersion } from '../state/versions.js'
+import { isDowngradeEnabled, servedVersion, servedVersions } from '../state/versions.js'
 
 /** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
 export const unknownFlagFindings = (
@@ -102,9 +102,8 @@ export type ResolvedRelease =
   | { readonly ok: false; readonly findings: readonly Finding[] }
 
 /**
- * Resolves `version`. If it is not set, an existing cluster keeps its release, an unfinished bootstrap keeps
- * the one that it started with, and a new cluster gets the recommended one. Returns findings if members
- * disagree.
+ * Resolves `version`. If it is not set, each member keeps its release, an unfinished bootstrap keeps the one
+ * that it started with, and a new cluster gets the recommended one. Returns findings if that is unclear.
  */
 export const resolveRelease = (
   desired: Desired,
@@ -113,17 +112,38 @@ export const resolveRelease = (
 ): ResolvedRelease => {
   if (desired.release.version !== '') return { ok: true, release: desired.release, logLine: '' }
   return situation === 'existing'
-    ? releaseOfCluster(desired, observed)
+    ? (releasesOfStagedUpgrade(desired, observed) ?? releaseOfCluster(desired, observed))
     : releaseOfBootstrap(desired, observed)
 }
 
 const SET_VERSION = 'set version to the release that every member should run'
+const SET_VERSION_OR_STAGE = `${SET_VERSION}, with stop-after if a staged upgrade is to stay where it is`
+
+/**
+ * Keeps the different releases that the members run between the stages of an upgrade. Undefined if they run
+ * one release, during a downgrade, or if a member would start a release that no other member is running.
+ */
+const releasesOfStagedUpgrade = (desired: Desired, observed: Observed): ResolvedRelease | undefined => {
+  const { hosts, cluster } = observed
+  const versions = servedVersions(observed)
+  const isClear = (host: HostObserved): boolean => {
+    const runs = servedVersion(host, cluster)
+    const isRunning = cluster?.statuses?.some(({ version }) => version === runs) === true
+    return isRunning && whyReleaseNotKept(desired, host, runs).length === 0
+  }
+  if (versions.length < 2 || isDowngradeEnabled(observed) || !hosts.every(isClear)) return undefined
+  return {
+    ok: true,
+    release: { ...desired.release, version: lowestVersion(versions), kept: true },
+    logLine: 'version is not set: each member keeps the version that it runs',
+  }
+}
 
 /**
  * Returns the release that all members run and would start again, or findings if there is none. Half a
  * downgrade is undone, because the consent to it was for one run.
  */
-const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ResolvedRelease => {
+export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): ResolvedRelease => {
   const members = hosts.map((host) => ({ host, runs: servedVersion(host, cluster) }))
   const versions = new Set(members.map(({ runs }) => runs))
   const findings = members.flatMap(({ host, runs }) => {
@@ -135,7 +155,7 @@ const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed): Resol
       kind: 'version-ambiguous',
       about: aboutMembers(host.member),
       problem: problems.join(', and '),
-      next: SET_VERSION,
+      next: servedVersions({ hosts, cluster }).length > 1 ? SET_VERSION_OR_STAGE : SET_VERSION,
     })
   })
   const newest = [...versions].sort(compareMinors).at(-1) ?? ''

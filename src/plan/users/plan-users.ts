@@ -5,7 +5,7 @@ import { listSample, NO_KEYS, prefixRange, sampleWithKey } from '../../cluster/k
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { authenticationRefusal } from '../../cluster/status/answers.js'
 import type { Target } from '../../cluster/target.js'
-import { isDowngrade } from '../../cluster/version.js'
+import { isDowngrade, lowestVersion } from '../../cluster/version.js'
 import { count } from '../../text.js'
 import { containerFindings } from '../adopted/not-ours.js'
 import { blocked } from '../blocked.js'
@@ -125,7 +125,9 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const endsOn = desired.authentication ?? seen.isOn
   const work = usersWorkOf(desired, observed, { seen, authConfigs })
   const { changes, switches } = work
-  const { version } = desired.release
+  // Between the stages of an upgrade, some members run an older release than the requested one.
+  const running = observed.cluster?.statuses?.map((status) => status.version) ?? []
+  const version = lowestVersion([desired.release.version, ...running])
   const hasWork = changes.length + switches.length > 0
   const auth = { authConfigs, seen, endsOn, changes }
   const access = checkClientAccess(desired, auth)
@@ -135,7 +137,7 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
       kind: 'release-before-users',
       about: aboutInput('version'),
       problem: `the members of etcd ${version} can end up with different data once authentication is on`,
-      next: `set version to ${FIRST_SOUND_RELEASE} or later; the same run then sets up the users`,
+      next: `set version to ${FIRST_SOUND_RELEASE} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
     }),
     ...missingProgramFindings(observed, work),
     ...lockOutFindings(desired, auth),

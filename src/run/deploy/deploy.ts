@@ -156,7 +156,10 @@ export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
  * the operation would refuse, or end with an unhealthy cluster.
  */
 export const showDeployPlan = (asked: Run): Promise<void> =>
-  withCluster(asked, async (observe) => void (await showPlanOf(await observe())))
+  withCluster(asked, async (observe) => {
+    const seen = await observe()
+    recordRemaining(seen.run, (await showPlanOf(seen)).plan)
+  })
 
 const showPlanOf = async ({ run, sites, observed }: Observation): Promise<Decision> => {
   requireCaInputs(run, observed)
@@ -170,6 +173,10 @@ const showPlanOf = async ({ run, sites, observed }: Observation): Promise<Decisi
     for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
   await checkReleases(run, decided.plan, { observed, next: [], state: describeStateBeforeStep() })
   return decided
+}
+
+const recordRemaining = ({ inputs, progress }: Run, { remaining = [], openEnd }: ReadyPlan): void => {
+  if (inputs.desired.operation === 'deploy' && openEnd === undefined) progress.remaining = remaining
 }
 
 /**
@@ -228,7 +235,8 @@ export const deploy = (asked: Run, withObserver = withCluster): Promise<void> =>
       if (decided.target.isFinal) {
         await end.close()
         await requireTlsAsAsked(stepRun, sites, observed)
-        return issueClientCertificates(stepRun, sites)
+        await issueClientCertificates(stepRun, sites)
+        return recordRemaining(run, decided.plan)
       }
       done = decided
     }

@@ -1,0 +1,229 @@
+/*
+ * Staged rollouts. `stop-after` limits how many members have the requested version and settings. Hosts store
+ * nothing about stages: each run counts the members that need no restart, so repeating a run changes nothing.
+ */
+import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { TargetState } from '../../cluster/target.js'
+import { compareMinors, isDowngrade, lowestVersion, minorOf } from '../../cluster/version.js'
+import { memberFlags } from '../../etcd/flags/flags.js'
+import { knownSettings } from '../../etcd/settings/settings.js'
+import { blockedIfAny } from '../blocked.js'
+import type { MemberChange } from '../changes.js'
+import { when } from '../findings.js'
+import { aboutInput, aboutMembers, type BlockedPlan, type Finding, type Rollout } from '../plan.js'
+import { membersIn, membersInNewLayout, type Stage } from '../stage.js'
+import { isDowngradeEnabled, servedVersions } from '../state/versions.js'
+
+/** Removes a `stop-after` that includes every member. Any other limit holds at least one member back. */
+export const withoutIneffectiveLimit = (asked: Desired): Desired => {
+  const { stopAfter, ...unlimited } = asked
+  return typeof stopAfter === 'number' && stopAfter >= asked.members.length ? unlimited : asked
+}
+
+export interface LimitedChanges {
+  /** The changes that this step makes. */
+  readonly changes: readonly MemberChange[]
+  /** Undefined if no member is held back. */
+  readonly rollout: Rollout | undefined
+  /** Reasons why the rollout cannot pause. */
+  readonly findings: readonly Finding[]
+  readonly warnings: readonly string[]
+}
+
+/** Applies `stop-after` to a rolling restart, unless the run goes on to the releases in `later`. */
+export const limitRollout = (
+  desired: TargetState,
+  observed: Observed,
+  wanted: readonly MemberChange[],
+  later: readonly TargetState[],
+): LimitedChanges => {
+  const { stopAfter } = desired
+  const unlimited = { changes: wanted, rollout: undefined, findings: [], warnings: [] }
+  if (stopAfter === undefined) return unlimited
+  if (later.length > 0) return { ...unlimited, findings: earlierMinorFindings(desired, wanted) }
+  const pending = inRolloutOrder(desired, wanted.filter(needsChange))
+  const updated = wanted.filter((change) => !pending.includes(change))
+  // Members that join later in the run count toward a number, so it can exceed the present members.
+  const total = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1)
+  const held = pending.slice(Math.max(0, total - updated.length))
+  const remaining = wanted.filter((change) => held.includes(change))
+  return {
+    changes: wanted.map((change) => (held.includes(change) ? heldBack(change) : change)),
+    rollout: held.length === 0 ? undefined : { updated: namesOf(updated), remaining: namesOf(remaining) },
+    findings: [...cannotPauseFindings(desired, observed, wanted), ...remaining.flatMap(cannotStartFindings)],
+    warnings: heldOnNewerVersionWarnings(desired, remaining),
+  }
+}
+
+const namesOf = (changes: readonly MemberChange[]): readonly string[] =>
+  changes.map(({ member }) => member.name)
+
+const isStopped = ({ host }: MemberChange): boolean => host.service.activeState !== 'active'
+
+/** A stopped member with the requested files has the change, and only needs a start. */
+const needsChange = (change: MemberChange): boolean =>
+  change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change))
+
+/**
+ * Members on another minor version come last, so that a stage never completes a minor upgrade. Apart from
+ * members that are down, `hosts` decides the rest. The leader must not, or an election would change the plan.
+ */
+const inRolloutOrder = (
+  { release }: TargetState,
+  pending: readonly MemberChange[],
+): readonly MemberChange[] => {
+  const rank = ({ version, down }: MemberChange): number =>
+    (minorOf(version) === minorOf(release.version) ? 0 : 2) + (down ? 0 : 1)
+  return pending.toSorted((a, b) => rank(a) - rank(b))
+}
+
+/** Removes a member's restart. A stopped member is still started, with the files that it has. */
+const heldBack = (change: MemberChange): MemberChange => {
+  const { host, parts, override } = change
+  const start = [...parts].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part))
+  return {
+    ...change,
+    parts: new Map(start),
+    keepsVersion: true,
+    mendsLinks: undefined,
+    ...(override && { override: { flags: [] } }),
+    ...(parts.has('unit') && {
+      rewritten: false,
+      unit: (override ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
+    }),
+  }
+}
+
+const cannotStartFindings = (change: MemberChange): readonly Finding[] =>
+  when(isStopped(change) && (change.version === '' || change.host.service.unit === undefined), {
+    kind: 'member-down',
+    about: aboutMembers(change.member.name),
+    problem: 'is stopped, and lacks the binary or the unit to start without the requested change',
+    next: 'deploy the version that it ran before, without stop-after, then repeat the stages',
+  })
+
+const heldOnNewerVersionWarnings = (
+  { release }: TargetState,
+  held: readonly MemberChange[],
+): readonly string[] => {
+  const newer = held.filter(({ version }) => isDowngrade([version], release.version))
+  return when(
+    newer.length > 0 && !release.kept,
+    `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`,
+  )
+}
+
+/** `release` is a stop on the way to a later one, so all members get it. */
+const earlierMinorFindings = (
+  { release }: TargetState,
+  wanted: readonly MemberChange[],
+): readonly Finding[] => {
+  const oldest = lowestVersion(wanted.map(({ version }) => version))
+  return when(oldest !== '' && compareMinors(oldest, release.version) < 0, {
+    kind: 'stage-crosses-minor',
+    about: aboutInput('stop-after'),
+    problem: `limits only the last rolling restart, but all members would first go from ${minorOf(oldest)} to ${minorOf(release.version)}, which setting the old version does not undo`,
+    next: `stage each minor version separately, starting with version ${release.version}`,
+    advice: { set: { version: release.version } },
+  })
+}
+
+const cannotPauseFindings = (
+  desired: TargetState,
+  observed: Observed,
+  wanted: readonly MemberChange[],
+): readonly Finding[] => {
+  const differences = wanted
+    .filter(({ version }) => version !== '')
+    .map(({ version }) => compareMinors(version, desired.release.version))
+  const isDowngrading = isDowngradeEnabled(observed)
+    ? differences.some((difference) => difference !== 0)
+    : differences.length > 0 && differences.every((difference) => difference > 0)
+  if (isDowngrading) return [DOWNGRADE_CANNOT_PAUSE]
+  if (desired.tlsStep !== undefined) return [cannotPause('a migration to TLS')]
+  return [
+    ...when(
+      wanted.some(({ parts }) => parts.has('ca')),
+      'a change of the CA certificates',
+    ),
+    ...when(
+      wanted.some(({ parts }) => parts.has('address')),
+      'a change of addresses or ports',
+    ),
+    ...when(
+      wanted.some((change) => changesAuthToken(desired, change)),
+      "a change of --auth-token, during which members reject each other's tokens",
+    ),
+  ].map(cannotPause)
+}
+
+const changesAuthToken = (desired: TargetState, { member, host, parts, override }: MemberChange): boolean => {
+  const running = knownSettings(host)
+  if (!parts.has('unit') || running === undefined) return false
+  const present = lastFlag(running, 'auth-token')
+  const requested = override
+    ? (lastFlag(desired.etcd.args, 'auth-token') ?? present)
+    : lastFlag(memberFlags(desiredFor(desired, member), member), 'auth-token')
+  return (requested ?? 'simple') !== (present ?? 'simple')
+}
+
+/** The advised run has no `version`, because without `stop-after` it would upgrade every member. */
+const cannotPause = (change: string): Finding => ({
+  kind: 'stage-cannot-pause',
+  about: aboutInput('stop-after'),
+  problem: `cannot pause ${change}`,
+  next: 'make that change first, in a run without stop-after and without a new version',
+  advice: { set: { 'stop-after': '', version: '' }, isFirst: true },
+})
+
+const DOWNGRADE_CANNOT_PAUSE: Finding = {
+  kind: 'stage-cannot-pause',
+  about: aboutInput('stop-after'),
+  problem: 'cannot pause a downgrade to another minor version, during which etcd accepts no new members',
+  next: 'deploy without stop-after',
+  advice: { set: { 'stop-after': '' } },
+}
+
+export const refusalOfPause = (findings: readonly Finding[]): BlockedPlan | undefined =>
+  blockedIfAny('this change cannot be rolled out in stages', findings)
+
+/** Refuses `stop-after` for a step that another planner has made, and that no limit applies to. */
+export const refusalOfUnlimitedStep = (
+  asked: Desired,
+  observed: Observed,
+  { stages, changesCommonName }: { readonly stages: readonly Stage[]; readonly changesCommonName: boolean },
+): BlockedPlan | undefined => {
+  if (asked.stopAfter === undefined) return undefined
+  // An interrupted move is finished whatever the inputs are.
+  const beginsMove = membersIn(stages, 'relocate').length > 0 && !observed.hosts.some(({ moving }) => moving)
+  return refusalOfPause([
+    ...when(membersInNewLayout(stages).length > 0, cannotPause('a change of the layout')),
+    ...when(beginsMove, cannotPause('a move of the data')),
+    ...when(changesCommonName, cannotPause("a change of the members' common name")),
+    ...lastOldMemberFindings(observed, membersIn(stages, 'take-out', 'remove')),
+  ])
+}
+
+/**
+ * etcd raises the cluster version as soon as all listed members run the newer minor version
+ * (server/etcdserver/version/monitor.go), so a removal can complete an upgrade too.
+ */
+const lastOldMemberFindings = (
+  { hosts, cluster }: Observed,
+  removed: readonly string[],
+): readonly Finding[] => {
+  const listed = hosts.filter(({ member }) => cluster?.members.some(({ name }) => name === member))
+  // If the last old member is lost, only the storage version of the others still shows its minor version.
+  const storage = (cluster?.statuses ?? []).map(({ storageVersion }) => storageVersion)
+  const before = lowestVersion([...servedVersions({ hosts: listed, cluster }), ...storage])
+  const staying = listed.filter(({ member }) => !removed.includes(member))
+  const after = lowestVersion(servedVersions({ hosts: staying, cluster }))
+  return when(removed.length > 0 && before !== '' && compareMinors(before, after) < 0, {
+    kind: 'stage-removes-old-member',
+    about: aboutMembers(...removed),
+    problem: `would be removed, which leaves no member on ${minorOf(before)} and so completes the upgrade to ${minorOf(after)}`,
+    next: 'to complete the upgrade, deploy without stop-after; to undo it, first deploy the previous version with the present members',
+    advice: { set: { 'stop-after': '' } },
+  })
+}
