@@ -1,0 +1,147 @@
+import { describe, expect, test } from 'vitest'
+import type { Lab } from '../../../lab/lab.js'
+import type { RunResult } from '../../../lab/runner.js'
+import { adopt } from '../support/adopted.js'
+import { clusterAtWork } from '../support/cluster-at-work.js'
+import { blankHosts, e2eLab, LATEST, missingIn } from '../support/lab.js'
+import type { ClientTls } from '../support/member-gateway.js'
+import { shownLog } from '../support/shape.js'
+import { startStreamingClients, type StreamingClients } from '../support/streaming-clients.js'
+
+const [OLD, NEW] = LATEST
+const TIMEOUT_MS = 20 * 60_000
+
+type Inputs = Readonly<Record<string, string>>
+
+interface Cluster {
+  readonly lab: Lab
+  readonly hosts: readonly number[]
+  readonly urls: readonly string[]
+  readonly client: ClientTls
+  /** Runs an operation that must succeed. `version` is not set unless `inputs` has it. */
+  succeed(operation: string, inputs?: Inputs): Promise<RunResult>
+  leave(): Promise<void>
+}
+
+const ownCluster = async (size: number): Promise<Cluster> => {
+  const cluster = await clusterAtWork(size, OLD)
+  return {
+    ...cluster,
+    urls: cluster.addresses.map((address) => `https://${address}:2379`),
+    succeed: async (operation, inputs = {}) => {
+      const result = await cluster.go(inputs['version'] ?? OLD, { operation, version: '', ...inputs })
+      expect(result.exitCode, shownLog(result)).toBe(0)
+      return result
+    },
+  }
+}
+
+const adoptedCluster = async (size: number): Promise<Cluster> => {
+  const [lab, hosts] = [await e2eLab(), Array.from({ length: size }, (_, index) => index + 1)]
+  const cluster = await adopt(lab, 'kubespray', hosts, OLD)
+  return {
+    lab,
+    hosts,
+    urls: cluster.clientUrls,
+    client: { ca: cluster.ca.certificate, cert: cluster.client.certificate, key: cluster.client.key },
+    succeed: (operation, inputs) => cluster.succeed(operation, inputs),
+    leave: () => blankHosts(lab, hosts),
+  }
+}
+
+const MAIN_PID = '$(systemctl show -P MainPID etcd)'
+
+const onAll = ({ lab, hosts }: Cluster, line: string): Promise<readonly string[]> =>
+  Promise.all(hosts.map(async (host) => (await lab.on(host, line)).trim()))
+
+const pidsOf = (cluster: Cluster): Promise<readonly string[]> => onAll(cluster, `echo ${MAIN_PID}`)
+
+/** Checks that the first `upgraded` members run the new version, the others the old one, and no timer is armed. */
+const expectUpgraded = async (cluster: Cluster, upgraded: number): Promise<void> => {
+  const versions = await onAll(cluster, `/proc/${MAIN_PID}/exe --version | sed -n 's/^etcd Version: //p'`)
+  expect(versions).toEqual(cluster.hosts.map((host) => (host <= upgraded ? NEW : OLD)))
+  const timers = await onAll(cluster, 'systemctl list-timers --all --no-legend "etcd-deploy*"')
+  expect(timers).toEqual(cluster.hosts.map(() => ''))
+}
+
+const remainingOf = ({ outputs }: RunResult): unknown => JSON.parse(outputs['remaining']!)
+
+/** Plans and deploys with the plan's digest. Exactly the members whose version changes must be restarted. */
+const deployApproved = async (
+  cluster: Cluster,
+  inputs: Inputs,
+  [before, after]: readonly [number, number],
+): Promise<RunResult> => {
+  const pids = await pidsOf(cluster)
+  const plan = await cluster.succeed('plan', inputs)
+  const deployed = await cluster.succeed('deploy', { ...inputs, 'expect-plan': plan.outputs['plan-digest']! })
+  expect(deployed.outputs).toMatchObject({ healthy: 'true', remaining: plan.outputs['remaining'] })
+  await expectUpgraded(cluster, after)
+  expect((await pidsOf(cluster)).map((pid, index) => pid !== pids[index])).toEqual(
+    cluster.hosts.map((host) => host <= before !== host <= after),
+  )
+  return deployed
+}
+
+const deployStage = async (cluster: Cluster, limit: string, counts: readonly [number, number]) => {
+  const deployed = await deployApproved(cluster, { version: NEW, 'stop-after': limit }, counts)
+  const endpoints = JSON.parse(deployed.outputs['endpoints']!) as readonly { name: string }[]
+  expect(remainingOf(deployed)).toEqual(endpoints.slice(counts[1]).map(({ name }) => name))
+  expect(deployed.log).toMatch(new RegExp(`Upgraded ${counts[1] - counts[0]} members? to ${NEW}`))
+}
+
+const goBack = async (cluster: Cluster, upgraded: number): Promise<void> =>
+  expect(remainingOf(await deployApproved(cluster, { version: OLD }, [upgraded, 0]))).toEqual([])
+
+/** Runs the scheduled jobs of a cluster. They must report the rollout, and restart no member. */
+const runScheduledJobs = async (cluster: Cluster, limit: string, upgraded: number): Promise<void> => {
+  const pids = await pidsOf(cluster)
+  const health = await cluster.succeed('health')
+  const backup = await cluster.succeed('backup', { 'snapshot-verify': 'restore' })
+  const renewal = await cluster.succeed('deploy', { 'certificate-sans': `stage-${upgraded}.example.com` })
+  for (const { log } of [health, backup, renewal]) expect(log).toContain('an upgrade is staged or unfinished')
+  expect(renewal.log).toContain(`Renewed certificates on ${cluster.hosts.length} members`)
+  const repeated = await cluster.succeed('deploy', { version: NEW, 'stop-after': limit })
+  expect(repeated.outputs['changed']).toBe('false')
+  expect(remainingOf(repeated)).toHaveLength(cluster.hosts.length - upgraded)
+  expect(await pidsOf(cluster)).toEqual(pids)
+  await expectUpgraded(cluster, upgraded)
+}
+
+const withClients = async (cluster: Cluster, work: (clients: StreamingClients) => Promise<void>) => {
+  const clients = await startStreamingClients(cluster.urls, cluster.client)
+  await work(clients).finally(async () => {
+    await clients.stop()
+    await cluster.leave()
+  })
+}
+
+describe.for([
+  { form: 'own', size: 3, create: ownCluster, tags: [] },
+  { form: 'own', size: 5, create: ownCluster, tags: ['long'] },
+  { form: 'adopted', size: 3, create: adoptedCluster, tags: [] },
+  { form: 'adopted', size: 5, create: adoptedCluster, tags: ['long'] },
+])('a staged upgrade of $size members ($form)', ({ size, create, tags }) => {
+  test(
+    'goes back from two stages, then completes in three',
+    { tags, timeout: TIMEOUT_MS },
+    async ({ skip }) => {
+      skip(missingIn(await e2eLab(), [OLD, NEW]).length > 0)
+      const cluster = await create(size)
+      await withClients(cluster, async (clients) => {
+        await deployStage(cluster, '1', [0, 1])
+        await goBack(cluster, 1)
+        await deployStage(cluster, 'all-but-one', [0, size - 1])
+        await goBack(cluster, size - 1)
+        await clients.expectUndisturbed()
+
+        await deployStage(cluster, '1', [0, 1])
+        await runScheduledJobs(cluster, '1', 1)
+        await deployStage(cluster, 'all-but-one', [1, size - 1])
+        await runScheduledJobs(cluster, 'all-but-one', size - 1)
+        await deployStage(cluster, '', [size - 1, size])
+        await clients.expectUndisturbed()
+      })
+    },
+  )
+})
