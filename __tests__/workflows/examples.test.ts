@@ -40,6 +40,7 @@ const SET_UP: Context = {
   'secrets.CLIENT_KEY': client.keyPem,
   'secrets.SNAPSHOT_IDENTITY': await generateIdentity(),
   'inputs.operation': 'restore',
+  'inputs.stage': 'all',
   'inputs.restore-from': 'latest',
   'inputs.confirm': 'cdf818194e3a8c32',
   'steps.restore.outputs.cluster-id': 'cdf818194e3a8c32',
@@ -57,7 +58,7 @@ const PINNED = /^(?:actions|aws-actions|google-github-actions|azure)\/[\w-]+@[0-
 describe('the examples', () => {
   it('are those that the documentation names', () => {
     const names =
-      'azure backup-on-host backup defrag deploy-reviewed deploy drill gcs health-without-root health nightly plan restore s3 two-runs'.split(
+      'azure backup-on-host backup defrag deploy-reviewed deploy drill gcs health-without-root health nightly plan restore s3 two-runs upgrade-staged'.split(
         ' ',
       )
     expect(examples.map(([path]) => path).sort()).toEqual(names.map((name) => `docs/examples/${name}.yml`))
