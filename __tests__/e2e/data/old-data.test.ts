@@ -96,7 +96,7 @@ test('a backup deletes only what is older than remove-old-data, and a destroy na
 
   const end = await action.succeed('destroy', { confirm, 'remove-data': 'true' })
   expect(end.log).toContain(`Destroyed cluster ${confirm}, but older copies of its data remain`)
-  const commands = end.log.match(/rm -r .+/g)!
+  const commands = end.log.match(/rm -r \/.+/g)!
   for (const host of HOSTS) await lab.on(host, commands[host - 1]!)
   expect(await folders()).toEqual(['1\n', '1\n', '1\n'])
 })
