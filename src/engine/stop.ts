@@ -228,7 +228,7 @@ export const waitLonger = (situation: string): NextStep => ({
 })
 
 const diagnoseSlowMember = (member: string): NextStep => ({
-  next: `${member} answers but does not keep up, and operation: diagnose shows whether its disk or a link is slow`,
+  next: `${member} answers but does not keep up, and the diagnose operation shows whether its disk or a link is slow`,
   nextRun: runOf('diagnose'),
 })
 

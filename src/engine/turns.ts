@@ -158,7 +158,7 @@ export const stopIfCancelledOrWritesStalled = (work: EngineState): void => {
   if (policy.maxWriteGapMs === undefined || longest <= policy.maxWriteGapMs) return
   throw rollFailure(work, {
     what: `writes stopped for ${formatDuration(longest)}, longer than max-write-gap allows (${formatDuration(policy.maxWriteGapMs)})`,
-    next: 'find the cause (operation: diagnose) or raise max-write-gap, then run again: the next run continues from here',
+    next: 'find the cause (the diagnose operation) or raise max-write-gap, then run again: the next run continues from here',
     nextRun: runOf('diagnose'),
   })
 }

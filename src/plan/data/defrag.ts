@@ -48,7 +48,7 @@ export const wholeClusterFindings = (
   const { cluster } = observed
   const denied = authenticationFindings(observed, work)
   if (cluster === undefined) {
-    const next = 'check the services on the hosts (operation: health shows more), or check hosts'
+    const next = 'check the services on the hosts (the health operation shows more), or check hosts'
     const mute = {
       kind: 'no-member-answers' as const,
       about: ABOUT_CLUSTER,
@@ -224,7 +224,7 @@ const stillFullWarnings = (
   const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     dbSizeInUse <= (1 - ANY_GAIN_SHARE) * dbSize
   const next = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
-    ? `run operation: defrag with defrag-threshold: ${ANY_GAIN}`
+    ? `run the defrag operation with defrag-threshold: ${ANY_GAIN}`
     : NEAR_QUOTA_ADVICE
   const unused = defrag.recoverSpace
     ? '; recover-space deletes history only once the alarm NOSPACE is raised'
