@@ -249,3 +249,14 @@ describe('the advice of a failed check', () => {
     expect(adviceOn(verdictOn({ members, unfinishedRestore }, DOWN))).toBe('run it again')
   })
 })
+
+it.each<[string, HostOutput, boolean]>([
+  ['a container', { serviceName: undefined, isInContainer: true, read: ['files', 'disks', 'all'] }, false],
+  ['an unreadable config file', { hasUnknownPaths: true }, false],
+  ['a file system without a size', { disk: '0 0 0 0' }, false],
+  ['a disk that does not respond', { read: [] }, true],
+])('lists rules as not checked for %s, and warns only if that is unexpected', (_, output, warns) => {
+  const { findings, unchecked } = withSecond(output)
+  expect(unchecked).toBeDefined()
+  expect(findings).toMatchObject(warns ? [{ kind: 'unchecked', members: [nameOf(1)] }] : [])
+})

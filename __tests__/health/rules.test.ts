@@ -19,13 +19,14 @@ import {
 } from '../cluster/answers.fixture.js'
 import { outcome } from '../report/samples.js'
 import { metricsText, NOW } from './metrics.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { SAME_HASHES, verdictOn } from './signals.fixture.js'
 
 const findingsOutput = (verdict: HealthVerdict) => JSON.parse(renderOutputs(outcome({ verdict })).findings)
 const oneDown = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))
 
 it('the summary has the result of each rule', () => {
-  const page = (answers: typeof good) => renderSummary(outcome({ verdict: verdictOn({}, answers) }))
+  const page = (answers: typeof good) =>
+    renderSummary(outcome({ verdict: verdictOn({ data: SAME_HASHES }, answers) }))
   expect(page(oneDown)).toContain('| Every endpoint is healthy | ❌ | 2 of 3 |')
   expect(page(withStatus(0, { leader: '' }))).toContain('| All agree on one leader | ❌ | no |')
   expect(page(withAlarms({ memberId: IDS[2]!, alarm: 'NOSPACE' }))).toContain(
@@ -36,7 +37,10 @@ it('the summary has the result of each rule', () => {
 
 it('rules about the cluster do not pass if nobody answers', () => {
   const endpoints = good.endpoints.map((answers) => unhealthy(answers, 'context deadline exceeded'))
-  const { rules } = verdictOn({}, { endpoints, members: failed('timeout'), alarms: failed('timeout') })
+  const { rules } = verdictOn(
+    { data: { unknown: 'no voter answers' } },
+    { endpoints, members: failed('timeout'), alarms: failed('timeout') },
+  )
   for (const kind of ['data', 'leader', 'cluster', 'members', 'alarm'])
     expect(rules.find((rule) => rule.kind === kind)?.result, kind).toBe('not checked')
 })

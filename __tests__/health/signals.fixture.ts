@@ -1,6 +1,8 @@
 import { evaluateHealth } from '../../src/health/evaluate.js'
 import type { DetailSignals, RuleContext } from '../../src/health/signals.js'
-import { expected, good } from '../cluster/answers.fixture.js'
+import { expected, good, nameOf } from '../cluster/answers.fixture.js'
+
+export const SAME_HASHES = { matching: [0, 1, 2].map(nameOf) }
 
 /** Evaluates the rules on three members, which are healthy unless the arguments say otherwise. */
 export const verdictOn = (signals: DetailSignals & Partial<RuleContext>, answers = good) =>

@@ -3,7 +3,7 @@ import type { Divergence } from '../../src/cluster/status/divergence.js'
 import { healthAdvice } from '../../src/health/advice.js'
 import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import { expected, good, IDS, nameOf, withAlarms } from '../cluster/answers.fixture.js'
-import { verdictOn } from './signals.fixture.js'
+import { SAME_HASHES, verdictOn } from './signals.fixture.js'
 
 const divergence: Divergence = {
   shownBy: 'revisions',
@@ -42,18 +42,14 @@ describe('a verdict with the comparison of the data', () => {
     },
   )
 
-  it('stays healthy, with a note, where nobody can tell', () => {
-    const told = verdictOn({ data: { unknown: 'etcd-1: context deadline exceeded' }, atOdds: [] })
-    expect(told.healthy).toBe(true)
-    expect(told.notes).toEqual([
-      'it is not known whether all members hold the same data (etcd-1: context deadline exceeded)',
-    ])
-  })
-
   it('lists the data as not checked where etcd denies the hashes', () => {
     const told = verdictOn({ data: { unknown: 'etcd-1: etcdserver: permission denied' }, atOdds: [] })
     expect(told).toMatchObject({ healthy: true, unchecked: [{ kind: 'data' }] })
   })
 
-  it('stays what it is where they agree', () => expect(verdictOn({ data: {}, atOdds: [] })).toEqual(verdict))
+  it('only adds a passed rule if the hashes match', () => {
+    const { rules, ...rest } = verdictOn({ data: SAME_HASHES, atOdds: [] })
+    expect(rules[0]).toMatchObject({ kind: 'data', result: 'passed' })
+    expect({ ...rest, rules: rules.slice(1) }).toEqual(verdict)
+  })
 })

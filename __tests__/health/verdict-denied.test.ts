@@ -5,6 +5,7 @@ import { headline, verdictLines } from '../../src/report/lines.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { CLUSTER, endpoint, expected, failed, good, IDS, nameOf, ok } from '../cluster/answers.fixture.js'
 import { outcome } from '../report/samples.js'
+import { verdictOn } from './signals.fixture.js'
 
 const ANY = { ...expected, members: undefined }
 const DENIED = failed('Failed to get the status of endpoint (etcdserver: permission denied)')
@@ -22,21 +23,22 @@ const withLast = (last: EndpointAnswers): ClusterAnswers => ({
 })
 
 describe('a verdict without the statuses, which etcd denies', () => {
-  const verdict = judgeClusterHealth(all, ANY)
+  const verdict = verdictOn({ expected: ANY, atOdds: [], data: { unknown: 'no voter answers' } }, all)
 
   it('is healthy, knows who answered, and lists the rest', () => {
     expect(verdict).toMatchObject({ healthy: true, clusterId: CLUSTER, leader: '', version: '' })
     expect(verdict.endpoints.map(({ name }) => name)).toEqual([0, 1, 2].map(nameOf))
     expect(verdictLines(verdict).slice(3)).toEqual([
-      'not checked: whether the members hold the same data',
+      'not checked: whether the members hold the same data (etcd denies their hashes to a user without the role root)',
       'not checked: the version and the database size of the members: etcd denies their status to a user without the role root',
       'not checked: whether the members agree on the leader and the raft term',
+      'not checked: the cluster version (no member reports its release)',
     ])
   })
 
   it('shows them on the page as left out, not as passed or failed', () => {
     const ended = { ...outcome(), operation: 'health', healthy: true, verdict } as const
-    expect(headline(ended)).toBe('3 of 3 endpoints healthy, 3 checks skipped')
+    expect(headline(ended)).toBe('3 of 3 endpoints healthy, 4 checks skipped')
     const page = renderSummary(ended)
     expect(page).toContain('### Not checked')
     expect(page).toContain('| All agree on one leader | – | not checked |')

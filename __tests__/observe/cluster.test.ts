@@ -154,7 +154,7 @@ describe('observeCluster', () => {
     const { data, granted } = await observeData(serving)
     expect(silent).toEqual([{ member: 'etcd-3', reason: 'context deadline exceeded' }])
     expect(cluster?.statuses?.map(({ member }) => member)).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
-    expect(data).toEqual({})
+    expect(data).toEqual({ dataCompared: { matching: ['etcd-1', 'etcd-2'] } })
     expect(asked).toEqual(['etcd-1: endpoint hashkv', 'etcd-2: endpoint hashkv'])
     expect(granted).toEqual(['etcd-1', 'etcd-2'])
   })

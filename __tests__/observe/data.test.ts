@@ -72,6 +72,8 @@ const compare = async (...scripted: readonly ScriptedAnswers[]) => {
 }
 
 const BIG = { dbSize: HASHED_BYTES + 1, dbSizeInUse: HASHED_BYTES + 1 }
+const TOO_LARGE = expect.stringContaining('larger than 128 MiB')
+const ALONE = 'fewer than two voters answer at the checked URLs'
 const OTHER = { revision: '105', raftAppliedIndex: '500' }
 
 describe('compareData', () => {
@@ -83,7 +85,7 @@ describe('compareData', () => {
 
   it('asks nothing of a big one that gives no reason', async () => {
     expect(await compare({ statuses: [BIG] }, {}, {})).toEqual({
-      says: undefined,
+      says: TOO_LARGE,
       asked: [],
       hashedAtOnce: 0,
     })
@@ -145,23 +147,27 @@ describe('compareData', () => {
     [
       'a revision read too early once',
       [{ statuses: [BIG] }, { statuses: [{ ...BIG, revision: '99' }, BIG] }],
-      undefined,
+      TOO_LARGE,
     ],
     [
       'a learner',
       [{ hashes: ['9'] }, {}, { statuses: [{ isLearner: true }], hashes: ['8'] }].slice(1),
-      undefined,
+      ALONE,
     ],
-    ['a member of another cluster', [{ hashes: ['9'] }, { statuses: [{ clusterId: 'c2' }] }], undefined],
-    ['one member behind two endpoints', [{ hashes: ['9'] }, { statuses: [{ memberId: 'a1' }] }], undefined],
+    [
+      'a member of another cluster',
+      [{ hashes: ['9'] }, { statuses: [{ clusterId: 'c2' }] }],
+      'they belong to different clusters',
+    ],
+    ['one member behind two endpoints', [{ hashes: ['9'] }, { statuses: [{ memberId: 'a1' }] }], ALONE],
     [
       'an address behind which another member answers',
       [{ hashes: [{ hash: '9', memberId: 'x1' }] }, {}],
       undefined,
     ],
     ['releases that differ', [{ statuses: [{ version: '3.6.14' }], hashes: ['9'] }, {}, {}], undefined],
-    ['one member', [{ hashes: ['9'] }], undefined],
-  ])('judges %s', async (_name, scripted, says) => expect((await compare(...scripted)).says).toBe(says))
+    ['one member', [{ hashes: ['9'] }], ALONE],
+  ])('judges %s', async (_name, scripted, says) => expect((await compare(...scripted)).says).toEqual(says))
 
   it('compares a cluster at rest that is compacted to its newest revision, and of which one member was restarted since', async () => {
     const now = { hash: '6', compact: '100' }
@@ -195,16 +201,15 @@ describe('compareData', () => {
 })
 
 const statuses = names.map((member) => ({ member, version: '3.5.30', storageVersion: '', isLeader: false }))
-const seen: Observed = { ...convergedWorld, cluster: { ...cluster, statuses } }
+const dataCompared = { matching: names }
+const seen: Observed = { ...convergedWorld, cluster: { ...cluster, statuses, dataCompared } }
 
 describe('what a look has shown of the data', () => {
   it('counts where all members were asked, whatever other hosts there are', () => {
-    expect(observedComparison(seen)).toEqual({})
+    expect(observedComparison(seen)).toEqual(dataCompared)
     const left = bareHost(memberAt('10.0.0.4'))
-    expect(observedComparison({ ...seen, hosts: [...seen.hosts, left] })).toEqual({})
-    expect(observedComparison({ ...seen, cluster: { ...cluster, statuses, dataUnknown: 'why' } })).toEqual({
-      unknown: 'why',
-    })
+    expect(observedComparison({ ...seen, hosts: [...seen.hosts, left] })).toEqual(dataCompared)
+    expect(observedComparison({ ...seen, cluster: { ...cluster, statuses } })).toBeUndefined()
   })
 
   it('does not count where one was not', () => {

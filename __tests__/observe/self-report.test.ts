@@ -98,7 +98,15 @@ describe('a cluster that is judged by its metrics ports', () => {
   ])('is never asked for /health on %s, and lists what that leaves out', async (version, port, kinds) => {
     const verdict = await judged([], { version, ...port })
     expect(verdict).toMatchObject({ healthy: true, paths: ['/metrics', '/readyz'] })
-    const always = ['data', 'raft', 'client-port', 'writes', 'cluster', 'members']
+    const always = ['data', 'raft', 'client-port', 'writes', 'cluster', 'members', 'members']
     expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([...kinds, ...always].sort())
+  })
+
+  it.each([
+    ['3.5.33', true],
+    ['3.6.15', false],
+  ])('lists learners as not checked on %s: %s', async (version, isListed) => {
+    const { unchecked = [] } = await judged([], { version })
+    expect(unchecked.some(({ text }) => text.includes('learner'))).toBe(isListed)
   })
 })

@@ -7,6 +7,7 @@ import { errorClause } from '../failure.js'
 import { baselinePath, deleteBaseline, loadBaseline, saveBaseline } from '../host/health-baseline.js'
 import type { Site } from '../host/site.js'
 import { clientPortProbe } from '../observe/health/client-port.js'
+import { unexpectedGap } from '../health/signal.js'
 import { inspectMemberHost } from '../observe/health/host-signals.js'
 import { rejectIfLate } from '../time/abort.js'
 
@@ -26,7 +27,7 @@ const readHostForGate = async (site: Site): Promise<HostReading> => {
       listeners: sockets?.map(({ address, port }) => `${address}:${port}`),
     }
   } catch (error) {
-    return { signals: { host: { ok: false, reason: errorClause(error) } } }
+    return { signals: { host: unexpectedGap(errorClause(error)) } }
   }
 }
 

@@ -7,7 +7,7 @@ import type { DataIdentity, HostObserved } from './observed-host.js'
 import type { MemberHistory } from './roll/history.js'
 import type { BootFacts } from './roll/restarts.js'
 import type { MemberListed } from './status/answers.js'
-import type { Divergence } from './status/divergence.js'
+import type { DataCompared, Divergence } from './status/divergence.js'
 
 /**
  * The result of a TCP connection from the host `from` to the peer address of `to`. If both are the same, it
@@ -39,10 +39,10 @@ export interface ClusterObserved {
   readonly answering?: readonly string[]
   /** Evidence that members hold different data; absent if none was found. */
   readonly divergence?: Divergence
-  /**
-   * The reason why the data could not be compared, as a clause; absent if it could, or there was no doubt.
-   */
+  /** The reason why the data was not compared, as a clause. */
   readonly dataUnknown?: string
+  /** The whole result of that comparison, for the health check at the end of an empty plan. */
+  readonly dataCompared?: DataCompared
   /** The alarms that members report; absent if none is raised. */
   readonly alarms?: readonly { readonly memberId: string; readonly alarm: string }[]
 }

@@ -229,8 +229,8 @@ const acceptHealth = async (work: EngineState, { member, unchecked }: HealthWatc
   for (const gaps of groupBy(unchecked, ({ reason, text }) => reason ?? text)) {
     const kinds = [...new Set(gaps.map(({ kind }) => kind))]
     const text = `health rules skipped for the ${wordsForTask(work.task).act} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`
-    // Gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
-    if (kinds.includes('client-port')) work.listener.leftOut?.(text)
+    // Other gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
+    if (gaps[0].isUnexpected || kinds.includes('client-port')) work.listener.leftOut?.(text)
     else work.driver.say(text)
   }
   await dropBaseline(work, member)

@@ -33,6 +33,7 @@ const evaluateSample = ({ member, view, signals }: HealthSample): HealthVerdict 
   const unanswered = 'no healthy member answered'
   return evaluateHealth({
     from: 'hosts',
+    changesRelease: true,
     // The engine checks identities itself, because it knows which of them the run changes.
     expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
     answers: {

@@ -1,34 +1,36 @@
 import { describeMixedVersions } from '../cluster/version.js'
 import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
-import { causeWithEvidence, type HealthFinding } from './finding.js'
+import { causeWithEvidence } from './finding.js'
 import { withLatency } from './latency.js'
 import { stateFromMetricsPorts } from './metrics-port.js'
-import type { RuleInput } from './rule.js'
+import type { Evaluation, RuleInput } from './rule.js'
 import { HEALTH_RULES } from './rules.js'
 import { membershipNotes } from './rules/membership.js'
-import { uncomparedDataNotes } from './rules/same-data.js'
 import type { HealthSignals } from './signals.js'
 import { stateFromAnswers } from './state.js'
+import { uncheckedWarnings } from './unchecked.js'
 import type { HealthVerdict, RuleResult, Unchecked } from './verdict.js'
 
 /** Evaluates every health rule. The cluster is healthy unless one reports an error. */
 export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   const input = ruleInput(signals)
   const { answers, expected, data, atOdds = [], state } = input
-  const results = HEALTH_RULES.filter((rule) => rule.applies?.(input) ?? true).map((rule) => ({
-    rule,
-    findings: rule.evaluate(input),
-    unchecked: rule.unchecked?.(input) ?? [],
-  }))
-  const findings = results.flatMap((result) => result.findings)
-  const unchecked = results.flatMap((result) => result.unchecked)
-  const errors = findings.filter(({ severity }) => severity === 'error')
+  const results = HEALTH_RULES.flatMap(({ check, ...rule }) => {
+    const evaluation = check(input)
+    return evaluation ? { ...rule, ...evaluation } : []
+  })
+  const found = results.flatMap((result) => result.findings)
+  const gaps = results.flatMap((result) => result.gaps)
+  const errors = found.filter(({ severity }) => severity === 'error')
+  const findings = [...found, ...uncheckedWarnings(gaps, errors)]
+  const unchecked = gaps.map(({ unexpected, ...gap }): Unchecked =>
+    unexpected ? { ...gap, isUnexpected: true } : gap,
+  )
   const mixed = describeMixedVersions(
     state.endpoints.map(({ name, endpoint, version }) => ({ member: name || endpoint, version })),
   )
   const notes = [
     ...(answers && !expected.members ? membershipNotes(answers) : []),
-    ...uncomparedDataNotes(input),
     ...(mixed === undefined ? [] : [mixed]),
   ]
   return {
@@ -40,10 +42,10 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
       ...(error.symptom && { symptom: error.symptom }),
     })),
     findings,
-    rules: results.map(({ rule: { kind, title }, ...found }) => ({
+    rules: results.map(({ kind, title, ...evaluation }) => ({
       kind,
       title,
-      result: ruleOutcome(kind, found),
+      result: ruleOutcome(kind, evaluation),
     })),
     ...(notes.length > 0 && { notes }),
     ...(unchecked.length > 0 && { unchecked }),
@@ -66,16 +68,10 @@ const ruleInput = (signals: HealthSignals): RuleInput => {
   return { ...signals, state, members }
 }
 
-const ruleOutcome = (
-  kind: string,
-  {
-    findings,
-    unchecked,
-  }: { readonly findings: readonly HealthFinding[]; readonly unchecked: readonly Unchecked[] },
-): RuleResult['result'] => {
+const ruleOutcome = (kind: string, { findings, gaps }: Evaluation): RuleResult['result'] => {
   if (findings.some(({ severity }) => severity === 'error')) return 'error'
   if (findings.length > 0) return 'warning'
-  return unchecked.some((gap) => gap.kind === kind) ? 'not checked' : 'passed'
+  return gaps.some((gap) => gap.kind === kind) ? 'not checked' : 'passed'
 }
 
 export const judgeClusterHealth = (answers: ClusterAnswers, expected: Expectations): HealthVerdict =>

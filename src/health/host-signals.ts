@@ -1,8 +1,8 @@
 /** The signals that only root on a member's host can read. */
 import type { ClockReading } from '../cluster/facts/clock.js'
 import type { ServiceFact } from '../cluster/facts/service.js'
-import type { Answer } from '../cluster/status/answers.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
+import type { Signal } from './signal.js'
 
 /** An automatic restart is reported for this long, so that an hourly check sees it. */
 export const RECENT_RESTART_MINUTES = 60
@@ -55,18 +55,18 @@ export interface BootSignals {
 }
 
 export interface HostSignals {
-  readonly service: Answer<ServiceSignals>
+  readonly service: Signal<ServiceSignals>
   /** The automatic restarts within `RECENT_RESTART_MINUTES`, and since the last manual start. */
-  readonly restarts: Answer<{ readonly service: ServiceSignals; readonly recent: number }>
-  readonly boot: Answer<BootSignals>
-  readonly process: Answer<ProcessSignals>
-  readonly lostFiles: Answer<readonly LostFile[]>
-  readonly disks: Answer<readonly DiskSignals[]>
-  readonly clock: Answer<ClockReading>
+  readonly restarts: Signal<{ readonly service: ServiceSignals; readonly recent: number }>
+  readonly boot: Signal<BootSignals>
+  readonly process: Signal<ProcessSignals>
+  readonly lostFiles: Signal<readonly LostFile[]>
+  readonly disks: Signal<readonly DiskSignals[]>
+  readonly clock: Signal<ClockReading>
 }
 
 /** Returns one signal of a member's host, or the reason why the host was not read. */
 export const hostSignal = <Name extends keyof HostSignals>(
-  { host }: { readonly host?: Answer<HostSignals> | undefined },
+  { host }: { readonly host?: Signal<HostSignals> | undefined },
   name: Name,
-): HostSignals[Name] | Answer<never> | undefined => (host?.ok ? host.value[name] : host)
+): HostSignals[Name] | Signal<never> | undefined => (host?.ok ? host.value[name] : host)

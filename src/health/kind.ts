@@ -37,4 +37,5 @@ export type HealthKind =
   | 'stopped'
   | 'term'
   | 'tls'
+  | 'unchecked'
   | 'unread'

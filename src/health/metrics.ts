@@ -3,17 +3,8 @@
  * tell a current problem from an old one. The difference between two readings, the window, can.
  */
 import type { MetricsRead } from '../etcd/api/vital-signs.js'
-import type { HealthKind } from './kind.js'
-import {
-  type CheckedMember,
-  type HealthRule,
-  type MemberRule,
-  memberRule,
-  type RuleInput,
-  uncheckedWithoutSignal,
-} from './rule.js'
+import { type CheckedMember, type HealthRule, type MemberRule, memberRule } from './rule.js'
 import type { MetricsSignal } from './signals.js'
-import type { Unchecked } from './verdict.js'
 
 export type MeasuredMember = CheckedMember & { readonly signal: MetricsSignal }
 
@@ -23,9 +14,6 @@ export const MINUTE_MS = 60_000
 
 export const metricsRule = (rule: Omit<MemberRule<MetricsSignal>, 'signal'>): HealthRule =>
   memberRule({ ...rule, signal: ({ metrics }) => metrics })
-
-export const withoutMetrics = (kind: HealthKind, subject: string, input: RuleInput): readonly Unchecked[] =>
-  uncheckedWithoutSignal({ kind, subject, signal: ({ metrics }) => metrics }, input)
 
 /** Checks whether there has been an event every `everyMs`, on average since the member's start. */
 export const isFrequent = (events: number, { speed }: MetricsRead, everyMs: number): boolean =>

@@ -1,7 +1,11 @@
+/**
+ * The two ways to build a health rule. Both call `evaluate` only with values, and turn every missing value
+ * into a gap, so a rule cannot pass on a signal that was not read.
+ */
 import { groupBy } from '../cluster/group-by.js'
-import type { Answer } from '../cluster/status/answers.js'
 import type { HealthFinding, HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
+import { expectedGap, type Gap, type Signal } from './signal.js'
 import type { HealthSignals, MemberSignals } from './signals.js'
 import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'
 
@@ -17,64 +21,102 @@ export interface RuleInput extends Omit<HealthSignals, 'members'> {
   readonly members: readonly CheckedMember[]
 }
 
+/** What a rule could not evaluate. */
+export interface RuleGap extends Unchecked {
+  /** Set if the gap is unexpected. `members` is empty for a signal of the whole cluster. */
+  readonly unexpected?: { readonly members: readonly CheckedMember[]; readonly reason: string }
+}
+
+export interface Evaluation {
+  readonly findings: readonly HealthFinding[]
+  readonly gaps: readonly RuleGap[]
+}
+
 /** One row of the table in rules.ts. Its functions are pure. */
 export interface HealthRule {
   /** The `kind` of its findings, or of the most common ones. */
   readonly kind: HealthKind
   /** The condition that it checks, for the summary page. */
   readonly title: string
-  /** False if the run has not requested its signals. Absent: it always applies. */
-  readonly applies?: (input: RuleInput) => boolean
-  readonly evaluate: (input: RuleInput) => readonly HealthFinding[]
-  /** What it could not evaluate with these signals. */
-  readonly unchecked?: (input: RuleInput) => readonly Unchecked[]
+  /** Returns undefined if the run has not requested the rule's signal. */
+  readonly check: (input: RuleInput) => Evaluation | undefined
 }
 
-export interface MemberRule<Signal> extends Pick<HealthRule, 'kind' | 'title'> {
+interface RuleDefinition extends Pick<HealthRule, 'kind' | 'title'> {
   /** The words after "not checked:" if the signal is unavailable. */
   readonly subject: string
-  readonly signal: (member: CheckedMember) => Answer<Signal> | undefined
+}
+
+interface ClusterRule<Value> extends RuleDefinition {
+  readonly signal: (input: RuleInput) => Signal<Value> | undefined
+  readonly evaluate: (value: Value, input: RuleInput) => readonly HealthFinding[]
+  /** What the value does not cover. */
+  readonly gaps?: (value: Value, input: RuleInput) => readonly RuleGap[]
+}
+
+/** Builds a rule on one signal of the whole cluster. */
+export const clusterRule = <Value>(rule: ClusterRule<Value>): HealthRule => ({
+  kind: rule.kind,
+  title: rule.title,
+  check: (input) => {
+    const signal = rule.signal(input)
+    if (signal === undefined) return undefined
+    return signal.ok
+      ? { findings: rule.evaluate(signal.value, input), gaps: rule.gaps?.(signal.value, input) ?? [] }
+      : { findings: [], gaps: [ruleGap(rule, signal)] }
+  },
+})
+
+export interface MemberRule<Value> extends RuleDefinition {
+  readonly signal: (member: CheckedMember, input: RuleInput) => Signal<Value> | undefined
   /** Gets only the members whose signal was read. */
   readonly evaluate: (
-    members: readonly (CheckedMember & { readonly signal: Signal })[],
+    members: readonly (CheckedMember & { readonly signal: Value })[],
     input: RuleInput,
   ) => readonly Omit<HealthFinding, 'kind'>[]
 }
 
-/** Builds a rule on one signal of each member. It reports the members without that signal as not checked. */
-export const memberRule = <Signal>({
-  kind,
-  title,
-  subject,
-  signal,
-  evaluate,
-}: MemberRule<Signal>): HealthRule => ({
-  kind,
-  title,
-  applies: ({ members }) => members.some((member) => signal(member) !== undefined),
-  evaluate: (input) => {
-    const read = input.members.flatMap((member) => {
-      const answer = signal(member)
-      return answer?.ok ? { ...member, signal: answer.value } : []
+/** Builds a rule on one signal of each member. */
+export const memberRule = <Value>(rule: MemberRule<Value>): HealthRule => ({
+  kind: rule.kind,
+  title: rule.title,
+  check: (input) => {
+    const signals = input.members.map((member) => rule.signal(member, input))
+    if (signals.every((signal) => signal === undefined)) return undefined
+    const read = input.members.flatMap((member, index) => {
+      const signal = signals[index]
+      return signal?.ok ? { ...member, signal: signal.value } : []
     })
-    return evaluate(read, input).map((finding) => ({ kind, ...finding }))
+    return {
+      findings: rule.evaluate(read, input).map((finding) => ({ kind: rule.kind, ...finding })),
+      gaps: memberGaps(rule, input.members, signals),
+    }
   },
-  unchecked: (input) => uncheckedWithoutSignal({ kind, subject, signal }, input),
 })
 
-/** Reports a rule as not checked on the members whose signal could not be read, once for each reason. */
-export const uncheckedWithoutSignal = (
-  { kind, subject, signal }: Pick<MemberRule<unknown>, 'kind' | 'subject' | 'signal'>,
-  { members }: RuleInput,
-): readonly Unchecked[] => {
-  const unread = members.flatMap((member) => {
-    const answer = signal(member)
-    return answer?.ok === false ? { name: member.name, reason: answer.reason } : []
-  })
-  return groupBy(unread, ({ reason }) => reason).map((group) => {
-    const where = group.length < members.length ? `on ${group.map(({ name }) => name).join(', ')}, ` : ''
-    const reason = `${where}${group[0].reason}`
-    return { kind, text: `${subject} (${reason})`, subject, reason }
+type GapSubject = Pick<RuleDefinition, 'kind' | 'subject'>
+
+export const ruleGap = (
+  { kind, subject }: GapSubject,
+  gap: Gap,
+  { members = [], where = '' }: { readonly members?: readonly CheckedMember[]; readonly where?: string } = {},
+): RuleGap => {
+  const reason = `${where}${gap.reason}`
+  const unexpected = gap.isUnexpected && { unexpected: { members, reason: gap.reason } }
+  return { kind, text: `${subject} (${reason})`, subject, reason, ...unexpected }
+}
+
+/** Returns one gap for each reason why members lack their signal. `signals` are in the order of `all`. */
+export const memberGaps = (
+  rule: GapSubject,
+  all: readonly CheckedMember[],
+  signals: readonly (Signal<unknown> | undefined)[],
+): readonly RuleGap[] => {
+  const unread = signals.flatMap((gap, index) => (gap?.ok === false ? { member: all[index]!, gap } : []))
+  return groupBy(unread, ({ gap }) => gap.reason).map((group) => {
+    const members = group.map(({ member }) => member)
+    const where = members.length < all.length ? `on ${members.map(({ name }) => name).join(', ')}, ` : ''
+    return ruleGap(rule, group[0].gap, { members, where })
   })
 }
 
@@ -85,13 +127,10 @@ export const clusterErrors = (
 ): readonly HealthFinding[] =>
   causes.map((cause) => ({ kind, severity: 'error', members: [], cause, ...step }))
 
+export const NOT_AT_METRICS_PORT = expectedGap('this needs root or endpoints')
+
 /** A rule about the cluster as a whole must not pass merely because nobody answers. */
-export const uncheckedIfSilent = (
-  { state }: RuleInput,
-  kind: string,
-  subject: string,
-): readonly Unchecked[] => {
-  const reason = 'no member reports its status'
-  const isSilent = state.endpoints.every(({ memberId }) => memberId === '')
-  return isSilent ? [{ kind, text: `${subject} (${reason})`, subject, reason }] : []
-}
+export const gapIfSilent = ({ state }: RuleInput): Gap | undefined =>
+  state.endpoints.every(({ memberId }) => memberId === '')
+    ? expectedGap('no member reports its status')
+    : undefined

@@ -1,12 +1,12 @@
 /**
- * The input of the health rules. A signal that this check tried to read and could not is a failed `Answer`,
- * and is reported as not checked. A signal that is absent was not requested.
+ * The input of the health rules. A signal that this check could not read is a gap, and is reported as not
+ * checked. A signal that is absent was not requested.
  */
 import type { EtcdFlag } from '../cluster/desired.js'
 import type { MemberPems } from '../cluster/places.js'
-import type { Answer, ClusterAnswers, Expectations } from '../cluster/status/answers.js'
+import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
 import type { ClientPortReach } from '../cluster/status/client-port.js'
-import type { Divergence } from '../cluster/status/divergence.js'
+import type { DataCompared } from '../cluster/status/divergence.js'
 import type { PeerReport } from '../cluster/status/peer-links.js'
 import type { AtOdds } from '../cluster/status/raft-members.js'
 import type { TargetCertificates } from '../cluster/target.js'
@@ -15,6 +15,7 @@ import type { NextStep } from '../failure.js'
 import type { HostSignals } from './host-signals.js'
 import type { ReadLatency } from './latency.js'
 import type { MetricsAnswers } from './metrics-port.js'
+import type { Signal } from './signal.js'
 
 /** Where the signals were read: on the hosts as root, only at their metrics ports, or at `endpoints`. */
 export type SignalSource = 'hosts' | 'metrics' | 'endpoints'
@@ -34,17 +35,17 @@ export interface MetricsSignal extends MetricsRead, RaftTimeouts {
 
 /** The signals of one member, other than its answers to the probe. */
 export interface MemberSignals {
-  readonly host?: Answer<HostSignals> | undefined
-  readonly certificates?: Answer<MemberPems> | undefined
+  readonly host?: Signal<HostSignals> | undefined
+  readonly certificates?: Signal<MemberPems> | undefined
   /** Absent if they are unknown. */
   readonly settings?: readonly EtcdFlag[] | undefined
   /** Insecure or risky settings of its process. Each sentence includes the advice. */
-  readonly settingRisks?: Answer<readonly string[]> | undefined
-  readonly clientPort?: Answer<ClientPortReach> | undefined
+  readonly settingRisks?: Signal<readonly string[]> | undefined
+  readonly clientPort?: Signal<ClientPortReach> | undefined
   /** The quota in its settings, in bytes. etcd reports it in a status only since 3.6. */
   readonly quota?: number | undefined
   readonly timeouts?: RaftTimeouts | undefined
-  readonly metrics?: Answer<MetricsSignal> | undefined
+  readonly metrics?: Signal<MetricsSignal> | undefined
 }
 
 /** The signals that are read once, after the wait. */
@@ -53,8 +54,10 @@ export interface DetailSignals {
   readonly members?: readonly MemberSignals[] | undefined
   /** The timed reads, in the same order. They are repeated while one exceeds `max-latency`. */
   readonly reads?: readonly (ReadLatency | undefined)[] | undefined
-  readonly data?: { readonly divergence?: Divergence; readonly unknown?: string } | undefined
+  readonly data?: DataCompared | undefined
   readonly atOdds?: readonly AtOdds[] | undefined
+  /** The members for which `atOdds` has no evidence. */
+  readonly raftUnknown?: readonly string[] | undefined
   readonly links?: readonly PeerReport[] | undefined
   readonly unfinishedRestore?: (NextStep & { readonly why: string }) | undefined
 }

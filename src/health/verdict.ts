@@ -64,6 +64,8 @@ export interface Unchecked {
   /** The two parts of `text`, so that items with the same reason can share a line. */
   readonly subject?: string
   readonly reason?: string
+  /** A read has failed that should work. */
+  readonly isUnexpected?: true
 }
 
 /** Returns the IDs of the member that answered at an endpoint and of its cluster; undefined if unknown. */

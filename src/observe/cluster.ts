@@ -92,7 +92,7 @@ export interface Serving {
 
 export interface DataSeen {
   /** The result of the comparison, as fields of the observed cluster. */
-  readonly data: Pick<ClusterObserved, 'divergence' | 'dataUnknown'>
+  readonly data: Pick<ClusterObserved, 'divergence' | 'dataUnknown' | 'dataCompared'>
   /**
    * Members whose certificate was allowed to request a hash. With authentication enabled, this verifies that
    * they have the role root.
@@ -180,7 +180,7 @@ export const observeData = async (members: readonly Serving[]): Promise<DataSeen
   const granted = new Set<string>()
   const askAll = <T>(group: readonly DataMember[], question: Question<T>): Promise<readonly Answer<T>[]> =>
     Promise.all(group.map(({ name }) => askEndpoint(routeFromOwnHost(hostsByName.get(name)!), question)))
-  const { divergence, unknown } = await compareData(
+  const dataCompared = await compareData(
     members.map(({ seen, status }) => ({ name: seen.member.name, status })),
     {
       statuses: (group) => askAll(group, STATUS),
@@ -191,8 +191,10 @@ export const observeData = async (members: readonly Serving[]): Promise<DataSeen
       },
     },
   )
+  const { divergence, unknown } = dataCompared
   return {
     data: {
+      dataCompared,
       ...(divergence === undefined ? {} : { divergence }),
       ...(unknown === undefined ? {} : { dataUnknown: unknown }),
     },

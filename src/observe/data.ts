@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
+import { shell } from '../advised-command.js'
 import type { Observed } from '../cluster/observed.js'
 import {
   type Answer,
@@ -9,10 +10,12 @@ import {
 import {
   divergenceIn,
   suggestsDivergence,
+  type DataCompared,
   type DataSample,
   type Divergence,
   type Round,
   askAtHashPace,
+  HASHED_BYTES,
   hashPaceFor,
   type HashPace,
   judgeHashes,
@@ -40,13 +43,6 @@ export interface DataQueries {
   hashes(members: readonly DataMember[], revision: string): Promise<readonly Answer<HashKvEntry>[]>
 }
 
-export interface DataCompared {
-  /** Absent: none is known. */
-  readonly divergence?: Divergence
-  /** The reason why the comparison had no result, as a clause; absent if it had one, or was skipped. */
-  readonly unknown?: string
-}
-
 const ROUNDS = 4
 /** Pause between rounds. Together the pauses let a new leader commit an entry of its own term. */
 const PAUSE_MS = 500
@@ -54,11 +50,12 @@ const HASH_TRIES = 5
 /** The number of times in a row that hashes must differ. A hash taken during a compaction may differ once. */
 const HASH_PROOFS = 3
 
+const TOO_LARGE = `a database is larger than ${HASHED_BYTES / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${shell`etcdctl endpoint hashkv --cluster`}`
+
 /**
- * Compares the voters' data by statuses and key hashes. The result is also empty for fewer than two voters,
- * or for several clusters. Large databases are hashed only if the statuses suggest a difference without
- * confirming it, because a member applies nothing while it hashes (but see snapshot-source.ts). Rejects only
- * if `queries` reject.
+ * Compares the voters' data by statuses and key hashes. Large databases are hashed only if the statuses
+ * suggest a difference without confirming it, because a member applies nothing while it hashes (but see
+ * snapshot-source.ts). Rejects only if `queries` reject.
  */
 export const compareData = async (
   members: readonly DataMember[],
@@ -66,17 +63,18 @@ export const compareData = async (
   pauseMs = PAUSE_MS,
 ): Promise<DataCompared> => {
   const voters = distinctMembers(members.filter(({ status }) => !status.isLearner))
-  if (voters.length < 2 || new Set(voters.map(({ status }) => status.clusterId)).size > 1) return {}
+  if (voters.length < 2) return { unknown: 'fewer than two voters answer at the checked URLs' }
+  if (new Set(voters.map(({ status }) => status.clusterId)).size > 1)
+    return { unknown: 'they belong to different clusters' }
   const doubtful = suggestsDivergence(voters.map(toSample))
   const recheck = doubtful ? await recheckStatuses(voters, queries, pauseMs) : NO_DOUBT
   const pace = hashPaceFor(voters.map(({ status }) => status))
   const isSmall = pace === 'together'
-  if (!isSmall && !recheck.doubtful) return {}
-  const hashed =
-    isSmall || recheck.divergence === undefined ? await compareHashes(voters, pace, queries, pauseMs) : {}
-  if (recheck.divergence === undefined) return hashed
+  if (!isSmall && !recheck.doubtful) return { unknown: TOO_LARGE }
+  if (recheck.divergence === undefined) return compareHashes(voters, pace, queries, pauseMs)
+  const hashed = isSmall ? await compareHashes(voters, pace, queries, pauseMs) : undefined
   return {
-    divergence: hashed.divergence ? { ...hashed.divergence, historiesDiffer: true } : recheck.divergence,
+    divergence: hashed?.divergence ? { ...hashed.divergence, historiesDiffer: true } : recheck.divergence,
   }
 }
 
@@ -141,7 +139,7 @@ const compareHashes = async (
   pauseMs: number,
 ): Promise<DataCompared> => {
   let revision = lowestRevision(voters.map(({ status }) => status.revision)) ?? NEWEST
-  let unknown = ''
+  let unknown = COMPACTING
   let proofs = 0
   for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
     const at = revision
@@ -149,16 +147,14 @@ const compareHashes = async (
     const failed = answers.findIndex((answer) => !answer.ok)
     const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []))
     const common = at === NEWEST ? commonValue(newest) : at
-    const verdict = common === undefined ? UNCLEAR : judgeHashes(memberHashes(voters, answers), common)
+    const hashes = memberHashes(voters, answers)
+    const verdict = common === undefined ? UNCLEAR : judgeHashes(hashes, common)
     if (verdict.kind === 'differ' && ++proofs === HASH_PROOFS) return { divergence: verdict.divergence }
     if (verdict.kind !== 'differ') {
       const answer = answers[failed]
-      if (verdict.kind === 'same' && !answer) return {}
+      if (verdict.kind === 'same' && !answer) return { matching: hashes.map(({ name }) => name) }
       proofs = 0
-      unknown =
-        answer?.ok === false
-          ? `${voters[failed]?.name}: ${answer.reason}`
-          : 'a compaction has not reached all members yet'
+      unknown = answer?.ok === false ? `${voters[failed]?.name}: ${answer.reason}` : COMPACTING
       if (isAuthenticationError(unknown)) break
     }
     await sleep(pauseMs)
@@ -169,8 +165,15 @@ const compareHashes = async (
     const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== NEWEST
     revision = isUnclear ? NEWEST : (lowestRevision(known) ?? revision)
   }
-  return unknown === '' ? {} : { unknown }
+  const isExpected =
+    unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAuthenticationError(unknown)
+  return isExpected ? { unknown } : { unknown, isUnexpected: true }
 }
+
+const COMPACTING = 'a compaction has not reached all members yet'
+
+/** Writes and compactions of a healthy cluster can outrun the requests (server/storage/mvcc/kvstore.go). */
+const OUTDATED_REVISION = /required revision (?:has been compacted|is a future revision)/
 
 const UNCLEAR = { kind: 'unclear' } as const
 
@@ -211,12 +214,7 @@ const distinctMembers = (members: readonly DataMember[]): readonly DataMember[] 
  */
 export const observedComparison = ({ cluster, silent = [] }: Observed): DataCompared | undefined => {
   if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined) return undefined
-  const { statuses = [], members, divergence, dataUnknown } = cluster
-  if (statuses.length !== members.length) return undefined
-  return {
-    ...(divergence === undefined ? {} : { divergence }),
-    ...(dataUnknown === undefined ? {} : { unknown: dataUnknown }),
-  }
+  return cluster.statuses?.length === cluster.members.length ? cluster.dataCompared : undefined
 }
 
 /** A member, with the etcdctl runner that reaches it. */

@@ -22,7 +22,12 @@ export type LoopbackReply =
     }
   | { readonly kind: 'nobody' }
   | { readonly kind: 'no-forwarding' }
-  | { readonly kind: 'failed'; readonly reason: string }
+  | {
+      readonly kind: 'failed'
+      readonly reason: string
+      /** The SSH server gave another reason than a ban, as some do that forbid forwarding all the same. */
+      readonly wasNotForwarded?: true
+    }
 
 export interface LoopbackRequest {
   /** A whole URL if the agent connects directly. */
@@ -179,6 +184,8 @@ export const startMetricsRequest = (
 const errorReply = (error: unknown): LoopbackReply => {
   if (error instanceof OpenFailure && error.kind === 'refused') return { kind: 'nobody' }
   if (error instanceof OpenFailure && error.kind === 'prohibited') return { kind: 'no-forwarding' }
+  if (error instanceof OpenFailure && error.kind === 'failed')
+    return { kind: 'failed', reason: error.message, wasNotForwarded: true }
   return { kind: 'failed', reason: error instanceof Error ? error.message : String(error) }
 }
 

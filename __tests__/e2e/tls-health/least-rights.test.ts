@@ -25,7 +25,7 @@ beforeAll(async () => {
 afterAll(() => at.leave())
 
 const uncheckedIn = (result: RunResult): readonly string[] =>
-  (reportOf(result).verdict?.unchecked ?? []).map(({ kind }) => kind).sort()
+  [...new Set((reportOf(result).verdict?.unchecked ?? []).map(({ kind }) => kind))].sort()
 
 /** The rules that need root on a member's host. */
 const ON_HOST = [
@@ -161,6 +161,9 @@ describe('health over SSH without root', () => {
     for (const kind of ['data', 'cluster', 'members', 'writes'])
       expect(uncheckedIn(result)).not.toContain(kind)
     expect(result.warnings.filter((text) => text.includes('checked from the other hosts'))).toHaveLength(2)
+    expect(reportOf(result).verdict?.findings).toMatchObject(
+      [2, 3].map((host) => ({ kind: 'unchecked', members: [at.name(host)] })),
+    )
   })
 
   test('every other operation still needs root', async () => {
@@ -217,7 +220,9 @@ describe('health with endpoints, as a user of etcd without the role root', () =>
   ])('%s passes, and lists what etcd denies', async (_, more) => {
     const result = await health(more)
     passed(result)
-    expect(uncheckedIn(result)).toEqual([...ON_HOST, 'raft', 'status', 'leader', 'data'].sort())
+    expect(uncheckedIn(result)).toEqual(
+      [...ON_HOST, 'raft', 'status', 'leader', 'data', 'cluster-version'].sort(),
+    )
     expectGapsShown(result)
     expect(Number(result.outputs['certificate-days-left'])).toBeGreaterThan(0)
     expect(result.outputs['cluster-id']).toMatch(/^[0-9a-f]{8,16}$/)

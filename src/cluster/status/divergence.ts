@@ -20,6 +20,24 @@ export interface Divergence {
   readonly historiesDiffer?: true
 }
 
+/** The result of a comparison of the members' data. */
+export type DataCompared =
+  | { readonly divergence: Divergence; readonly matching?: undefined; readonly unknown?: undefined }
+  | {
+      /** The members that were hashed. Those with the same release have the same hash. */
+      readonly matching: readonly string[]
+      readonly divergence?: undefined
+      readonly unknown?: undefined
+    }
+  | {
+      /** The reason why there is no result, as a clause. */
+      readonly unknown: string
+      /** A request failed that a healthy cluster answers. */
+      readonly isUnexpected?: true
+      readonly divergence?: undefined
+      readonly matching?: undefined
+    }
+
 export interface DivergentSide {
   /** Member names, or endpoints if the name is unknown. */
   readonly members: readonly string[]
@@ -173,13 +191,13 @@ const joinNames = (names: readonly string[]): string =>
  */
 export const HASHED_BYTES = 128 * 1024 * 1024
 
-type Sizes = Pick<StatusEntry, 'dbSize' | 'dbSizeInUse'>
+type Sizes = Partial<Pick<StatusEntry, 'dbSize' | 'dbSizeInUse'>>
 
 /** The order of hashing. With `one by one`, the other members keep serving and writes continue. */
 export type HashPace = 'together' | 'one by one'
 
 export const hashPaceFor = (statuses: readonly Sizes[]): HashPace =>
-  statuses.every(({ dbSize, dbSizeInUse }) => (dbSizeInUse || dbSize) <= HASHED_BYTES)
+  statuses.every(({ dbSize = 0, dbSizeInUse }) => (dbSizeInUse || dbSize) <= HASHED_BYTES)
     ? 'together'
     : 'one by one'
 

@@ -2,18 +2,24 @@ import { groupBy } from '../../cluster/group-by.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
 import { CUT_OFF_ADVICE, diagnoseSlowness } from '../advice.js'
 import type { HealthFinding } from '../finding.js'
-import { clusterErrors, type HealthRule, type RuleInput, uncheckedIfSilent } from '../rule.js'
+import { clusterErrors, clusterRule, gapIfSilent, NOT_AT_METRICS_PORT, type RuleInput } from '../rule.js'
+import { knownSignal } from '../signal.js'
 import { withoutStatus } from '../state.js'
 import { type ReportedState, describeEndpoint, whoAnswered } from '../verdict.js'
 
-export const ONE_CLUSTER: HealthRule = {
+export const ONE_CLUSTER = clusterRule({
   kind: 'cluster',
   title: 'All agree on one cluster',
-  evaluate: (input) => {
-    const [actual, expected] = [input.state.clusterId, input.expected.clusterId]
+  subject: 'the ID of the cluster',
+  signal: (input) => {
+    if (input.ports) return NOT_AT_METRICS_PORT
+    // The member list also has the ID.
+    return (input.state.clusterId === '' && gapIfSilent(input)) || knownSignal(input.state.clusterId)
+  },
+  evaluate: (actual, input) => {
+    const expected = input.expected.clusterId
     const split = clusterSplit(input)
-    // If no endpoint answers, that is reported elsewhere.
-    const isWrong = expected !== '' && actual !== expected && (actual !== '' || split.length > 0)
+    const isWrong = expected !== '' && actual !== expected
     return clusterErrors(
       'cluster',
       [
@@ -23,17 +29,15 @@ export const ONE_CLUSTER: HealthRule = {
       { next: 'list the members of one cluster, and check expect-cluster-id' },
     )
   },
-  unchecked: (input) =>
-    input.ports
-      ? [{ kind: 'cluster', text: 'the ID of the cluster' }]
-      : uncheckedIfSilent(input, 'cluster', 'the ID of the cluster'),
-}
+})
 
-export const ONE_LEADER: HealthRule = {
+export const ONE_LEADER = clusterRule({
   kind: 'leader',
   title: 'All agree on one leader',
-  evaluate: (input) => {
-    const { answers, state, members } = input
+  subject: 'the leader',
+  signal: (input) => gapIfSilent(input) ?? knownSignal(input.state),
+  evaluate: (state, input) => {
+    const { answers, members } = input
     if (!answers)
       return clusterErrors('leader', claimedLeaderProblems(state), {
         next: 'list all members of one cluster in hosts',
@@ -69,14 +73,12 @@ export const ONE_LEADER: HealthRule = {
       ...clusterErrors('term', differ('disagree on the raft term', 'raftTerm'), diagnoseSlowness()),
     ]
   },
-  unchecked: (input) => [
-    ...uncheckedIfSilent(input, 'leader', 'the leader'),
-    ...withoutStatus(input.answers).map((whose) => ({
+  gaps: (_, { answers }) =>
+    withoutStatus(answers).map((whose) => ({
       kind: 'leader',
       text: `whether ${whose} agree on the leader and the raft term`,
     })),
-  ],
-}
+})
 
 const clusterSplit = (input: RuleInput): readonly string[] =>
   disagreement(input, 'do not belong to one cluster', (from) => whoAnswered(from)?.clusterId)

@@ -1,14 +1,27 @@
 import { shell } from '../../advised-command.js'
 import { alarmAdvice, describeAlarm, alarmStep } from '../../cluster/status/alarms.js'
 import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
-import { type HealthRule, uncheckedIfSilent } from '../rule.js'
+import { clusterRule, gapIfSilent, type RuleInput } from '../rule.js'
+import { expectedGap, knownSignal, type Signal } from '../signal.js'
+
+const alarmsSignal = (input: RuleInput): Signal<readonly AlarmEntry[]> => {
+  const { answers, ports = [], state } = input
+  if (answers?.alarms.ok) return answers.alarms
+  if (ports.some(({ check }) => check?.alarm !== undefined && check.error === ''))
+    return knownSignal(state.alarms ?? [])
+  const isTooOld = !answers && ports.every(({ check }) => check?.alarm === undefined)
+  const reason = isTooOld ? 'the metrics port shows them since etcd 3.5' : 'no member lists them'
+  return gapIfSilent(input) ?? expectedGap(reason)
+}
 
 /** `endpoint health` checks alarms only since 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
-export const NO_ALARM: HealthRule = {
+export const NO_ALARM = clusterRule({
   kind: 'alarm',
   title: 'No alarm is raised',
-  evaluate: ({ state, members }) =>
-    (state.alarms ?? []).map((entry) => ({
+  subject: 'alarms',
+  signal: alarmsSignal,
+  evaluate: (alarms, { state, members }) =>
+    alarms.map((entry) => ({
       kind: 'alarm',
       severity: 'error',
       members: members.flatMap(({ name, health }) =>
@@ -22,13 +35,7 @@ export const NO_ALARM: HealthRule = {
           next: `if the remaining databases are below their quota, run ${shell`etcdctl alarm disarm`}; otherwise ${alarmAdvice(entry.alarm)}`,
         }),
     })),
-  unchecked: (input) => {
-    const answering = (input.ports ?? []).filter(({ report }) => report.ok)
-    return answering.length > 0 && answering.every(({ check }) => check?.alarm === undefined)
-      ? [{ kind: 'alarm', text: 'alarms, which the metrics port shows since etcd 3.5' }]
-      : uncheckedIfSilent(input, 'alarm', 'alarms')
-  },
-}
+})
 
 /** etcd keeps an alarm when its member is removed. An empty list was not read. */
 const isOfRemovedMember = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): boolean =>

@@ -1,14 +1,19 @@
 import { bareHost, canonicalAddress, isIpAddress, isPlainUrl, urlHostname } from '../../cluster/member.js'
 import { certificatesIn } from '../../pki/certificate.js'
 import { certificateDaysLeft, expiryProblem } from '../certificate-expiry.js'
-import type { HealthFinding } from '../finding.js'
 import { type HealthRule, memberRule } from '../rule.js'
+import { expectedGap } from '../signal.js'
 
 export const VALID_CERTIFICATES: HealthRule = memberRule({
   kind: 'certificates',
   title: 'No certificate is due for renewal',
   subject: 'when the certificates expire',
-  signal: ({ certificates }) => certificates,
+  signal: ({ certificates, health }) =>
+    certificates?.ok &&
+    !isPlainUrl(health.endpoint) &&
+    certificatesIn(certificates.value.certificate).length === 0
+      ? expectedGap('the certificate could not be read')
+      : certificates,
   evaluate: (members, { renewal, members: all }) => {
     if (renewal === undefined) return []
     const { inputs, now } = renewal
@@ -31,20 +36,19 @@ export const VALID_CERTIFICATES: HealthRule = memberRule({
 })
 
 /** Only explains an outage: a member that serves may be reached under another name. */
-export const CERTIFICATE_HAS_ADDRESS: HealthRule = {
+export const CERTIFICATE_HAS_ADDRESS: HealthRule = memberRule({
   kind: 'certificates',
   title: "Every certificate has its member's address",
-  applies: ({ from, members }) =>
-    from === 'hosts' && members.some(({ health, certificates }) => health.down && certificates?.ok),
-  evaluate: ({ members }) =>
-    members.flatMap(({ name, health, certificates }): HealthFinding | [] => {
-      if (!health.down || !certificates?.ok || certificates.value.selfMadeIn || isPlainUrl(health.endpoint))
-        return []
+  subject: 'the addresses in the certificates',
+  signal: ({ health, certificates }, { from }) =>
+    from === 'hosts' && health.down && certificates?.ok ? certificates : undefined,
+  evaluate: (members) =>
+    members.flatMap(({ name, health, signal }) => {
+      if (signal.selfMadeIn || isPlainUrl(health.endpoint)) return []
       const address = bareHost(urlHostname(health.endpoint))
-      const listed = certificatesIn(certificates.value.certificate)[0]?.sans.ips.map(canonicalAddress)
+      const listed = certificatesIn(signal.certificate)[0]?.sans.ips.map(canonicalAddress)
       if (!isIpAddress(address) || !listed || listed.includes(canonicalAddress(address))) return []
       return {
-        kind: 'certificates',
         severity: 'error',
         members: [name],
         cause: `the certificate of ${name} is not valid for its address ${address}`,
@@ -52,4 +56,4 @@ export const CERTIFICATE_HAS_ADDRESS: HealthRule = {
         isRootCause: true,
       }
     }),
-}
+})

@@ -1,6 +1,7 @@
 import { shell } from '../../advised-command.js'
-import { findingAmong, type MeasuredMember, metricsRule } from '../metrics.js'
-import type { HealthRule } from '../rule.js'
+import { findingAmong, type MeasuredMember } from '../metrics.js'
+import { type HealthRule, memberRule } from '../rule.js'
+import { expectedGap } from '../signal.js'
 import { withCommas } from '../wording.js'
 
 /** A client listener accepts this many connections fewer than the limit (etcd server/embed/etcd.go). */
@@ -11,10 +12,14 @@ const WARNING_SHARE = 0.8
 
 const NEXT = `find the client that holds the connections (${shell`ss -tn state established`} on the member's host) and restart it; if all are needed, raise LimitNOFILE of the service and run the restart operation`
 
-export const FREE_DESCRIPTORS: HealthRule = metricsRule({
+export const FREE_DESCRIPTORS: HealthRule = memberRule({
   kind: 'file-descriptors',
   title: 'Every member has free file descriptors',
   subject: 'file descriptors',
+  signal: ({ metrics }) =>
+    metrics?.ok && metrics.value.descriptors.limit === 0
+      ? expectedGap('the metrics lack the limit')
+      : metrics,
   evaluate: (members, { from }) => {
     const limited = members.filter(({ signal }) => signal.descriptors.limit > RESERVED)
     // The metrics port has no such limit, so a read there says nothing about clients.

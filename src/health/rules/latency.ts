@@ -1,6 +1,7 @@
 import { diagnoseSlowness } from '../advice.js'
 import { latencyOverhead } from '../latency.js'
-import type { HealthRule } from '../rule.js'
+import { memberRule } from '../rule.js'
+import { expectedGap, knownSignal } from '../signal.js'
 import { describeEndpoint, type EndpointHealth } from '../verdict.js'
 
 const describeLatency = ({ took, latencyMs, latencyMethod }: EndpointHealth): string => {
@@ -9,18 +10,21 @@ const describeLatency = ({ took, latencyMs, latencyMethod }: EndpointHealth): st
   return `${latencyMs}ms ${overhead ? `including ${overhead}` : 'for a read (median)'}`
 }
 
-export const WITHIN_MAX_LATENCY: HealthRule = {
+export const WITHIN_MAX_LATENCY = memberRule({
   kind: 'latency',
   title: 'Reads are within max-latency',
-  applies: ({ expected }) => expected.maxLatencyMs !== undefined,
-  evaluate: ({ members, expected: { maxLatencyMs = Infinity } }) =>
+  subject: 'max-latency',
+  signal: ({ health: { latencyMs } }, { expected }) => {
+    if (expected.maxLatencyMs === undefined) return undefined
+    return latencyMs === undefined ? expectedGap('no read was timed') : knownSignal(latencyMs)
+  },
+  evaluate: (members, { expected: { maxLatencyMs = Infinity } }) =>
     members
-      .filter(({ health }) => (health.latencyMs ?? 0) > maxLatencyMs)
+      .filter(({ signal }) => signal > maxLatencyMs)
       .map(({ name, health }) => ({
-        kind: 'latency',
         severity: 'error',
         members: [name],
         cause: `${describeEndpoint(health)} took ${describeLatency(health)}, longer than the limit of ${maxLatencyMs}ms`,
         ...diagnoseSlowness(),
       })),
-}
+})

@@ -1,16 +1,30 @@
 import { hasPeerUrl } from '../../cluster/member.js'
 import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/status/answers.js'
 import { OLD_MEMBERS_STEP } from '../../cluster/status/raft-members.js'
+import { compareMinors, parseVersion } from '../../cluster/version.js'
 import { runOf } from '../../failure.js'
 import type { HealthFinding } from '../finding.js'
 import type { MetricsAnswers } from '../metrics-port.js'
-import { clusterErrors, type HealthRule, uncheckedIfSilent } from '../rule.js'
+import {
+  clusterErrors,
+  clusterRule,
+  gapIfSilent,
+  NOT_AT_METRICS_PORT,
+  ruleGap,
+  type RuleGap,
+} from '../rule.js'
+import { expectedGap, knownSignal } from '../signal.js'
 import { endpointStatuses } from '../state.js'
 import { describeEndpoint, whoAnswered } from '../verdict.js'
 
-export const MEMBERSHIP: HealthRule = {
+export const MEMBERSHIP = clusterRule({
   kind: 'members',
   title: 'The members are the expected voters',
+  subject: 'the member list',
+  signal: (input) =>
+    input.answers?.members.ok
+      ? knownSignal(input)
+      : (gapIfSilent(input) ?? (input.ports ? knownSignal(input) : expectedGap('no member returns it'))),
   evaluate: ({ answers, ports = [], expected }) =>
     clusterErrors(
       'members',
@@ -20,18 +34,37 @@ export const MEMBERSHIP: HealthRule = {
         nextRun: runOf('plan'),
       },
     ),
-  unchecked: (input) =>
-    input.ports
-      ? [{ kind: 'members', text: 'the member list, and so a member that is down and is not in hosts' }]
-      : uncheckedIfSilent(input, 'members', 'the member list'),
-}
+  gaps: ({ ports }) => (ports ? gapsAtMetricsPorts(ports) : []),
+})
+
+/**
+ * Before 3.6, `etcd_server_is_learner` is set only when the process itself applies the membership change, so
+ * it is 0 after a restart from a raft snapshot (etcd server/etcdserver/server.go).
+ */
+const mayHideLearner = ({ report }: MetricsAnswers): boolean =>
+  report.ok &&
+  !report.value.isLeader &&
+  !report.value.isLearner &&
+  (parseVersion(report.value.version) === undefined || compareMinors(report.value.version, '3.6.0') < 0)
+
+const gapsAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly RuleGap[] =>
+  [
+    'the member list, and so a member that is down and is not in hosts',
+    ...(ports.some(mayHideLearner) ? ['whether a member is a learner, before etcd 3.6'] : []),
+  ].map((subject) => ruleGap({ kind: 'members', subject }, NOT_AT_METRICS_PORT))
+
+const RAFT = { kind: 'raft', subject: 'whether raft uses the listed members' } as const
 
 /** Only a mismatch that exists now is an error. It may be why another member is down. */
-export const RAFT_MEMBERS: HealthRule = {
-  kind: 'raft',
+export const RAFT_MEMBERS = clusterRule({
+  ...RAFT,
   title: 'Raft uses the listed members',
-  applies: ({ atOdds, from }) => atOdds !== undefined || from !== 'hosts',
-  evaluate: ({ atOdds = [] }) =>
+  signal: ({ atOdds, from }) => {
+    if (atOdds) return knownSignal(atOdds)
+    if (from === 'hosts') return undefined
+    return expectedGap(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts')
+  },
+  evaluate: (atOdds) =>
     atOdds.flatMap(({ member, works, says }): HealthFinding | [] => {
       const finding = { kind: 'raft', members: [member], cause: `${member} ${says}` } as const
       if (works === 'no') return { ...finding, severity: 'error', ...OLD_MEMBERS_STEP }
@@ -40,8 +73,11 @@ export const RAFT_MEMBERS: HealthRule = {
         ? { ...finding, severity: 'warning', next, nextRun: runOf('deploy') }
         : []
     }),
-  unchecked: ({ atOdds }) => (atOdds ? [] : [{ kind: 'raft', text: 'whether raft uses the listed members' }]),
-}
+  gaps: (_, { raftUnknown = [] }) =>
+    raftUnknown.length === 0
+      ? []
+      : [ruleGap(RAFT, expectedGap(`the raft snapshot of ${raftUnknown.join(', ')} could not be read`))],
+})
 
 type ExpectedMembers = NonNullable<Expectations['members']>
 

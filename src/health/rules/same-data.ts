@@ -1,31 +1,50 @@
-import { authenticationRefusal } from '../../cluster/status/answers.js'
+import { countVoters } from '../../cluster/status/answers.js'
 import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
-import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
+import { clusterErrors, clusterRule, NOT_AT_METRICS_PORT, ruleGap, type RuleInput } from '../rule.js'
+import { expectedGap, knownSignal } from '../signal.js'
 import { withoutStatus } from '../state.js'
 
-export const SAME_DATA: HealthRule = {
-  kind: 'data',
+const DATA = { kind: 'data', subject: 'whether the members hold the same data' } as const
+
+const DENIED = expectedGap('etcd denies their hashes to a user without the role root')
+
+export const SAME_DATA = clusterRule({
+  ...DATA,
   title: 'The members hold the same data',
-  applies: (input) => uncomparedDataNotes(input).length === 0,
-  evaluate: ({ data }) =>
+  signal: ({ answers, data, state }) => {
+    if (!answers) return NOT_AT_METRICS_PORT
+    if (data === undefined) return undefined
+    if (data.unknown === undefined) return knownSignal(data)
+    // A single voter has nothing to differ from.
+    if (countVoters(state.members) === 1) return undefined
+    if (withoutStatus(answers).length > 0) return DENIED
+    return { ok: false, reason: data.unknown, isUnexpected: data.isUnexpected === true }
+  },
+  evaluate: ({ divergence }) =>
     clusterErrors(
       'data',
-      data?.divergence ? [`${DIVERGED}: ${describeDivergence(data.divergence)}`] : [],
+      divergence ? [`${DIVERGED}: ${describeDivergence(divergence)}`] : [],
       DIVERGED_STEP,
     ),
-  unchecked: ({ answers, ports, data, members }) => {
-    const text = 'whether the members hold the same data'
-    if (ports || members.every(({ health }) => !health.healthy)) return [{ kind: 'data', text }]
-    if (authenticationRefusal(data?.unknown ?? '') !== undefined)
-      return [{ kind: 'data', text: `${text}: etcd denies their hashes to a user without the role root` }]
-    return withoutStatus(answers).map((whose) => ({
-      kind: 'data',
-      text: `whether ${whose} hold the same data`,
-    }))
-  },
-}
+  gaps: ({ matching }, input) =>
+    (matching ? reasonsForPartialComparison(matching, input) : []).map((reason) =>
+      ruleGap(DATA, expectedGap(reason)),
+    ),
+})
 
-export const uncomparedDataNotes = ({ data: { unknown, divergence } = {} }: RuleInput): readonly string[] =>
-  unknown === undefined || divergence !== undefined || authenticationRefusal(unknown) !== undefined
-    ? []
-    : [`it is not known whether all members hold the same data (${unknown})`]
+const reasonsForPartialComparison = (
+  matching: readonly string[],
+  { state, from }: RuleInput,
+): readonly string[] => {
+  const hashed = state.endpoints.filter(({ name, endpoint }) => matching.includes(name || endpoint))
+  const others = state.members
+    .filter(({ id, isLearner }) => !isLearner && !hashed.some(({ memberId }) => memberId === id))
+    .map(({ name, id }) => name || id)
+  const advice = from === 'endpoints' ? '; each member needs its own URL in endpoints' : ''
+  return [
+    ...(others.length > 0 ? [`there is no hash from ${others.join(', ')}${advice}`] : []),
+    ...(new Set(hashed.map(({ version }) => version)).size > 1
+      ? ['only members with the same release can be compared, so check again after the upgrade']
+      : []),
+  ]
+}

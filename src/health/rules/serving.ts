@@ -11,15 +11,19 @@ import { adviceOnDownMembers, adviceOnTls, SLOW_LOGIN, diagnoseSlowness, SLOW_LO
 import type { HealthFinding, HealthStep } from '../finding.js'
 import type { HealthKind } from '../kind.js'
 import { areUnaskedDown, isUnasked, type MetricsAnswers, NO_FORWARDING, NO_SESSION } from '../metrics-port.js'
-import { clusterErrors, type HealthRule, type RuleInput } from '../rule.js'
+import { clusterErrors, clusterRule, type RuleInput } from '../rule.js'
+import { knownSignal } from '../signal.js'
 import { ALARM_PREFIX, healthError, withoutStatus } from '../state.js'
 import { describeEndpoint, type EndpointHealth, type HealthProblem, type Unchecked } from '../verdict.js'
 
-export const SERVING: HealthRule = {
+export const SERVING = clusterRule({
   kind: 'down',
   title: 'Every endpoint is healthy',
-  evaluate: (input) => {
-    const { answers, ports, members, state } = input
+  subject: 'the health of the endpoints',
+  // A missing answer is what this rule reports.
+  signal: ({ members }) => knownSignal(members),
+  evaluate: (members, input) => {
+    const { answers, ports, state } = input
     if (members.length === 0)
       return clusterErrors('endpoints', ['there is no endpoint to check'], { next: 'set hosts or endpoints' })
     return members.flatMap(({ name, health }, index) =>
@@ -29,30 +33,30 @@ export const SERVING: HealthRule = {
       ).map((problem) => withAdvice(problem, [name], input)),
     )
   },
-  unchecked: ({ answers, ports }) => [
+  gaps: (_, { answers, ports }) => [
     ...(ports ? uncheckedAtMetricsPorts(ports) : []),
     ...withoutStatus(answers).map((whose) => ({
       kind: 'status',
       text: `the version and the database size of ${whose}: etcd denies their status to a user without the role root`,
     })),
   ],
-}
+})
 
-export const READABLE: HealthRule = {
+export const READABLE = clusterRule({
   kind: 'unread',
   title: 'The member list and the alarms are readable',
-  applies: ({ answers }) =>
-    answers?.endpoints.some(({ health }) => health.ok && health.value.healthy) === true,
-  evaluate: (input) =>
-    Object.entries({
-      'the member list': input.answers?.members,
-      'the alarms': input.answers?.alarms,
-    }).flatMap(([what, answer]) => {
-      if (answer?.ok !== false) return []
+  subject: 'the member list and the alarms',
+  signal: ({ answers }) =>
+    answers?.endpoints.some(({ health }) => health.ok && health.value.healthy)
+      ? knownSignal(answers)
+      : undefined,
+  evaluate: ({ members, alarms }, input) =>
+    Object.entries({ 'the member list': members, 'the alarms': alarms }).flatMap(([what, answer]) => {
+      if (answer.ok) return []
       const kind = problemKindOfError(answer.reason, 'unread')
       return withAdvice({ kind, text: `${what} could not be read: ${answer.reason}` }, [], input)
     }),
-}
+})
 
 const withAdvice = (
   { text, ...problem }: HealthProblem,

@@ -1,6 +1,7 @@
 import { groupBy } from '../../cluster/group-by.js'
 import type { HealthFinding } from '../finding.js'
-import { type HealthRule, memberRule } from '../rule.js'
+import { clusterRule, type HealthRule, memberRule } from '../rule.js'
+import { knownSignal } from '../signal.js'
 
 export const SAFE_SETTINGS: HealthRule = memberRule({
   kind: 'settings',
@@ -18,12 +19,14 @@ export const SAFE_SETTINGS: HealthRule = memberRule({
 })
 
 /** Listeners that are not advertised go unnoticed. */
-export const ADVERTISES_TLS: HealthRule = {
+export const ADVERTISES_TLS = clusterRule({
   kind: 'no-tls',
   title: 'Every client URL uses TLS',
-  applies: ({ knowsListeners, state }) => !knowsListeners && state.members.length > 0,
-  evaluate: ({ state, members }) =>
-    state.members.flatMap(({ id, name, clientUrls }): HealthFinding | [] => {
+  subject: 'the advertised client URLs',
+  signal: ({ knowsListeners, state }) =>
+    knowsListeners || state.members.length === 0 ? undefined : knownSignal(state.members),
+  evaluate: (listed, { state, members }) =>
+    listed.flatMap(({ id, name, clientUrls }): HealthFinding | [] => {
       const urls = clientUrls.filter((url) => url.startsWith('http://'))
       if (urls.length === 0) return []
       const servesTls = (url: string): boolean =>
@@ -42,4 +45,4 @@ export const ADVERTISES_TLS: HealthRule = {
         }),
       }
     }),
-}
+})

@@ -1,11 +1,25 @@
 import { shell } from '../../advised-command.js'
 import { minorOf } from '../../cluster/version.js'
-import type { HealthRule } from '../rule.js'
+import { clusterRule } from '../rule.js'
+import { expectedGap, knownSignal } from '../signal.js'
 
-export const CLUSTER_VERSION: HealthRule = {
+export const CLUSTER_VERSION = clusterRule({
   kind: 'cluster-version',
   title: 'No upgrade or downgrade is unfinished',
-  evaluate: ({ state: { downgradeTo, heldAt, endpoints }, changesRelease }) => {
+  subject: 'the cluster version',
+  signal: ({ state, changesRelease }) => {
+    const minors = new Set(state.endpoints.flatMap(({ version }) => (version === '' ? [] : minorOf(version))))
+    const isSettled = minors.size === 1 && state.heldAt === undefined
+    if (isSettled || state.downgradeTo !== undefined) return knownSignal(state)
+    if (changesRelease) return undefined
+    if (state.heldAt !== undefined) return knownSignal(state)
+    return expectedGap(
+      minors.size === 0
+        ? 'no member reports its release'
+        : 'the members run different minor releases, and none reports that version',
+    )
+  },
+  evaluate: ({ downgradeTo, heldAt, endpoints }) => {
     const ahead = endpoints.filter(({ version }) => version !== '' && minorOf(version) !== heldAt)
     const held = `the cluster version is still ${heldAt}, but a newer release runs on ${ahead.map(({ name, endpoint }) => name || endpoint).join(', ')}`
     const finding = { kind: 'cluster-version', severity: 'warning', members: [] } as const
@@ -16,26 +30,17 @@ export const CLUSTER_VERSION: HealthRule = {
     }
     const next =
       'deploy the version that all members should run; etcd raises the cluster version once all members are up and run the same minor release'
-    return heldAt === undefined || changesRelease ? [] : [{ ...finding, cause: held, next }]
+    return heldAt === undefined ? [] : [{ ...finding, cause: held, next }]
   },
-}
+})
 
 /** The members of an unfinished restore may serve until they stop, and then fail to start. */
-export const NO_UNFINISHED_RESTORE: HealthRule = {
+export const NO_UNFINISHED_RESTORE = clusterRule({
   kind: 'restore-unfinished',
   title: 'No restore is unfinished',
-  applies: ({ unfinishedRestore }) => unfinishedRestore !== undefined,
-  evaluate: ({ unfinishedRestore: restore }) =>
-    restore
-      ? [
-          {
-            kind: 'restore-unfinished',
-            severity: 'warning',
-            members: [],
-            cause: restore.why,
-            next: restore.next,
-            nextRun: restore.nextRun,
-          },
-        ]
-      : [],
-}
+  subject: 'unfinished restores',
+  signal: ({ unfinishedRestore }) => unfinishedRestore && knownSignal(unfinishedRestore),
+  evaluate: ({ why, next, nextRun }) => [
+    { kind: 'restore-unfinished', severity: 'warning', members: [], cause: why, next, nextRun },
+  ],
+})

@@ -66,17 +66,17 @@ export const clientPortProbe =
 export const startClientPortSurvey = (
   members: readonly Target[],
   sessions: readonly HostSession[],
-): ((serving: readonly string[]) => Promise<readonly (Answer<ClientPortReach> | undefined)[]>) => {
+): ((serving: readonly string[]) => Promise<readonly Answer<ClientPortReach>[]>) => {
   const probe: ClientPortProbe = (member) => probeClientPort(member, sessions, connectByForwarding)
   const answers = new Map<string, Answer<ClientPortReach>>()
   for (const member of members) void probe(member).then((answer) => answers.set(member.name, answer))
   return (serving) => {
     const isAnyOpen = [...answers.values()].some(isPortOpen)
     return Promise.all(
-      members.map(async (member): Promise<Answer<ClientPortReach> | undefined> => {
-        if (!serving.includes(member.name)) return undefined
+      members.map(async (member): Promise<Answer<ClientPortReach>> => {
+        if (!serving.includes(member.name)) return { ok: false, reason: 'the member is down' }
         const first = answers.get(member.name)
-        if (first?.ok === false || isPortOpen(first)) return first
+        if (first && (!first.ok || first.value.isOpen)) return first
         // The member may have been starting during the first attempt.
         return isAnyOpen
           ? probe(member)

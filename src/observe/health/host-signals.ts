@@ -1,7 +1,6 @@
 /** Reads and parses the rows of host/sh/inspect/host-signals.sh. */
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { walFolder } from '../../cluster/places.js'
-import type { Answer } from '../../cluster/status/answers.js'
 import { exitReasonInJournal } from '../../etcd/exit-reason.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import {
@@ -12,6 +11,7 @@ import {
   RECENT_RESTART_MINUTES,
   type ServiceSignals,
 } from '../../health/host-signals.js'
+import { expectedGap, knownSignal, unexpectedGap } from '../../health/signal.js'
 import { fromBase64 } from '../../host/etcdctl.js'
 import { queryHostSignals, type RunningFacts } from '../../host/network.js'
 import { parseServiceState } from '../../host/service.js'
@@ -58,16 +58,13 @@ export interface HostSignalContext {
 /** Returns the fields of all rows with a key. */
 type SignalRows = (key: string) => readonly (readonly string[])[]
 
-const knownSignal = <Value>(value: Value): Answer<Value> => ({ ok: true, value })
-const unknownSignal = (reason: string): Answer<never> => ({ ok: false, reason })
-
-const DISK_TIMED_OUT = unknownSignal('the disk did not respond in time')
+const DISK_TIMED_OUT = unexpectedGap('the disk did not respond in time')
 
 export const parseHostSignals = (text: string, context: HostSignalContext): HostSignals => {
   const lines = text.split('\n').map((line) => line.split('\t'))
   const rows: SignalRows = (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1))
   const service = serviceInRows(rows, context)
-  const unknownPaths = context.hasUnknownPaths && unknownSignal("etcd's data-dir setting could not be read")
+  const unknownPaths = context.hasUnknownPaths && expectedGap("etcd's data-dir setting could not be read")
   return {
     service,
     restarts: service.ok ? restartsInRows(rows, service.value) : service,
@@ -87,8 +84,8 @@ const unitPropertyInRows = (rows: SignalRows, name: string): string | undefined 
     .find(([key]) => key === name)?.[1]
 
 const serviceInRows = (rows: SignalRows, { serviceName }: HostSignalContext): HostSignals['service'] => {
-  if (serviceName === undefined) return unknownSignal('etcd is not a systemd service')
-  if (!unitPropertyInRows(rows, 'ActiveState')) return unknownSignal('systemd did not respond')
+  if (serviceName === undefined) return expectedGap('etcd is not a systemd service')
+  if (!unitPropertyInRows(rows, 'ActiveState')) return unexpectedGap('systemd did not respond')
   return knownSignal({
     ...parseServiceState(rows('unit').map(([line = '']) => line)),
     name: serviceName,
@@ -102,7 +99,7 @@ const serviceInRows = (rows: SignalRows, { serviceName }: HostSignalContext): Ho
 
 const restartsInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['restarts'] =>
   unitPropertyInRows(rows, 'NRestarts') === undefined
-    ? unknownSignal('this needs systemd 235 or later')
+    ? expectedGap('this needs systemd 235 or later')
     : knownSignal({ service, recent: Number(rows('restarts')[0]?.[0]) || 0 })
 
 const bootInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['boot'] =>
@@ -114,7 +111,7 @@ const bootInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['boo
       })
     : DISK_TIMED_OUT
 
-const NOT_RUNNING = unknownSignal('no etcd process was found')
+const NOT_RUNNING = expectedGap('no etcd process was found')
 
 const processInRows = (
   rows: SignalRows,
@@ -141,7 +138,7 @@ const freezeInRows = (rows: SignalRows): ProcessSignals['frozen'] => {
 const lostFilesInRows = (rows: SignalRows): HostSignals['lostFiles'] => {
   if (rows('state').length === 0) return NOT_RUNNING
   if (!wasPartRead(rows, 'all')) return DISK_TIMED_OUT
-  if (!wasPartRead(rows, 'data')) return unknownSignal("etcd's open files could not be inspected")
+  if (!wasPartRead(rows, 'data')) return expectedGap("etcd's open files could not be inspected")
   return knownSignal(
     rows('lost').map(([kind, path = '', target = '']): LostFile => ({
       kind: kind === 'wal' || kind === 'snap-directory' ? kind : 'database',
@@ -166,16 +163,16 @@ const disksInRows = (rows: SignalRows): HostSignals['disks'] => {
       freeInodes,
     }
   })
-  if (disks[0]?.holds !== 'data') return unknownSignal('the data directory was not found')
+  if (disks[0]?.holds !== 'data') return expectedGap('the data directory was not found')
   return disks.every(({ totalBytes }) => totalBytes > 0)
     ? knownSignal(disks)
-    : unknownSignal('the file system does not report its size')
+    : expectedGap('the file system does not report its size')
 }
 
 /** The host prints whole seconds, at some moment of the command. */
 const clockInRows = (rows: SignalRows, { sentMs, gotMs }: HostSignalContext): HostSignals['clock'] => {
   const hostMs = Number(rows('now')[0]?.[0]) * 1000
-  if (!(hostMs > 0)) return unknownSignal('the host did not report its time')
+  if (!(hostMs > 0)) return unexpectedGap('the host did not report its time')
   return knownSignal({
     clockSkewMs: hostMs + 500 - (sentMs + gotMs) / 2,
     clockErrorMs: 500 + Math.abs(gotMs - sentMs) / 2,

@@ -1,8 +1,8 @@
 /** Downloads a member's metrics for the health rules. Nothing here rejects. */
 import { bareHost, canonicalAddress, type Member, urlHostname } from '../../cluster/member.js'
-import type { Answer } from '../../cluster/status/answers.js'
 import { memberIdIn, METRICS_PATTERN, parseSocketRoundTrips } from '../../etcd/api/vital-signs.js'
 import { errorClause } from '../../failure.js'
+import type { Gap, Signal } from '../../health/signal.js'
 import { downloadMetrics, readPeerSockets } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
@@ -19,10 +19,17 @@ export interface MetricsReading {
 
 export const ALL_METRICS: LoopbackRequest = { path: '/metrics', timeoutMs: 5000, compressed: true }
 
-export const noMetrics = (why: string): Answer<never> => ({ ok: false, reason: `no metrics: ${why}` })
+export const noMetrics = (why: string, { isUnexpected = false } = {}): Gap => ({
+  ok: false,
+  reason: `no metrics: ${why}`,
+  ...(isUnexpected && { isUnexpected }),
+})
 
-export const metricsInReply = (reply: LoopbackReply): Answer<MetricsReading> => {
-  if (reply.kind !== 'answered') return noMetrics(whyUnanswered(reply))
+export const metricsInReply = (reply: LoopbackReply): Signal<MetricsReading> => {
+  if (reply.kind !== 'answered')
+    return noMetrics(whyUnanswered(reply), {
+      isUnexpected: reply.kind === 'failed' && !reply.wasNotForwarded,
+    })
   if (reply.status !== 200 || memberIdIn(reply.body) === '')
     return noMetrics(`the reply to /metrics, HTTP ${reply.status}, is not from an etcd member`)
   const now = (Date.parse(reply.date ?? '') || Date.now()) / 1000
@@ -33,7 +40,7 @@ export const metricsInReply = (reply: LoopbackReply): Answer<MetricsReading> => 
 export const readMetricsAsRoot = async (
   site: Site,
   { clientUrl }: Member,
-): Promise<Answer<MetricsReading>> => {
+): Promise<Signal<MetricsReading>> => {
   const reply = await askLoopback(site)(ALL_METRICS)
   const forwarded = metricsInReply(reply)
   // A second attempt would only wait for a silent member again.
@@ -43,7 +50,7 @@ export const readMetricsAsRoot = async (
   return atPort?.ok ? atPort : readOnHost(site, clientUrl)
 }
 
-const readOnHost = async (site: Site, url: string): Promise<Answer<MetricsReading>> => {
+const readOnHost = async (site: Site, url: string): Promise<Signal<MetricsReading>> => {
   try {
     const { text, complaint } = await downloadMetrics(site, url, METRICS_PATTERN)
     const date = text.startsWith('Date: ') ? text.slice('Date: '.length, text.indexOf('\n')) : undefined
@@ -56,7 +63,7 @@ const readOnHost = async (site: Site, url: string): Promise<Answer<MetricsReadin
       `the host could not download them${complaint ? `: ${visibleLine(complaint, 160)}` : ''}; that takes bash for http, and openssl for https or else an http URL in --listen-metrics-urls`,
     )
   } catch (error) {
-    return noMetrics(errorClause(error))
+    return noMetrics(errorClause(error), { isUnexpected: true })
   }
 }
 

@@ -1,3 +1,4 @@
+import { hashPaceFor } from '../../cluster/status/divergence.js'
 import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange } from '../changes.js'
 import { preferringIntactData } from '../checks/database.js'
@@ -250,11 +251,10 @@ export const verify: StageRecord<'verify'> = {
   writes: false,
   closes: true,
   digest: 'nothing',
-  plan: ({ desired, skipsVerdict: first }) =>
-    first
-      ? []
-      : desired.members.map(({ name }) => ({
-          member: name,
-          reason: 'every endpoint is healthy, and all hold the same data',
-        })),
+  plan: ({ desired, observed, skipsVerdict: first }) => {
+    // The check does not hash large databases.
+    const isHashed = hashPaceFor(observed.cluster?.statuses ?? []) === 'together'
+    const reason = `every endpoint is healthy${isHashed ? ', and all hold the same data' : ''}`
+    return first ? [] : desired.members.map(({ name }) => ({ member: name, reason }))
+  },
 }

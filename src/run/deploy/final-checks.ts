@@ -1,10 +1,11 @@
 import { setImmediate } from 'node:timers/promises'
 import type { Observed } from '../../cluster/observed.js'
+import type { DataCompared } from '../../cluster/status/divergence.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import type { RecentReads } from '../../observe/cluster.js'
-import { type DataCompared, observedComparison } from '../../observe/data.js'
+import { observedComparison } from '../../observe/data.js'
 import { type HealthProbe, withReadsAhead } from '../../observe/health/probe.js'
 import { connectedAhead } from '../../observe/loopback.js'
 import { touchesMembers } from '../../plan/plan-kind.js'
@@ -30,12 +31,12 @@ import { checkSettingsInForce, requireSettingsInForce } from './verify-settings.
  * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
  * the members' data, so that the final check can skip its own. Otherwise returns undefined.
  */
-const rollComparison = ({ progress }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
+const rollComparison = ({ progress, inputs }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
   const last = progress.phases?.at(-1)
   return membersIn(stages, 'roll', 'restart', 'reboot').length > 0 &&
     last?.phase === 'compare data' &&
     last.ok
-    ? {}
+    ? { matching: inputs.desired.members.map(({ name }) => name) }
     : undefined
 }
 
@@ -109,7 +110,7 @@ export const finalChecks = (
         : { compared: rollComparison(run, plan) }),
       details: async ({ verdict }) => {
         startOtherReads(verdict)
-        return { atOdds: await findRaftMismatches(verdict, sites) }
+        return findRaftMismatches(verdict, sites)
       },
     })
     const earlyReads = plan.stages.length === 0 ? timeReads?.() : undefined

@@ -33,14 +33,14 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
         running = inspectRunningMembers(run, sites)
         finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
       }
-      const [{ members }, atOdds, unfinishedRestore] = await Promise.all([
+      const [{ members }, raft, unfinishedRestore] = await Promise.all([
         running,
         findRaftMismatches(verdict, sites),
         running.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
       ])
       const ports = await finishSurvey(verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name)))
       const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }))
-      return { members: withPorts, atOdds, unfinishedRestore }
+      return { members: withPorts, ...raft, unfinishedRestore }
     },
   })
   return {

@@ -1,7 +1,7 @@
 /** Where each kind of health check gets a member's metrics. */
-import type { Answer } from '../../cluster/status/answers.js'
 import { errorClause } from '../../failure.js'
 import { NO_SESSION } from '../../health/metrics-port.js'
+import { expectedGap, type Signal } from '../../health/signal.js'
 import type { Site } from '../../host/site.js'
 import {
   ALL_METRICS,
@@ -16,7 +16,7 @@ import { endpointAgent } from '../../runner/endpoint-connection.js'
 import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
 
-type ReadMetrics = () => Promise<Answer<MetricsReading>>
+type ReadMetrics = () => Promise<Signal<MetricsReading>>
 
 /** None of its functions rejects. */
 export interface MetricsSource {
@@ -74,7 +74,9 @@ export const metricsFromEndpoints = ({ inputs }: Run): readonly MetricsSource[] 
     const read: ReadMetrics = async () => {
       try {
         const path = new URL(ALL_METRICS.path, endpoint).href
-        return metricsInReply(await startMetricsRequest(agent, { ...ALL_METRICS, path }, true).reply)
+        const reading = metricsInReply(await startMetricsRequest(agent, { ...ALL_METRICS, path }, true).reply)
+        // A client URL need not serve HTTP, for example behind a proxy or with --listen-client-http-urls.
+        return reading.ok ? reading : expectedGap(reading.reason)
       } catch (error) {
         // Node throws at once for a key that it cannot load.
         return noMetrics(errorClause(error))

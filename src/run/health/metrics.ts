@@ -1,5 +1,4 @@
 /** Turns readings of the members' metrics into health signals. A healthy cluster is read only once. */
-import type { Answer } from '../../cluster/status/answers.js'
 import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
 import type { PeerReport } from '../../cluster/status/peer-links.js'
 import {
@@ -8,6 +7,7 @@ import {
   parseVitalMetrics,
   type RaftTimeouts,
 } from '../../etcd/api/vital-signs.js'
+import type { Signal } from '../../health/signal.js'
 import type { MemberSignals, MetricsSignal } from '../../health/signals.js'
 import { isSuspicious } from '../../health/suspicion.js'
 import type { HealthVerdict } from '../../health/verdict.js'
@@ -28,7 +28,7 @@ const SHORT_WINDOW_MS = 2500
 const LINK_WAIT_MS = 5000
 const LINK_POLL_MS = 250
 
-type Readings = readonly Answer<MetricsReading>[]
+type Readings = readonly Signal<MetricsReading>[]
 
 export interface MetricsRequest {
   /** In the order of the probed endpoints. */
@@ -76,7 +76,7 @@ const collectMetrics = async (
       ),
     )
 
-  let [last, signals]: [Readings, readonly Answer<MetricsSignal>[]] = [first, signalsUpTo(first)]
+  let [last, signals]: [Readings, readonly Signal<MetricsSignal>[]] = [first, signalsUpTo(first)]
   const timed = await reads
   // The counters of a member that has run for months hardly move when it becomes slow, but its reads do.
   const wasSlow = verdict.endpoints.some(({ tookMs = 0 }, index) => {
@@ -89,7 +89,7 @@ const collectMetrics = async (
     windowMs !== undefined ||
     !passedAtOnce ||
     wasSlow ||
-    signals.some((one) => one.ok && isSuspicious(one.value))
+    signals.some((one) => (one.ok ? isSuspicious(one.value) : one.isUnexpected))
   ) {
     const began = Math.max(...first.map((reading) => (reading.ok ? reading.value.receivedAt : -Infinity)))
     await pause(Math.max(0, began + (windowMs ?? SHORT_WINDOW_MS) - performance.now()), run.signal)
@@ -116,10 +116,10 @@ const collectMetrics = async (
 }
 
 const metricsSignal = (
-  first: Answer<MetricsReading>,
-  last: Answer<MetricsReading>,
+  first: Signal<MetricsReading>,
+  last: Signal<MetricsReading>,
   known: RaftTimeouts | undefined,
-): Answer<MetricsSignal> => {
+): Signal<MetricsSignal> => {
   if (!last.ok) return last
   const [before, after] = [first.ok ? first.value : last.value, last.value]
   const timeouts = known ?? DEFAULT_TIMEOUTS
@@ -134,10 +134,10 @@ type KernelTimes = readonly (number | undefined)[]
 
 /** etcd keeps the figures of members that were removed, so only those of `peers` are kept. */
 const withNamedRoundTrips = (
-  signal: Answer<MetricsSignal>,
+  signal: Signal<MetricsSignal>,
   peers: readonly PeerReport[],
   kernelTimes: KernelTimes = [],
-): Answer<MetricsSignal> => {
+): Signal<MetricsSignal> => {
   if (!signal.ok) return signal
   const { id, speed } = signal.value
   const roundTrips = peers.flatMap(({ name, memberId }, index) => {

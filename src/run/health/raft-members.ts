@@ -1,24 +1,24 @@
-import { type AtOdds, findRaftMismatch } from '../../cluster/status/raft-members.js'
+import { canLoseMembers, findRaftMismatch } from '../../cluster/status/raft-members.js'
+import type { DetailSignals } from '../../health/signals.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { askRaftMembers } from '../../observe/raft-members.js'
 
-/**
- * Finds the members whose raft disagrees with the member list. It never rejects: a
- * member that does not respond is reported elsewhere.
- */
+/** Finds the members whose raft disagrees with the member list, and those without evidence. Never rejects. */
 export const findRaftMismatches = async (
   { endpoints, members }: HealthVerdict,
   sites: readonly Site[],
-): Promise<readonly AtOdds[]> => {
-  // Without a quorum there is no member list.
-  if (members.length === 0) return []
+): Promise<Pick<DetailSignals, 'atOdds' | 'raftUnknown'>> => {
   const replies = await Promise.all(
     endpoints.map(async ({ name, version }) => {
-      const site = sites.find(({ member }) => member === name)
+      // Without a quorum there is no member list.
+      const site = members.length > 0 ? sites.find(({ member }) => member === name) : undefined
       const seen = site && (await askRaftMembers(site, version).catch(() => undefined))
-      return findRaftMismatch(name, seen, members)
+      return { name, seen, mayDisagree: version === '' || canLoseMembers(version) }
     }),
   )
-  return replies.filter((mismatch) => mismatch !== undefined)
+  return {
+    atOdds: replies.flatMap(({ name, seen }) => findRaftMismatch(name, seen, members) ?? []),
+    raftUnknown: replies.flatMap(({ name, seen, mayDisagree }) => (mayDisagree && !seen ? name : [])),
+  }
 }

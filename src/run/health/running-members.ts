@@ -10,6 +10,7 @@ import { isOurUnit } from '../../etcd/unit/unit.js'
 import { errorClause } from '../../failure.js'
 import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
 import type { HostSignals } from '../../health/host-signals.js'
+import { expectedGap, type Gap, knownSignal, unexpectedGap } from '../../health/signal.js'
 import type { MemberSignals } from '../../health/signals.js'
 import type { MemberReading } from '../../health/status.js'
 import type { RunningFacts } from '../../host/network.js'
@@ -61,11 +62,10 @@ const runningWarnings = (
 const forcedStartWarning = (source: string): string =>
   `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`
 
-/** The signals of a member whose host cannot be read. */
-export const withoutHostSignals = (reason: string): MemberSignals => {
-  const unread = { ok: false, reason } as const
-  return { certificates: unread, settingRisks: unread, host: unread }
-}
+const hostGaps = (gap: Gap): MemberSignals => ({ certificates: gap, settingRisks: gap, host: gap })
+
+/** The signals of a member in a mode that does not read hosts. */
+export const withoutHostSignals = (reason: string): MemberSignals => hostGaps(expectedGap(reason))
 
 /** Reads the signals that need root on a member's host. Never rejects. */
 export const inspectRunningMembers = async (
@@ -90,11 +90,15 @@ export const inspectRunningMembers = async (
   return {
     members: desired.members.map(({ name }): MemberSignals => {
       const host = hosts.find(({ member }) => member === name)
-      if (host === undefined) return withoutHostSignals(reasons.get(name) ?? 'the host could not be read')
+      if (host === undefined)
+        return hostGaps(unexpectedGap(reasons.get(name) ?? 'there is no login as root to the host'))
       return {
         certificates: { ok: true, value: host.pems },
         settings: host.settings,
-        settingRisks: { ok: true, value: host.warnings },
+        settingRisks:
+          host.settings || host.warnings.length > 0
+            ? knownSignal(host.warnings)
+            : expectedGap('the settings of etcd could not be read'),
         host: { ok: true, value: host.signals },
         quota: quotaInSettings(host.settings),
         timeouts: host.settings && timeoutsInSettings(host.settings),

@@ -1,0 +1,141 @@
+import { describe, expect, it } from 'vitest'
+import { HASHED_BYTES } from '../../src/cluster/status/divergence.js'
+import type { HealthVerdict } from '../../src/health/verdict.js'
+import type { Site } from '../../src/host/site.js'
+import { compareData, type DataQueries } from '../../src/observe/data.js'
+import { readMetricsAsRoot } from '../../src/observe/health/metrics.js'
+import { comparableMembers } from '../../src/observe/health/probe.js'
+import { findRaftMismatches } from '../../src/run/health/raft-members.js'
+import { inspectRunningMembers, withoutHostSignals } from '../../src/run/health/running-members.js'
+import type { Run } from '../../src/run/run.js'
+import { OpenFailure } from '../../src/ssh/port.js'
+import {
+  expected,
+  failed,
+  good,
+  IDS,
+  nameOf,
+  ok,
+  unhealthy,
+  withEndpoint,
+  withStatus,
+} from '../cluster/answers.fixture.js'
+import { memberAt } from '../pki/members.js'
+import { verdictOn } from './signals.fixture.js'
+
+const resultOf = ({ rules }: HealthVerdict, kind: string) => rules.find((rule) => rule.kind === kind)?.result
+const gapOf = ({ unchecked = [] }: HealthVerdict, kind: string) =>
+  unchecked.find((gap) => gap.kind === kind)?.text
+const warnedMembers = ({ findings }: HealthVerdict) =>
+  findings.filter(({ kind }) => kind === 'unchecked').map(({ members }) => members.join())
+
+const SECOND_DOWN = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))
+
+describe('the data rule', () => {
+  const compare = async (answers = good, { error = '', answeredBy = '' } = {}) => {
+    const queries: DataQueries = {
+      statuses: async (members) => members.map(({ status }) => ok(status)),
+      hashes: async (members) =>
+        members.map(({ status: { endpoint, memberId, revision } }) => {
+          const hash = { endpoint, revision, hash: '7', compactRevision: '1', hashRevision: '0' }
+          return error ? failed(error) : ok({ ...hash, memberId: answeredBy || memberId })
+        }),
+    }
+    return verdictOn({ data: await compareData(comparableMembers(answers), queries, 0) }, answers)
+  }
+
+  it('passes if every member has the same hash', async () =>
+    expect(resultOf(await compare(), 'data')).toBe('passed'))
+
+  it.each<[string, Parameters<typeof compare>, RegExp]>([
+    [
+      'a large database',
+      [withStatus(0, { dbSize: HASHED_BYTES + 1, dbSizeInUse: HASHED_BYTES + 1 })],
+      /larger than 128 MiB.*etcdctl endpoint hashkv/,
+    ],
+    ['different releases', [withStatus(0, { version: '3.4.37' })], /same release/],
+    ['one of three endpoints', [{ ...good, endpoints: good.endpoints.slice(0, 1) }], /fewer than two/],
+    ['two of three endpoints', [{ ...good, endpoints: good.endpoints.slice(0, 2) }], /no hash from etcd/],
+    ['a load balancer that picks one member', [good, { answeredBy: IDS[0]! }], /no hash from etcd/],
+    ['a member that is down', [SECOND_DOWN], /no hash from etcd/],
+    ['frequent compactions', [good, { error: 'mvcc: required revision has been compacted' }], /compacted/],
+    ['a user without the role root', [good, { error: 'etcdserver: permission denied' }], /denied/],
+  ])('is not checked, without a warning, with %s', async (_, scene, reason) => {
+    const verdict = await compare(...scene)
+    expect([resultOf(verdict, 'data'), warnedMembers(verdict)]).toEqual(['not checked', []])
+    expect(gapOf(verdict, 'data')).toMatch(reason)
+  })
+
+  it('warns if the hashes time out', async () => {
+    const verdict = await compare(good, { error: 'context deadline exceeded' })
+    expect([verdict.healthy, resultOf(verdict, 'data'), warnedMembers(verdict)]).toEqual([
+      true,
+      'not checked',
+      [''],
+    ])
+  })
+})
+
+describe('a host without a session', () => {
+  const run = { inputs: { desired: { members: [{ name: nameOf(1) }], etcd: { args: [] } } } }
+  const signals = async () => {
+    const { members } = await inspectRunningMembers(run as unknown as Run, [])
+    return { members: [{}, members[0]!, {}] }
+  }
+
+  it('is one warning for its member, and the cluster stays healthy', async () => {
+    const verdict = verdictOn(await signals())
+    expect(verdict.healthy).toBe(true)
+    expect(verdict.findings).toMatchObject([{ kind: 'unchecked', severity: 'warning', members: [nameOf(1)] }])
+  })
+
+  it('adds no warning if its member is down', async () =>
+    expect(warnedMembers(verdictOn(await signals(), SECOND_DOWN))).toEqual([]))
+
+  it('is no warning in a mode that reads no host', () =>
+    expect(verdictOn({ members: IDS.map(() => withoutHostSignals('this needs root')) }).findings).toEqual([]))
+})
+
+it.each<[OpenFailure['kind'], readonly string[]]>([
+  ['prohibited', []],
+  ['refused', []],
+  ['failed', []],
+  ['timeout', [nameOf(0)]],
+])('warns about missing metrics only for a timeout, if forwarding ends with "%s"', async (kind, warned) => {
+  const site = {
+    metricsUrl: 'http://127.0.0.1:2381',
+    openTcp: () => Promise.reject(new OpenFailure(kind, kind)),
+    run: async () => ({ stdout: '', stderr: 'bash: not found' }),
+  }
+  const member = { ...memberAt('10.0.0.1'), clientUrl: 'http://10.0.0.1:2379' }
+  const metrics = await readMetricsAsRoot({ ...site, layout: { caDir: '/ca' } } as unknown as Site, member)
+  const verdict = verdictOn({ members: metrics.ok ? [] : [{ metrics }] })
+  expect([resultOf(verdict, 'slow-disk'), warnedMembers(verdict)]).toEqual(['not checked', warned])
+})
+
+it.each<[string, string, () => HealthVerdict | Promise<HealthVerdict>]>([
+  ['alarm', 'the alarms', () => verdictOn({}, { ...good, alarms: failed('timeout') })],
+  ['members', 'the member list', () => verdictOn({}, { ...good, members: failed('timeout') })],
+  [
+    'latency',
+    'a timed read',
+    () =>
+      verdictOn(
+        { expected: { ...expected, maxLatencyMs: 500 } },
+        withEndpoint(1, (answers) => ({ ...answers, health: failed('no etcdctl') })),
+      ),
+  ],
+  [
+    'raft',
+    'the raft snapshots of etcd 3.6',
+    async () => verdictOn(await findRaftMismatches(verdictOn({}, withStatus(0, { version: '3.6.14' })), [])),
+  ],
+  ['cluster-version', 'a cluster version', () => verdictOn({}, withStatus(0, { version: '3.4.37' }))],
+  [
+    'certificates',
+    'a certificate',
+    () => verdictOn({ members: [{ certificates: ok({ certificate: '', ca: '' }) }] }),
+  ],
+])('the rule %s does not pass without %s', async (kind, _, verdict) =>
+  expect(resultOf(await verdict(), kind)).toBe('not checked'),
+)

@@ -1,0 +1,32 @@
+import { groupBy } from '../cluster/group-by.js'
+import type { HealthFinding } from './finding.js'
+import type { CheckedMember, RuleGap } from './rule.js'
+
+/**
+ * Returns a warning for each member, and one for the cluster, on which a read failed that should work. An
+ * error already tells that something is wrong there, and usually is the reason for the gap.
+ */
+export const uncheckedWarnings = (
+  gaps: readonly RuleGap[],
+  errors: readonly HealthFinding[],
+): readonly HealthFinding[] => {
+  const hasError = ({ name, health }: CheckedMember): boolean =>
+    health.down || errors.some(({ members }) => members.includes(name))
+  const unexplained = gaps.flatMap(({ subject, unexpected }) => {
+    if (unexpected === undefined) return []
+    const { members, reason } = unexpected
+    const names = members.filter((member) => !hasError(member)).map(({ name }) => name)
+    return (members.length + errors.length === 0 ? [''] : names).map((name) => ({ name, subject, reason }))
+  })
+  return groupBy(unexplained, ({ name }) => name).map((group) => {
+    const { name } = group[0]
+    return {
+      kind: 'unchecked',
+      severity: 'warning',
+      members: name === '' ? [] : [name],
+      cause: `${name || 'the cluster'} could not be checked completely`,
+      evidence: [...new Set(group.map(({ reason }) => reason))].join('; '),
+      next: `check the SSH login to ${name === '' ? 'the hosts' : 'that host'}, the load and the disks there, and run again; until then, the rules that are listed as not checked detect nothing`,
+    }
+  })
+}
