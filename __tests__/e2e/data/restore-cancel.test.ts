@@ -54,7 +54,8 @@ describe('an interrupted restore', () => {
     expect(findingsOf(await cluster.go('', two))).toEqual([finding('restore-host-unseen', cluster.name(3))])
     const plan = await cluster.go('', { ...CANCEL, operation: 'plan' })
     expect(plan.exitCode, shownLog(plan)).toBe(0)
-    expect(plan.log).toMatch(/cancel the restore on [^]*client\.service/)
+    expect(plan.log).toContain('cancel the restore on ')
+    expect(plan.log).toMatch(/clients will notice: .*client\.service/)
     expect(await worldOf(lab, hosts)).toEqual(before)
 
     await killAt(['record the snapshot in use', 1], {
