@@ -4,6 +4,7 @@ import { checkClusters } from '../../../src/fleet/check.js'
 import { makeOverview, overviewPage } from '../../../src/fleet/overview.js'
 import { parseReportSummary } from '../../../src/fleet/reports.js'
 import { parseClustersFile } from '../../../src/inputs/clusters-file.js'
+import { formatDigest, parseDigest } from '../../../src/plan/steps/digest-format.js'
 import { failureDetails } from '../../../src/report/annotations.js'
 import { layOutError } from '../../../src/report/error-layout.js'
 import { renderJunit } from '../../../src/report/junit.js'
@@ -56,6 +57,16 @@ const SMALL_REPORT = {
   status: { snapshots: { hostsRead: 1, newest: { time: '2027-01-10T02:00:00Z' } } },
 }
 const WITH_HOST_KEYS = parseClustersFile('f', "clusters: { a: { hosts: 10.0.0.1, ssh-known-hosts: '@k' } }")
+
+const DIGEST_PARTS = {
+  work: 'ab',
+  snapshots: '2',
+  oldData: 'c',
+  release: 'd',
+  version: 'e',
+  hosts: 'f',
+  otherInputs: '1',
+}
 
 const wrap = await wrapperFor({ isTTY: true, columns: 80 }, {})
 
@@ -193,6 +204,13 @@ export const REPORT: readonly Parser[] = [
       )
     },
     samples: [JSON.stringify(SMALL_REPORT), ...FOREIGN],
+    share: 0.2,
+  },
+  {
+    name: 'parseDigest',
+    read: parseDigest,
+    samples: [formatDigest(DIGEST_PARTS), 'a'.repeat(64)],
+    invariant: (text) => (parseDigest(text) && text.length !== 64 ? 'a digest of another length' : undefined),
     share: 0.2,
   },
   {
