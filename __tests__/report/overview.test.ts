@@ -91,11 +91,30 @@ describe('the first screen of a plan', () => {
     expect(answers['On failure']).toMatch(/is rolled back$/)
   })
 
-  it('reports nothing irreversible while a member stays on the old minor version', () => {
-    const from = ['m1', 'm2', 'm3'].map((member) => ({ member, version: '3.5.33' }))
-    const answers = answersOf({ ...rollPlan, upgrade: { from, to: '3.6.14', minor: true } })
+  it('shows what stop-after leaves, and a way back that is accepted', () => {
+    const old = running('3.5.16', '3.5.16', '3.5.16')
+    const answers = answersOf(planned(old, { stopAfter: 'all-but-one' }).plan)
+    expect(answers).toMatchObject({
+      'Left for a later run (stop-after)': three,
+      'To undo': 'deploy version 3.5.33 without stop-after',
+    })
     expect(answers).not.toHaveProperty('Cannot be undone')
     expect(answers['On failure']).toMatch(/is rolled back$/)
+
+    const release = { ...w.desired.release, version: '3.5.33' }
+    const back = planned(running('3.6.14', '3.6.14', '3.5.33'), { release })
+    expect(answersOf(back.plan)).toMatchObject({ Version: '3.6.14 -> 3.5.33' })
+  })
+
+  it('lists a turn that an earlier run left unfinished, with the hook that finishes it', () => {
+    const plan = withStages({
+      kind: 'finish-turns',
+      items: [{ member: 'm1', reason: 'after-member failed' }],
+    })
+    expect(answersOf(plan, { ...w.desired, roll })).toMatchObject({
+      'Unfinished from an earlier run': 'm1: after-member failed',
+      [GATES]: 'hooks: after-member',
+    })
   })
 
   it('lists compaction and deletions as irreversible', () => {

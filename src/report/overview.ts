@@ -1,6 +1,7 @@
 /** The first screen of a plan: what a reviewer must know about the whole run before approving it. */
 import type { Desired } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
+import { lowestVersion } from '../cluster/version.js'
 import { when } from '../plan/findings.js'
 import { allStages, stepsIn } from '../plan/plan.js'
 import { completedMinorUpgrades } from '../plan/release/point-of-no-return.js'
@@ -15,6 +16,8 @@ export type Gates = Pick<Desired, 'roll' | 'health'>
 /** Describes the run in a few labelled lines. Without `gates`, it leaves out how the run is checked. */
 export const planOverview = (plan: ReadyShown, gates?: Gates): readonly Answer[] => [
   ...versions(plan),
+  ...unfinishedTurns(plan),
+  ...stagedRollout(plan),
   ...answer('Cannot be undone', irreversibleChanges(plan)),
   ...(plan.steps === undefined ? describeImpact(plan) : impactOfAllSteps(plan)),
   ...(gates === undefined ? [] : [...gatesInForce(plan, gates), ...answer('On failure', onFailure(plan))]),
@@ -64,6 +67,24 @@ const versions = (plan: ReadyShown): readonly Answer[] => {
   ]
 }
 
+const unfinishedTurns = ({ stages }: ReadyShown): readonly Answer[] =>
+  answer(
+    'Unfinished from an earlier run',
+    stages.flatMap(({ kind, items }) =>
+      kind === 'finish-turns' ? items.map(({ member, reason }) => `${member}: ${reason}`) : [],
+    ),
+  )
+
+const stagedRollout = (plan: ReadyShown): readonly Answer[] => {
+  const { remaining = [] } = plan
+  const { upgrade } = stepsIn(plan).find(({ rollout }) => rollout !== undefined) ?? {}
+  const previous = upgrade?.minor ? lowestVersion(upgrade.from.map(({ version }) => version)) : ''
+  return [
+    ...when(remaining.length > 0, { about: 'Left for a later run (stop-after)', text: remaining.join(', ') }),
+    ...when(previous !== '', { about: 'To undo', text: `deploy version ${previous} without stop-after` }),
+  ]
+}
+
 export const irreversibleChanges = (plan: ReadyShown): readonly string[] => {
   const lines = stepsIn(plan).flatMap(({ stages }) => stageLines(stages))
   const deletions = lines.filter(({ weight }) => weight === 'deletion').length
@@ -92,7 +113,7 @@ const impactOfAllSteps = (plan: ReadyShown): readonly Answer[] => {
 const SOAKED: readonly StageKind[] = ['roll', 'restart', 'reboot', 'defragment', 'join']
 const RENEWALS: readonly StageKind[] = ['certificates', 'late-certificates']
 /** These stages run `before-member` and `after-member`. */
-const HOOKED: readonly StageKind[] = [...SOAKED, 'relocate', 'remove', 'restore-stop']
+const HOOKED: readonly StageKind[] = [...SOAKED, 'relocate', 'remove', 'restore-stop', 'finish-turns']
 
 const gatesInForce = (plan: ReadyShown, { roll, health }: Gates): readonly Answer[] => {
   const { soakMs, maxWriteGapMs } = roll
