@@ -111,6 +111,18 @@ describe('an adopted cluster with the v2 API and earlier etcd-args', () => {
     expect(firstMemberHas(upgraded)).not.toHaveProperty('snapshot-count')
   })
 
+  it('loses the temporary flag of a stopped upgrade when the running version is set again', () => {
+    const [, prepared] = run(tuned, '3.5.33', flagsIn(advice))
+    const stopped = afterStep([asking('3.6.14', [], inputs), prepared])
+    expect(firstMemberHas(stopped)).toMatchObject({ 'snapshot-count': '10' })
+    const { stages, warnings } = readyOf(makePlan(inputs, stopped[1], options))
+    expect([stages, warnings?.join()]).toEqual([
+      [],
+      expect.stringContaining('--snapshot-count=10 makes etcd'),
+    ])
+    expect(firstMemberHas(run(stopped[1], '3.5.33'))).not.toHaveProperty('snapshot-count')
+  })
+
   it('is warned of a --snapshot-count=1 that it has kept, until the advice is followed', () => {
     const warningsOf = (observed: Observed): string =>
       readyOf(makePlan(asking('3.5.33', [], inputs), observed, options)).warnings?.filter((text) =>

@@ -76,6 +76,8 @@ export interface DropInPlan {
   readonly changes: readonly string[]
   /** The inputs, given now or recorded earlier, that the member does not obey although it should. */
   readonly unmet: readonly RequestInput[]
+  /** True if the present drop-in still sets SNAPSHOT_COUNT, and the new one does not. */
+  readonly endsTemporaryFlag?: boolean
   /** Absent if nothing changes, or if there are findings. */
   readonly files?: DropInFiles
   /** The binary of the next start, and the one that the unit starts without the drop-in. */
@@ -396,7 +398,16 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
   ]
   const isChange = changes.length > 0 || next.program !== now.program
   const unmet = isCopyLost ? [] : unmetRequests(requests, now, names)
-  return { ...unchanged, findings, changes, unmet, ...(isChange && findings.length === 0 && { files }) }
+  const endsTemporaryFlag =
+    names.includes(SNAPSHOT_COUNT.name) && now.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
+  return {
+    ...unchanged,
+    findings,
+    changes,
+    unmet,
+    ...(endsTemporaryFlag && { endsTemporaryFlag }),
+    ...(isChange && findings.length === 0 && { files }),
+  }
 }
 
 /**

@@ -69,6 +69,8 @@ const inputsAskForNewDropIn = (
   { asked, unasked }: ReturnType<typeof planAskedAndUnaskedDropIns>,
 ): boolean =>
   dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
+  // An upgrade that stopped after an intermediate release is undone by setting that release.
+  (asked.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
   asked.unmet.some((input) =>
     input === 'etcd-args' ? desired.etcd.args.length > 0 : isGiven(desired, input),
   )
