@@ -531,6 +531,10 @@ outputs:
       upper bound, or the time until the check gave up.
   max-latency-ms:
     description: Highest value in `latencies`, in milliseconds.
+  metrics:
+    description: >-
+      Health and latencies in the Prometheus text format, also if the check fails. Empty for operations without a health
+      check. With result files, the text is in `etcd-deploy.prom` instead of `etcd-deploy.env`.
   commit-latencies:
     description: >-
       JSON object that maps each endpoint to the p50, p99 and max duration of the `commit-probe` writes, in

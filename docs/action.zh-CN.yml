@@ -255,6 +255,7 @@ outputs:
   # 延迟
   latencies: JSON 对象：每个 endpoint 的线性一致读耗时中位数，毫秒，不含建立连接和从 runner 到成员的网络耗时。如果该 endpoint 的 `latencyMethod` 不是 `reads`，该值只是上限，或是检查放弃之前等待的时间。
   max-latency-ms: '`latencies` 中的最大值，毫秒。'
+  metrics: Prometheus 文本格式的健康状态和延迟，检查失败时也会输出。不做健康检查的操作为空。使用结果文件时，该文本写入 `etcd-deploy.prom`，而不是 `etcd-deploy.env`。
   commit-latencies: JSON 对象：通过每个 endpoint 实际写入的 p50、p99 和最大延迟，毫秒；见 `commit-probe`。不含进程启动、建立连接和从 runner 到成员的网络耗时，带有 `isUpperBound` 的条目除外。
 
   # 计划

@@ -536,7 +536,7 @@ spec:
     paths: [.cache/etcd-deploy]
   artifacts:
     when: always
-    paths: [etcd-deploy-summary.md, etcd-deploy-report-*.json]
+    paths: [etcd-deploy-summary.md, etcd-deploy-report-*.json, etcd-deploy.prom]
     reports:
       dotenv: etcd-deploy.env
       junit: etcd-deploy-junit.xml

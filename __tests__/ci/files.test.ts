@@ -46,6 +46,14 @@ describe('a system that is told by files', () => {
     expect(failed).toBe(false)
   })
 
+  it('keeps the lines of the metrics in their own file, until the next run', async () => {
+    open().output('metrics', 'a 1\nb 2\n')
+    expect(await text('etcd-deploy.prom')).toBe('a 1\nb 2\n')
+    expect(await text('etcd-deploy.env')).toBe('ETCD_DEPLOY_OUTPUT_METRICS=\n')
+    open().output('metrics', '')
+    expect(await readdir(folder)).toEqual(['etcd-deploy.env'])
+  })
+
   it('finds nothing of an earlier run there', async () => {
     for (const name of ['etcd-deploy.env', 'etcd-deploy-junit.xml', 'etcd-deploy-summary.md', 'other'])
       await writeFile(join(folder, name), 'old')

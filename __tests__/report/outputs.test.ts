@@ -60,7 +60,7 @@ describe('renderOutputs', () => {
     })
   })
 
-  it('leaves an endpoint without an answer out of the latencies and says why it is unhealthy', () => {
+  it('gives an endpoint without an answer the timeout as its latency, and says why it is unhealthy', () => {
     const outputs = renderOutputs(
       outcome({
         healthy: false,
@@ -70,7 +70,10 @@ describe('renderOutputs', () => {
     )
     expect(outputs.healthy).toBe('false')
     expect(outputs.failure).toBe('it failed.')
-    expect(JSON.parse(outputs.latencies)).toEqual({ 'https://192.168.1.1:2379': 1.5 })
+    expect(JSON.parse(outputs.latencies)).toEqual({
+      'https://192.168.1.1:2379': 1.5,
+      'https://192.168.1.2:2379': 5000,
+    })
     expect(JSON.parse(outputs.endpoints)[1]).toMatchObject({
       healthy: false,
       tookMs: null,

@@ -75,7 +75,7 @@ const job = (variables: readonly string[]): readonly string[] => [
   '    paths: [.cache/etcd-deploy]',
   '  artifacts:',
   '    when: always',
-  '    paths: [etcd-deploy-summary.md, etcd-deploy-report-*.json]',
+  '    paths: [etcd-deploy-summary.md, etcd-deploy-report-*.json, etcd-deploy.prom]',
   '    reports:',
   '      dotenv: etcd-deploy.env',
   '      junit: etcd-deploy-junit.xml',

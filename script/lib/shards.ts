@@ -70,6 +70,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^docs\/secrets\.md/, ['tls-health']],
   [/^docs\/examples\//, ['data']],
   [/^docs\/least-privilege\.md/, ['bootstrap', 'health', 'tls-health']],
+  [/^(docs\/prometheus\.md|src\/report\/prometheus\.ts)/, ['health']],
   [/^docs\/authentication\.md/, ['tls-health']],
   [/^docs\/enable-tls\.md/, ['adopted']],
 

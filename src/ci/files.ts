@@ -86,6 +86,7 @@ export const FILES = {
   outputs: 'etcd-deploy.env',
   summary: 'etcd-deploy-summary.md',
   testReport: 'etcd-deploy-junit.xml',
+  metrics: 'etcd-deploy.prom',
 } as const
 
 export interface FileResults {
@@ -119,7 +120,8 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
     mask: () => {},
     state: () => {},
     output: (name, value) => {
-      outputs.set(name, value)
+      // The metrics need their line ends, so they get a file of their own.
+      outputs.set(name, name === 'metrics' ? '' : value)
       const { text, leftOut } = formatDotenv(outputs, form)
       for (const left of leftOut) {
         logOnce(left, () =>
@@ -130,6 +132,7 @@ export const fileCi = (log: ErrorLog, { folder, form, setFailed }: FileResults):
       }
       try {
         write(FILES.outputs, text)
+        if (name === 'metrics' && value !== '') write(FILES.metrics, value)
       } catch (error) {
         // This error must not hide the result of the run.
         logOnce('', () => log.warning(`the outputs could not be written: ${errorSentence(error)}`))
@@ -150,8 +153,8 @@ export const reportName = (startedAt: string): string =>
   `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`
 
 /**
- * Checks whether a folder has an earlier run's outputs, summary or JUnit file, which this run should then
- * replace. JSON reports do not count: one may have been copied there for inspection.
+ * Checks whether a folder has an earlier run's result files, which this run should then replace. JSON reports
+ * do not count: one may have been copied there for inspection.
  */
 export const holdsResults = (folder: string): boolean =>
   Object.values(FILES).some((name) => existsSync(join(folder, name)))

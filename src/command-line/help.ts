@@ -204,7 +204,7 @@ const outputsHelp = (): string =>
     ),
     wrapText(
       'Results are written to files only if --results-dir, ETCD_DEPLOY_RESULTS_DIR or CI is set, or if the files exist from an earlier run. The files are ' +
-        'etcd-deploy.env (outputs, for a shell), etcd-deploy-summary.md, etcd-deploy-junit.xml and a JSON report, in the results directory or else in the ' +
+        'etcd-deploy.env (outputs, for a shell), etcd-deploy-summary.md, etcd-deploy-junit.xml, etcd-deploy.prom and a JSON report, in the results directory or else in the ' +
         'current directory. ETCD_DEPLOY_DEBUG=true enables debug output, and NO_COLOR=1 disables colors.',
     ),
     [

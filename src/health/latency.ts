@@ -1,4 +1,5 @@
 import { isLockedOut } from '../cluster/status/answers.js'
+import { COMMAND_TIMEOUT_MS } from '../etcd/api/etcdctl.js'
 import type { EndpointHealth, LatencyMethod } from './verdict.js'
 
 export interface ReadLatency {
@@ -38,3 +39,14 @@ export const withLatency = (
   if (!hasServedRead(health)) return { ...health, latencyMs, latencyMethod: 'timeout' }
   return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...timed }
 }
+
+/** Returns the latency for the outputs. A member that could not be asked has the timeout of a query. */
+export const exportedLatency = ({
+  healthy,
+  tookMs,
+  latencyMs = tookMs,
+  latencyMethod,
+}: EndpointHealth): Pick<EndpointHealth, 'latencyMs' | 'latencyMethod'> =>
+  healthy || latencyMs !== undefined
+    ? { latencyMs, latencyMethod }
+    : { latencyMs: COMMAND_TIMEOUT_MS, latencyMethod: 'timeout' }

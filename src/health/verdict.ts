@@ -27,7 +27,7 @@ export interface EndpointHealth {
   /** The read latency in milliseconds; absent without `tookMs`. */
   readonly latencyMs?: number | undefined
   readonly latencyMethod?: LatencyMethod | undefined
-  /** The slowest read that was timed in any attempt, by the method of `latencyMs`; absent if none was served. */
+  /** The slowest read that was timed in any attempt; absent if none was served. */
   readonly slowestReadMs?: number | undefined
   readonly isLeader: boolean
   readonly isLearner: boolean

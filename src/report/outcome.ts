@@ -134,6 +134,8 @@ export interface Outcome extends RunResults {
   readonly operation: OperationWord
   /** The cluster's name in etcd-clusters.yml; absent if the run used no such file. */
   readonly clusterName?: string | undefined
+  /** The members' names and client URLs according to the inputs. With `endpoints`, the names are empty. */
+  readonly targets?: readonly { readonly name: string; readonly endpoint: string }[] | undefined
   /** Every endpoint is healthy and everything asked for is done. */
   readonly healthy: boolean
   /** True if a signal ended the run. */

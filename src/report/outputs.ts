@@ -2,10 +2,12 @@ import { ageAt } from '../cluster/data/snapshots.js'
 import { isPlanOnly, judgesHealth } from '../cluster/operations.js'
 import { failureText } from '../failure.js'
 import { findingMessage, type ReportedFinding } from '../health/finding.js'
+import { exportedLatency } from '../health/latency.js'
 import type { HealthVerdict } from '../health/verdict.js'
 import { planKind } from '../plan/plan-kind.js'
 import { planJson } from './json.js'
 import type { Outcome } from './outcome.js'
+import { renderMetrics } from './prometheus.js'
 import { published } from './publish.js'
 import { renderSummary } from './summary.js'
 import { totalMs } from './summary/heading.js'
@@ -48,6 +50,7 @@ export const OUTPUT_NAMES = [
   'remaining',
   'diagnosis',
   'findings',
+  'metrics',
   'report',
   'failure',
 ] as const
@@ -99,6 +102,7 @@ export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, str
   diagnosis:
     outcome.operation === 'diagnose' ? JSON.stringify(published('Diagnosis', outcome.diagnosis ?? null)) : '',
   findings: JSON.stringify((outcome.findings ?? outcome.verdict?.findings ?? []).flatMap(findingEntries)),
+  metrics: renderMetrics(outcome),
   report: outcome.reportPath ?? '',
   failure: outcome.failure ? failureText(outcome.failure) : '',
 })
@@ -133,9 +137,10 @@ const findingEntries = (finding: ReportedFinding) => {
 const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''
 
 const latencyEntries = (verdict: HealthVerdict | undefined): readonly (readonly [string, number])[] =>
-  (verdict?.endpoints ?? []).flatMap(({ endpoint, tookMs, latencyMs = tookMs }) =>
-    latencyMs === undefined ? [] : [[endpoint, latencyMs]],
-  )
+  (verdict?.endpoints ?? []).flatMap((health) => {
+    const ms = exportedLatency(health).latencyMs
+    return ms === undefined ? [] : [[health.endpoint, ms]]
+  })
 
 const numberText = (value: number | undefined): string => (value === undefined ? '' : String(value))
 
@@ -151,7 +156,7 @@ const endpointFields = (health: HealthVerdict['endpoints'][number]) => ({
   healthy: health.healthy,
   // JSON drops undefined; a reader of the list should find the same keys in every row.
   tookMs: health.tookMs ?? null,
-  latencyMethod: health.latencyMethod ?? null,
+  latencyMethod: exportedLatency(health).latencyMethod ?? null,
   isLeader: health.isLeader,
   isLearner: health.isLearner,
   version: health.version,

@@ -147,6 +147,11 @@ export interface RunEnd {
   readonly clusterName?: string | undefined
 }
 
+const targetsOf = ({ members, endpoints }: Desired): Outcome['targets'] =>
+  endpoints.length > 0
+    ? endpoints.map((endpoint) => ({ name: '', endpoint }))
+    : members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl }))
+
 /** Collects the results of a run for the renderers. */
 export const outcomeOf = ({
   run,
@@ -161,6 +166,7 @@ export const outcomeOf = ({
   ...(run?.progress ?? NO_RESULTS),
   operation: isOperationWord(operation) ? operation : 'deploy',
   ...(clusterName !== undefined && { clusterName }),
+  targets: run && targetsOf(run.inputs.desired),
   healthy: failure === undefined && run?.progress.verdict?.healthy === true,
   ...(run?.progress.verdict && { verdict: reportedVerdict(run.progress.verdict) }),
   destroy: run?.inputs.desired.destroy,

@@ -145,6 +145,7 @@ const EMPTY = [
   'waves',
   'diagnosis',
   'findings',
+  'metrics',
   'failure',
 ]
 

@@ -1,0 +1,67 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { clusterAtWork } from '../support/cluster-at-work.js'
+import { VERSION } from '../support/lab.js'
+import { findTool } from '../support/tools.js'
+import { SETTLE } from './fault-suite.js'
+import { prepareChecks } from './modes.js'
+import { startMonitoring } from './prometheus.js'
+
+const MODES = ['root', 'status', 'withoutRoot', 'endpoints'] as const
+
+/** The job of the pushed metrics, and that of node_exporter. */
+const inBothJobs = (alert: string, member = ''): string[] =>
+  ['etcd-deploy', 'node'].map((job) => `${alert} ${job} ${member}`.trim())
+
+const seriesIn = (metrics: string): readonly string[] => metrics.match(/^etcd_deploy_\w+\{.*\}/gm) ?? []
+
+test('the metrics of every mode fire and clear the documented alerts', async ({ skip }) => {
+  const tool = findTool('prometheus')
+  if ('missing' in tool) return skip(tool.missing)
+  const { publish, alerts, countSeries } = await startMonitoring(tool.path)
+  const cluster = await clusterAtWork(3, VERSION)
+  onTestFinished(cluster.leave)
+  const check = await prepareChecks(cluster, VERSION)
+  const publishEveryMode = async (): Promise<string> => {
+    const outputs = await Promise.all(MODES.map(async (mode) => (await check(mode)).result.outputs))
+    const texts = outputs.map((one) => one['metrics']!)
+    for (const { latencies } of outputs) expect(Object.keys(JSON.parse(latencies!) as object)).toHaveLength(3)
+    for (const text of texts) {
+      expect(seriesIn(text)).toEqual(seriesIn(texts[0]!))
+      await publish(text)
+    }
+    return texts[0]!
+  }
+  const expectState = async (firing: readonly string[], latencies: number): Promise<void> => {
+    const state = async () => [await alerts(), await countSeries('etcd_deploy_read_latency_seconds')]
+    await expect.poll(state, SETTLE).toEqual([firing, 2 * latencies])
+  }
+
+  await expectState(['EtcdCheckMissing'], 0)
+  const healthy = await publishEveryMode()
+  await expectState([], 3)
+
+  await cluster.lab.on(3, 'systemctl stop etcd')
+  await publishEveryMode()
+  await expectState(
+    [...inBothJobs('EtcdCheckFailed'), ...inBothJobs('EtcdMemberUnhealthy', cluster.name(3))],
+    2,
+  )
+
+  await cluster.lab.on(3, 'systemctl start etcd')
+  await publish((await check('root', { 'health-timeout': '30s' })).result.outputs['metrics']!)
+  await expectState([], 3)
+
+  // The result of a slow cluster, whose last check ran two hours ago.
+  await publish(
+    healthy
+      .replace(
+        /^(etcd_deploy_last_run\S+) (.*)/m,
+        (_, series: string, at: string) => `${series} ${Number(at) - 7200}`,
+      )
+      .replace(/^(etcd_deploy_read_latency_seconds\S+) .*/m, '$1 0.7')
+      .replace(/^(etcd_deploy_read_latency_is_upper_bound\S+) .*/m, '$1 0'),
+  )
+  await expectState([...inBothJobs('EtcdCheckStopped'), ...inBothJobs('EtcdReadsSlow', cluster.name(1))], 3)
+  await publish(healthy)
+  await expectState([], 3)
+})

@@ -1,0 +1,150 @@
+import { describe, expect, it } from 'vitest'
+import { evaluateHealth } from '../../src/health/evaluate.js'
+import { NOBODY_LISTENS } from '../../src/health/metrics-port.js'
+import { verdictLines } from '../../src/report/lines.js'
+import type { Outcome } from '../../src/report/outcome.js'
+import { renderOutputs } from '../../src/report/outputs.js'
+import {
+  expected,
+  failed,
+  IDS,
+  nameOf,
+  ok,
+  unhealthy,
+  urlOf,
+  withEndpoint,
+} from '../cluster/answers.fixture.js'
+import { verdictOn } from '../health/signals.fixture.js'
+import { outcome } from './samples.js'
+
+const targets = [0, 1, 2].map((index) => ({ name: nameOf(index), endpoint: urlOf(index) }))
+const outputsOf = (more: Partial<Outcome>) =>
+  renderOutputs(outcome({ operation: 'health', clusterName: 'production', healthy: false, targets, ...more }))
+const samplesOf = (more: Partial<Outcome>): string[] => outputsOf(more).metrics.match(/^etcd.*/gm) ?? []
+const seriesOf = (more: Partial<Outcome>): string[] => samplesOf(more).map((line) => line.split(' ')[0]!)
+
+const lastDown = withEndpoint(2, (answers) => unhealthy(answers, 'context deadline exceeded'))
+const reads = [{ latencyMs: 0.8, latencyMethod: 'reads', slowestReadMs: 12 } as const]
+
+const withoutRoot: Partial<Outcome> = {
+  readings: { from: 'metrics', members: [] },
+  verdict: evaluateHealth({
+    from: 'metrics',
+    expected,
+    ports: [0, 1, 2].map((index) => ({
+      name: nameOf(index),
+      endpoint: `http://127.0.0.1:2381 on 10.0.0.${index + 1}`,
+      ...(index === 2
+        ? { report: failed(NOBODY_LISTENS), check: undefined }
+        : {
+            report: ok({
+              memberId: IDS[index]!,
+              version: '3.6.14',
+              hasLeader: true,
+              isLeader: index === 0,
+              isLearner: false,
+              dbSize: 20480,
+              dbSizeQuota: undefined,
+              peers: [],
+            }),
+            check: { error: '', tookMs: 4, alarm: '' },
+          }),
+    })),
+  }),
+}
+
+describe('the metrics output', () => {
+  it('has no latency for a member that is down, and marks upper bounds', () => {
+    const verdict = { ...verdictOn({ reads }, lastDown), waitedMs: 61_500 }
+    const commitLatencies = [{ endpoint: urlOf(0), p50: 5, p99: 9, max: 9 }]
+    expect(outputsOf({ verdict, commitLatencies }).metrics).toMatchInlineSnapshot(`
+      "# HELP etcd_deploy_healthy Whether the run passed.
+      # TYPE etcd_deploy_healthy gauge
+      etcd_deploy_healthy{cluster="production"} 0
+      # HELP etcd_deploy_last_run_timestamp_seconds When the run started.
+      # TYPE etcd_deploy_last_run_timestamp_seconds gauge
+      etcd_deploy_last_run_timestamp_seconds{cluster="production"} 1787220000
+      # HELP etcd_deploy_warnings Number of warnings of the health rules.
+      # TYPE etcd_deploy_warnings gauge
+      etcd_deploy_warnings{cluster="production"} 0
+      # HELP etcd_deploy_wait_seconds Time until the end of the last failed attempt.
+      # TYPE etcd_deploy_wait_seconds gauge
+      etcd_deploy_wait_seconds{cluster="production"} 61.5
+      # HELP etcd_deploy_member_healthy Whether the member was found healthy.
+      # TYPE etcd_deploy_member_healthy gauge
+      etcd_deploy_member_healthy{cluster="production",member="etcd-10.0.0.1",endpoint="https://10.0.0.1:2379"} 1
+      etcd_deploy_member_healthy{cluster="production",member="etcd-10.0.0.2",endpoint="https://10.0.0.2:2379"} 1
+      etcd_deploy_member_healthy{cluster="production",member="etcd-10.0.0.3",endpoint="https://10.0.0.3:2379"} 0
+      # HELP etcd_deploy_read_latency_seconds Time of a linearizable read.
+      # TYPE etcd_deploy_read_latency_seconds gauge
+      etcd_deploy_read_latency_seconds{cluster="production",member="etcd-10.0.0.1",endpoint="https://10.0.0.1:2379"} 0.0008
+      etcd_deploy_read_latency_seconds{cluster="production",member="etcd-10.0.0.2",endpoint="https://10.0.0.2:2379"} 0.002211
+      # HELP etcd_deploy_read_latency_max_seconds Slowest read that was timed in any attempt.
+      # TYPE etcd_deploy_read_latency_max_seconds gauge
+      etcd_deploy_read_latency_max_seconds{cluster="production",member="etcd-10.0.0.1",endpoint="https://10.0.0.1:2379"} 0.012
+      etcd_deploy_read_latency_max_seconds{cluster="production",member="etcd-10.0.0.2",endpoint="https://10.0.0.2:2379"} 0.002211
+      # HELP etcd_deploy_read_latency_is_upper_bound Whether the read latency includes connection setup or the network path to the member.
+      # TYPE etcd_deploy_read_latency_is_upper_bound gauge
+      etcd_deploy_read_latency_is_upper_bound{cluster="production",member="etcd-10.0.0.1",endpoint="https://10.0.0.1:2379"} 0
+      etcd_deploy_read_latency_is_upper_bound{cluster="production",member="etcd-10.0.0.2",endpoint="https://10.0.0.2:2379"} 1
+      # HELP etcd_deploy_commit_latency_seconds Median time of the writes of commit-probe.
+      # TYPE etcd_deploy_commit_latency_seconds gauge
+      etcd_deploy_commit_latency_seconds{cluster="production",member="etcd-10.0.0.1",endpoint="https://10.0.0.1:2379"} 0.005
+      # HELP etcd_deploy_commit_latency_is_upper_bound Whether the commit latency includes process startup or the network path to the member.
+      # TYPE etcd_deploy_commit_latency_is_upper_bound gauge
+      etcd_deploy_commit_latency_is_upper_bound{cluster="production",member="etcd-10.0.0.1",endpoint="https://10.0.0.1:2379"} 0
+      "
+    `)
+  })
+
+  it('has the same series in every mode', () => {
+    const asRoot = seriesOf({ verdict: verdictOn({}, lastDown) })
+    const unnamed = {
+      ...lastDown,
+      endpoints: lastDown.endpoints.map((answers) => ({ ...answers, name: '' })),
+    }
+    expect(seriesOf({ verdict: verdictOn({ from: 'endpoints' }, unnamed) })).toEqual(asRoot)
+    expect(seriesOf(withoutRoot)).toEqual(asRoot)
+  })
+
+  it('has a health of 0 for each member if no host answers', () => {
+    expect(samplesOf({ verdict: undefined, clusterName: undefined, targets: targets.slice(0, 1) })).toEqual([
+      'etcd_deploy_healthy{cluster="default"} 0',
+      'etcd_deploy_last_run_timestamp_seconds{cluster="default"} 1787220000',
+      `etcd_deploy_member_healthy{cluster="default",member="${nameOf(0)}",endpoint="${urlOf(0)}"} 0`,
+    ])
+  })
+
+  it('blames no member for a deploy that fails before its check', () => {
+    expect(samplesOf({ operation: 'deploy', verdict: undefined }).join()).not.toContain('member')
+  })
+
+  it.each(['plan', 'backup', 'diagnose'] as const)('is empty for %s', (operation) => {
+    expect(outputsOf({ operation }).metrics).toBe('')
+  })
+
+  it('escapes the name of a member', () => {
+    const odd = [{ name: 'a"} 1\n\\\r', endpoint: 'b' }]
+    expect(samplesOf({ verdict: undefined, targets: odd }).at(-1)).toContain(
+      String.raw`member="a\"} 1\n\\ ",endpoint="b"} 0`,
+    )
+  })
+})
+
+it('latencies has the timeout for a stopped member without root', () => {
+  const outputs = outputsOf(withoutRoot)
+  expect(JSON.parse(outputs.latencies)).toEqual({
+    'http://127.0.0.1:2381 on 10.0.0.1': 4,
+    'http://127.0.0.1:2381 on 10.0.0.2': 4,
+    'http://127.0.0.1:2381 on 10.0.0.3': 5000,
+  })
+  expect(outputs['max-latency-ms']).toBe('5000')
+  expect(JSON.parse(outputs.endpoints)[2]).toMatchObject({ latencyMethod: 'timeout' })
+})
+
+it('the log explains why "took" differs from the latency', () => {
+  expect(verdictLines(verdictOn({ reads }))).toContain(
+    '"took" is one read with its connection setup. The reported latency is the median of several reads on an open connection.',
+  )
+  expect(verdictLines(verdictOn({})).join()).not.toContain('"took"')
+})

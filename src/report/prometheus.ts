@@ -1,0 +1,118 @@
+/** Renders a health check in the Prometheus text format. docs/prometheus.md describes the metrics. */
+import { isHealthCheck, judgesHealth, operationAndMode } from '../cluster/operations.js'
+import { hasServedRead, latencyOverhead } from '../health/latency.js'
+import type { EndpointHealth } from '../health/verdict.js'
+import type { CommitLatency, Outcome } from './outcome.js'
+
+const UNNAMED_CLUSTER = 'default'
+
+interface MemberSample {
+  readonly labels: { readonly member: string; readonly endpoint: string }
+  /** Absent if the run reached no verdict. */
+  readonly health?: EndpointHealth
+  /** The same, if the member served a read that was timed. */
+  readonly read?: (EndpointHealth & { readonly latencyMs: number }) | undefined
+  readonly commit?: CommitLatency | undefined
+}
+
+/** A gauge's name after `etcd_deploy_`, its help text, and its value. Without a value, it has no sample. */
+type Gauge<Of> = readonly [name: string, help: string, value: (of: Of) => number | boolean | undefined]
+
+const seconds = (ms: number | undefined): number | undefined =>
+  ms === undefined ? undefined : Number((ms / 1000).toFixed(6))
+
+const CLUSTER_GAUGES: readonly Gauge<Outcome>[] = [
+  ['healthy', 'Whether the run passed.', ({ healthy }) => healthy],
+  ['last_run_timestamp_seconds', 'When the run started.', ({ startedAt }) => seconds(Date.parse(startedAt))],
+  [
+    'warnings',
+    'Number of warnings of the health rules.',
+    ({ verdict }) => verdict?.findings.filter(({ severity }) => severity === 'warning').length,
+  ],
+  [
+    'wait_seconds',
+    'Time until the end of the last failed attempt.',
+    ({ verdict }) => seconds(verdict?.waitedMs),
+  ],
+]
+
+/** An upper bound is marked by a gauge, because a label would start another series with each change. */
+const MEMBER_GAUGES: readonly Gauge<MemberSample>[] = [
+  ['member_healthy', 'Whether the member was found healthy.', ({ health }) => health?.healthy ?? false],
+  ['read_latency_seconds', 'Time of a linearizable read.', ({ read }) => seconds(read?.latencyMs)],
+  [
+    'read_latency_max_seconds',
+    'Slowest read that was timed in any attempt.',
+    ({ read }) => seconds(read?.slowestReadMs),
+  ],
+  [
+    'read_latency_is_upper_bound',
+    'Whether the read latency includes connection setup or the network path to the member.',
+    ({ read }) => read && latencyOverhead(read.latencyMethod) !== undefined,
+  ],
+  [
+    'commit_latency_seconds',
+    'Median time of the writes of commit-probe.',
+    ({ commit }) => seconds(commit?.p50),
+  ],
+  [
+    'commit_latency_is_upper_bound',
+    'Whether the commit latency includes process startup or the network path to the member.',
+    ({ commit }) => commit && commit.isUpperBound === true,
+  ],
+]
+
+/** Returns an empty string for an operation without a health check. */
+export const renderMetrics = (outcome: Outcome): string => {
+  if (!judgesHealth(outcome.operation)) return ''
+  const cluster = outcome.clusterName ?? UNNAMED_CLUSTER
+  const members = memberSamples(outcome)
+  return [
+    ...CLUSTER_GAUGES.map((gauge) => gaugeText(gauge, [outcome], () => ({ cluster }))),
+    ...MEMBER_GAUGES.map((gauge) => gaugeText(gauge, members, ({ labels }) => ({ cluster, ...labels }))),
+  ].join('')
+}
+
+const memberSamples = (outcome: Outcome): readonly MemberSample[] => {
+  const { verdict, readings, targets = [], commitLatencies } = outcome
+  // Another operation can fail before its check, and then knows nothing about the members.
+  if (!verdict)
+    return isHealthCheck(operationAndMode(outcome.operation).operation)
+      ? targets.map(({ name, endpoint }) => ({ labels: { member: name, endpoint } }))
+      : []
+  return verdict.endpoints.map((health, index) => {
+    // Without root, the verdict has the URL of the metrics port instead of the client URL.
+    const { endpoint } = (readings?.from === 'metrics' && targets[index]) || health
+    // With `endpoints`, only the member list has the name of a member that is down.
+    const member =
+      health.name || verdict.members.find(({ clientUrls }) => clientUrls.includes(endpoint))?.name
+    const { latencyMs } = health
+    return {
+      labels: { member: member ?? '', endpoint },
+      health,
+      read: latencyMs !== undefined && hasServedRead(health) ? { ...health, latencyMs } : undefined,
+      commit: commitLatencies.find((commit) => commit.endpoint === endpoint),
+    }
+  })
+}
+
+const gaugeText = <Of>(
+  [suffix, help, valueOf]: Gauge<Of>,
+  sources: readonly Of[],
+  labelsOf: (of: Of) => Readonly<Record<string, string>>,
+): string => {
+  const name = `etcd_deploy_${suffix}`
+  const samples = sources.flatMap((source) => {
+    const value = valueOf(source)
+    const labels = Object.entries(labelsOf(source)).map(([label, text]) => `${label}="${escapeLabel(text)}"`)
+    return value === undefined ? [] : `${name}{${labels.join(',')}} ${Number(value)}\n`
+  })
+  return samples.length === 0 ? '' : `# HELP ${name} ${help}\n# TYPE ${name} gauge\n${samples.join('')}`
+}
+
+/** The format has escapes only for these three characters. */
+const escapeLabel = (text: string): string =>
+  text
+    .replace(/["\\]/g, '\\$&')
+    .replaceAll('\n', '\\n')
+    .replace(/\p{Cc}/gu, ' ')
