@@ -107,6 +107,18 @@ describe('max-latency', () => {
 })
 
 describe('a slow member', () => {
+  const slow = withEndpoint(1, () => ({
+    ...unhealthy(endpoint(1), NO_ALARM_LIST),
+    status: endpoint(1).status,
+  }))
+
+  it('gives the same findings whether or not its write times out', async () => {
+    const timeReads: Collector['timeReads'] = async (_, measured) =>
+      measured ? readsOf(700, 700, 700) : readsOf(3, 3, 3)
+    const { verdict } = await check([slow], { 'max-latency': '500ms', 'health-timeout': '1s' }, { timeReads })
+    expect([...new Set(found(verdict))].sort()).toEqual([0, 1, 2].map((index) => `latency ${nameOf(index)}`))
+  })
+
   it('gets 5 s for each query, however short health-timeout is', async () => {
     const timeouts = new Set<string | undefined>()
     const etcdctl: RunEtcdctl = async (argv) => {
@@ -119,12 +131,8 @@ describe('a slow member', () => {
   })
 
   it('is not down if it has served the read', () => {
-    const slow = { ...unhealthy(endpoint(1), NO_ALARM_LIST), status: endpoint(1).status }
-    const verdict = verdictOn(
-      {},
-      withEndpoint(1, () => slow),
-    )
-    expect(found(verdict)).toEqual([`unread ${nameOf(1)}`])
+    const verdict = verdictOn({}, slow)
+    expect(found(verdict)).toEqual([`latency ${nameOf(1)}`])
     expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('diagnose')
   })
 })

@@ -78,7 +78,16 @@ export const DISK_FAULTS = {
   stalledDisks: {
     title: 'Disk syncs take 8 s on all members',
     ...everywhere({ errors: ['slow-disk'] }),
-    sideEffects: ['down', 'status', 'unread', 'leader', 'term', 'leader-changes', ...FAILING_REQUESTS],
+    sideEffects: [
+      'down',
+      'status',
+      'unread',
+      'latency',
+      'leader',
+      'term',
+      'leader-changes',
+      ...FAILING_REQUESTS,
+    ],
   },
   hungDisk: {
     title: 'A disk hangs',

@@ -123,12 +123,7 @@ const answerProblems = (
   if (isLoginSlow(answers))
     return [{ kind: 'down', text: `${name} ${SLOW_LOGIN}: ${ownError}`, symptom: 'slow-login' }]
   if (ownError === NO_ALARM_LIST)
-    return [
-      {
-        kind: 'unread',
-        text: `${name} serves reads, but did not list the alarms in time, which takes a write`,
-      },
-    ]
+    return [{ kind: 'latency', text: `${name} serves reads, but a write through it timed out: ${ownError}` }]
   if (ownError !== '') {
     const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
     const message = `${ownError}${cause}`

@@ -297,6 +297,13 @@ const checksToRuleOutElection = ({ endpoints, problems }: HealthVerdict): number
   const isRunning = ({ healthy, memberId }: EndpointHealth): boolean => healthy || memberId !== ''
   if (endpoints.length < 2 || !endpoints.every(isRunning)) return 1
   const kinds = problems.map(({ kind }) => kind)
-  if (!kinds.every((kind) => ['leader', 'term', 'down', 'status', 'unread'].includes(kind))) return 1
+  // A dropped write shows as `latency` of an unhealthy endpoint.
+  const dropped = [
+    'down',
+    'status',
+    'unread',
+    ...(endpoints.every(({ healthy }) => healthy) ? [] : ['latency']),
+  ]
+  if (!kinds.every((kind) => ['leader', 'term', ...dropped].includes(kind))) return 1
   return kinds.includes('leader') || kinds.includes('term') ? 3 : 2
 }

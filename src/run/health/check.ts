@@ -91,7 +91,9 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
   })
   // After a wait, the details are read again, so that their metrics cover all of it.
   const earlier = last.details ? undefined : await first?.details
-  const timed = last.reads ? Promise.resolve(last.reads) : timeReads(collector, waited)
+  const timed = last.reads
+    ? Promise.resolve(last.reads)
+    : timeReads(collector, waited).then((reads) => watchReads(collector, context, waited, reads))
   const [reads, details] = await untilAborted(
     Promise.all([
       timed,
@@ -143,15 +145,25 @@ const observeOnce = async (
     : undefined
   // After a cancel, nothing awaits the details.
   details?.catch(() => undefined)
-  let reads = await timed
-  // The reads take milliseconds, so luck decides whether they meet a stall. With any sign of trouble, the
-  // limit is judged on several seconds instead.
-  if (context.expected.maxLatencyMs !== undefined && collector.timeReads) {
-    const hasTrouble = !isFirst || evaluate({ ...(await details), reads }).findings.some(isAboutSpeed)
-    if (hasTrouble) reads = await collector.timeReads(membersToTime(verdict), reads)
-  }
+  const measured = await timed
+  const hasTrouble = !isFirst || evaluate({ ...(await details), reads: measured }).findings.some(isAboutSpeed)
+  const reads = hasTrouble ? await watchReads(collector, context, verdict, measured) : measured
   return { probed, verdict: evaluate({ reads }), reads, details }
 }
+
+/**
+ * Timed reads take milliseconds, so luck decides whether they meet a stall. After any sign of trouble,
+ * `max-latency` is therefore judged on several seconds of reads.
+ */
+const watchReads = async (
+  collector: Collector,
+  { expected }: RuleContext,
+  verdict: HealthVerdict,
+  measured: Awaited<TimedReads>,
+): TimedReads =>
+  expected.maxLatencyMs !== undefined && collector.timeReads
+    ? collector.timeReads(membersToTime(verdict), measured)
+    : measured
 
 const isAboutSpeed = ({ kind }: HealthFinding): boolean =>
   ['latency', 'slow-disk', 'slow-link', 'slow-requests'].includes(kind)
