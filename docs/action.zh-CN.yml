@@ -183,7 +183,7 @@ inputs:
   reboot-when: >-
     `reboot` 重启哪些主机。`needed`：需要重启的主机，例如内核更新之后。设置了 `before-member` 时，在它执行之后才询问每台主机，因此可以在其中安装更新。`always`：所有主机。
   reboot-timeout: '`reboot` 等待一台主机关机并重新启动的最长时间。超时则本次运行停止。'
-  expect-plan: 已审批计划的 SHA-256，来自输出 `plan-digest`。计划有变化、不再与它一致时，会做出变更的操作将失败。在工作流中，空值会放行任何计划，因此请在表达式末尾加上 `|| 'missing'`。
+  expect-plan: 已审批计划的 digest，来自输出 `plan-digest`。当前计划要做的工作与它不同时，会做出变更的操作将失败；删除的内容不会超出已审批的计划。在工作流中，空值会放行任何计划，因此请在表达式末尾加上 `|| 'missing'`。
 
   # 快照
   snapshot: '`deploy` 何时创建快照。`auto`：改变版本之前，以及增减成员之前。`always`：其他滚动更新之前也创建。`never`：不创建。'
@@ -261,7 +261,7 @@ outputs:
   # 计划
   plan: 计划，JSON：`kind`、`summary`、`stages`（各阶段及其原因）、`differences`（差异）和 `findings`（发现的问题）。
   plan-kind: 计划的结果：`none`（无需改动）、`bootstrap`（新建）、`change`（变更）或 `blocked`（被阻止）。本次运行没有生成计划时为空。
-  plan-digest: 计划主要内容的 SHA-256，供 `expect-plan` 使用；计划被阻止时为空。
+  plan-digest: 计划的 digest（64 位十六进制数字），供 `expect-plan` 使用；计划被阻止时为空。
   plan-summary: 用一行文字概括的计划。
   plan-markdown: >-
     `plan` 或其他 `plan-` 操作的计划页面，Markdown 格式，长度适合作为拉取请求（pull request）的评论。其他操作时为空。

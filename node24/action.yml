@@ -362,8 +362,8 @@ inputs:
   expect-plan:
     description: >-
       Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its current
-      plan has a different digest. In a workflow, an empty value allows any plan, so end the expression with
-      `|| 'missing'`.
+      plan has other work, and deletes no more than the approved plan. In a workflow, an empty value allows any plan, so
+      end the expression with `|| 'missing'`.
 
   # Snapshots
   snapshot:
@@ -549,7 +549,7 @@ outputs:
     description: >-
       Result of the plan: `none` (nothing to change), `bootstrap`, `change` or `blocked`. Empty if the run made no plan.
   plan-digest:
-    description: SHA-256 digest that identifies the plan, for `expect-plan`. Empty if the plan is blocked.
+    description: Digest of the plan (64 hexadecimal digits), for `expect-plan`. Empty if the plan is blocked.
   plan-summary:
     description: One-line summary of the plan.
   plan-markdown:

@@ -329,8 +329,8 @@ spec:
       default: ""
     expect-plan:
       description: Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its
-        current plan has a different digest. In a workflow, an empty value allows any plan, so end the expression with
-        `|| 'missing'`.
+        current plan has other work, and deletes no more than the approved plan. In a workflow, an empty value allows
+        any plan, so end the expression with `|| 'missing'`.
       default: ""
     snapshot:
       description: "When `deploy` takes a snapshot. `auto` takes a snapshot before a version change and before members are
