@@ -22,32 +22,38 @@ const QUIET = {
   openFiles: 30,
   defragmenting: 0,
   quota: 2 ** 31,
+  commitIndex: 0,
+  puts: 0,
+  /** Further syncs, which all took this long. */
+  delayed: { count: 0, ms: 0 },
 }
+
+const BUCKETS_MS = Array.from({ length: 14 }, (_, power) => 2 ** power)
 
 export type Figures = Partial<typeof QUIET>
 
 /** Returns the metrics of an idle follower, except for these figures. */
 export const metricsText = (figures: Figures = {}): string => {
   const all = { ...QUIET, ...figures }
-  const { fast, slow, stalled } = all
-  const syncs = {
-    '0.004': fast,
-    '0.128': fast,
-    '0.256': fast + slow,
-    '1.024': fast + slow,
-    '8.192': fast + slow + stalled,
-    '+Inf': fast + slow + stalled,
-  }
+  const { fast, slow, stalled, delayed } = all
+  const syncsUpTo = (ms: number): number =>
+    (ms >= 4 ? fast : 0) +
+    (ms >= 256 ? slow : 0) +
+    (ms >= 8192 ? stalled : 0) +
+    (ms >= delayed.ms ? delayed.count : 0)
+  const syncs = [...BUCKETS_MS.map((ms) => [ms / 1000, syncsUpTo(ms)]), ['+Inf', syncsUpTo(Infinity)]]
   const range = 'grpc_method="Range",grpc_service="etcdserverpb.KV",grpc_type="unary"'
   return [
     `etcd_disk_defrag_inflight ${all.defragmenting}`,
-    ...Object.entries(syncs).map(([le, n]) => `etcd_disk_wal_fsync_duration_seconds_bucket{le="${le}"} ${n}`),
+    ...syncs.map(([le, n]) => `etcd_disk_wal_fsync_duration_seconds_bucket{le="${le}"} ${n}`),
+    `etcd_mvcc_put_total ${all.puts}`,
     ...all.peers.map((peer) => `etcd_network_active_peers{Local="${all.id}",Remote="${peer}"} 1`),
     '# HELP etcd_network_peer_round_trip_time_seconds Round trips.',
     `etcd_network_peer_round_trip_time_seconds_bucket{To="${IDS[0]}",le="0.4096"} ${all.slowProbes}`,
     `etcd_server_has_leader ${all.hasLeader}`,
     `etcd_server_id{server_id="${all.id}"} 1`,
     `etcd_server_leader_changes_seen_total ${all.leaders}`,
+    `etcd_server_proposals_committed_total ${all.commitIndex}`,
     `etcd_server_proposals_failed_total ${all.failedProposals}`,
     `etcd_server_proposals_pending ${all.pending}`,
     `etcd_server_quota_backend_bytes ${all.quota}`,

@@ -56,7 +56,7 @@ const check = async ({
             receivedAt: performance.now() - agoMs,
           })
     return {
-      first: () => read(first, 5000),
+      first: () => read(first, 10_000),
       again: () => {
         rereads++
         return read({ ...first, ...later }, 0)
@@ -114,7 +114,6 @@ it.each<[string, Figures]>([
 })
 
 it.each<[string, Scene, ...string[]]>([
-  ['one recent stall', { first: { stalled: 1 } }, 'warning slow-disk'],
   ['a stall, and fast syncs now', { first: { stalled: 1 }, later: { fast: 22 } }],
   ['slow syncs that go on', { first: { slow: 40 }, later: { slow: 42 } }, 'warning slow-disk'],
   [
@@ -149,6 +148,19 @@ it.each<[string, Scene, ...string[]]>([
   ],
   ['failing requests', { first: { failedReads: 50 }, later: { failedReads: 60 } }, 'warning failed-requests'],
   ['slow requests', { first: { slowApplies: 50 }, later: { slowApplies: 60 } }, 'warning slow-requests'],
+  [
+    'slow requests after a restart in an old cluster',
+    {
+      first: { commitIndex: 5e8, puts: 60, slowApplies: 50 },
+      later: { commitIndex: 5e8 + 10, slowApplies: 60 },
+    },
+    'warning slow-requests',
+  ],
+  [
+    'failing proposals after a restart in an old cluster',
+    { first: { commitIndex: 5e8, failedProposals: 50 }, later: { failedProposals: 60 } },
+    'warning failed-proposals',
+  ],
   ['three leader changes', { first: { leaders: 4 } }, 'warning leader-changes'],
   ['one leader change during the check', { answers: DOWN, later: { leaders: 2 } }],
   ['a slow link', { first: { slowProbes: 9 }, kernelMs: 300 }, 'warning slow-link'],
@@ -179,6 +191,17 @@ it.each<[string, Scene, ...string[]]>([
     { from: 'endpoints', first: { pending: 40 }, later: { id: IDS[0]!, failedReads: 900 } },
   ],
 ])('evaluates %s', async (_, scene, ...expected) => expect((await check(scene)).found).toEqual(expected))
+
+it.each<[string, Figures, string]>([
+  ['idle', {}, 'not checked'],
+  ['writing', { fast: 330 }, 'passed'],
+])('does not warn about a disk that was slow earlier, while the member is %s', async (_, later, result) => {
+  const { found, verdict } = await check({
+    first: { uptimeSeconds: 60, fast: 300, slow: 40, stalled: 4 },
+    later,
+  })
+  expect([found, verdict.rules.find(({ kind }) => kind === 'slow-disk')?.result]).toEqual([[], result])
+})
 
 it('does not evaluate long round trips without knowing the election timeout', async () => {
   const { found, verdict } = await check({ from: 'endpoints', first: { slowProbes: 9 } })

@@ -165,6 +165,12 @@ export interface Diagnosis extends Examination {
 /** etcd's recommended p99 for syncs of the log and commits of the database (etcd.io/docs/v3.6/faq). */
 export const RECOMMENDED_MS = { logSyncs: 10, databaseCommits: 25 } as const
 
+/** A disk is too slow if most of its syncs or commits take this long. */
+export const SLOW_MS = {
+  logSyncs: 3 * RECOMMENDED_MS.logSyncs,
+  databaseCommits: 3 * RECOMMENDED_MS.databaseCommits,
+} as const
+
 /** Returns the longest round trip that suits an election timeout (etcd.io/docs/v3.6/tuning). */
 export const roundTripLimitMs = ({ electionMs }: Pick<MemberExamined, 'electionMs'>): number =>
   electionMs / 10

@@ -1,7 +1,13 @@
 /** Reads what a member's metrics and its host's sockets say about its size and its speed. */
 import { lastFlag } from '../../cluster/desired.js'
 import { bareHost, canonicalAddress, isIpAddress } from '../../cluster/member.js'
-import type { Latency, MemberExamined, MemberSpeed, Watched } from '../../cluster/status/diagnosis.js'
+import {
+  type Latency,
+  type MemberExamined,
+  type MemberSpeed,
+  SLOW_MS,
+  type Watched,
+} from '../../cluster/status/diagnosis.js'
 import { DEFAULT_ELECTION_MS, ELECTION_FLAG } from './etcdctl.js'
 import { activeLabel, type Sample, samplesOf } from './metrics.js'
 
@@ -22,7 +28,9 @@ const METRICS = {
   roundTrips: 'etcd_network_peer_round_trip_time_seconds_bucket',
   leaders: 'etcd_server_leader_changes_seen_total',
   slowApplies: 'etcd_server_slow_apply_total',
-  applied: 'etcd_server_proposals_committed_total',
+  commitIndex: 'etcd_server_proposals_committed_total',
+  puts: 'etcd_mvcc_put_total',
+  deletes: 'etcd_mvcc_delete_total',
   reads: 'etcd_mvcc_range_total',
   defragmenting: 'etcd_disk_defrag_inflight',
   pendingProposals: 'etcd_server_proposals_pending',
@@ -134,6 +142,8 @@ export interface MetricsRead extends Pick<
   readonly speed: MemberSpeed
   /** The syncs of the log that outlasted the election timeout. */
   readonly stalls: Watched<number>
+  /** The syncs of the log since its start that took longer than `SLOW_MS`. */
+  readonly slowSyncs: number
   /** It had one leader throughout the window. False without a window. */
   readonly keptLeader: boolean
   /** Requests reached it in the window, and got no reply. */
@@ -174,6 +184,18 @@ export const parseVitalMetrics = (
     window: Math.max(0, read(last) - read(earlier)),
     sinceStart: read(last),
   })
+  // The commit index survives a restart (etcd server/etcdserver/raft.go), so only its growth is a count.
+  const [from, to = 0] = [gaugeIn(earlier, 'commitIndex'), gaugeIn(last, 'commitIndex')]
+  const writes = counter((samples) => (gaugeIn(samples, 'puts') ?? 0) + (gaugeIn(samples, 'deletes') ?? 0))
+  const logSyncs = histogram('logSyncs')
+  const entriesAnd = (metric: 'failedProposals' | 'reads'): Watched<number> => {
+    const { window, sinceStart } = counter((samples) => gaugeIn(samples, metric) ?? 0)
+    return {
+      window: window + (from ? Math.max(0, to - from) : writes.window),
+      // Entries that change no key, such as those of leases, show only as syncs.
+      sinceStart: sinceStart + Math.max(writes.sinceStart, logSyncs.sinceStart.samples),
+    }
+  }
   const probes = all(last, 'roundTrips')
   const compactedAt = gaugeIn(last, 'lastCompaction')
   const role = gaugeIn(last, 'isLeader') ? 'leader' : gaugeIn(last, 'isLearner') ? 'learner' : 'follower'
@@ -186,20 +208,19 @@ export const parseVitalMetrics = (
     quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
     ...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
     stalls: counter((samples) => latencyOf(all(samples, 'logSyncs'), [], electionMs).overHeartbeat),
+    slowSyncs: latencyOf(all(last, 'logSyncs'), [], SLOW_MS.logSyncs).overHeartbeat,
     keptLeader: earlier !== last && keptLeader(earlier, last),
     waitsForRaft: waitsForRaft(earlier, last),
     isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
     pendingProposals: gaugeIn(last, 'pendingProposals') ?? 0,
-    proposals: counter(
-      (samples) => (gaugeIn(samples, 'applied') ?? 0) + (gaugeIn(samples, 'failedProposals') ?? 0),
-    ),
+    proposals: entriesAnd('failedProposals'),
     failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),
     calls: counter((samples) => countCalls(samples, 'handled')),
     failedCalls: counter((samples) => countCalls(samples, 'handled', (code) => SERVER_ERRORS.includes(code))),
     descriptors: { open: gaugeIn(last, 'openFiles') ?? 0, limit: gaugeIn(last, 'maxFiles') ?? 0 },
     speed: {
       uptimeMs: Math.max(0, Math.round(now - start)) * 1000,
-      logSyncs: histogram('logSyncs'),
+      logSyncs,
       databaseCommits: histogram('databaseCommits'),
       roundTrips: [
         ...new Set(probes.flatMap(({ labels }) => /^[\da-f]{1,16}$/.exec(labels['To'] ?? '') ?? [])),
@@ -213,7 +234,7 @@ export const parseVitalMetrics = (
       })),
       leaderChanges: counter((samples) => Math.max(0, (gaugeIn(samples, 'leaders') ?? 0) - 1)),
       slowApplies: counter((samples) => gaugeIn(samples, 'slowApplies') ?? 0),
-      requests: counter((samples) => (gaugeIn(samples, 'applied') ?? 0) + (gaugeIn(samples, 'reads') ?? 0)),
+      requests: entriesAnd('reads'),
     },
   }
 }

@@ -52,6 +52,12 @@ export const hasFrequentFailures = (signal: MetricsSignal): boolean =>
       isFrequent(bad.sinceStart, signal, MINUTE_MS),
   )
 
+/** The slower the requests, the fewer of them finish in a window. */
+export const hasTooFewSlowRequests = (signal: MetricsSignal): boolean => {
+  const { bad, all } = slowApplies(signal)
+  return bad.window >= Math.max(1, all.window / 100) && bad.window < MIN_EVENTS.window
+}
+
 const isBehindSlowLinks = (signal: MetricsSignal): boolean =>
   signal.knowsTimeouts && slowRoundTrips(signal).length >= Math.max(1, signal.speed.roundTrips.length)
 

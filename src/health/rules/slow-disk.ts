@@ -1,15 +1,9 @@
-import { type Latency, RECOMMENDED_MS } from '../../cluster/status/diagnosis.js'
+import { type Latency, RECOMMENDED_MS, SLOW_MS } from '../../cluster/status/diagnosis.js'
 import { deadLinks } from '../../cluster/status/peer-links.js'
 import { formatAge } from '../../time/format.js'
-import {
-  findingAmong,
-  isFrequent,
-  type MeasuredMember,
-  metricsRule,
-  MINUTE_MS,
-  SPAN_TEXT,
-} from '../metrics.js'
-import type { HealthRule, RuleInput } from '../rule.js'
+import { findingAmong, isFrequent, type MeasuredMember, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
+import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
+import { expectedGap } from '../signal.js'
 import type { MetricsSignal } from '../signals.js'
 import { commandFor, shortMs, withCommas } from '../wording.js'
 import { slowRoundTrips } from './slow-link.js'
@@ -21,10 +15,22 @@ type Work = keyof typeof DISK_WORK
 type Span = keyof typeof SPAN_TEXT
 
 /** A p99 over etcd's recommendation is common on a busy host. This rule needs a threat to raft's timeouts. */
-export const FAST_DISKS: HealthRule = metricsRule({
+export const FAST_DISKS: HealthRule = memberRule({
   kind: 'slow-disk',
   title: 'Every disk keeps up',
   subject: 'disk speed',
+  signal: (member, input) => {
+    const { metrics } = member
+    if (!metrics?.ok || metrics.value.speed.logSyncs.window.samples > 0) return metrics
+    const isOpen =
+      slowSyncsSinceStart(metrics.value, false) &&
+      !slowDiskEvidence({ ...member, signal: metrics.value }, input)
+    return isOpen
+      ? expectedGap(
+          'earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them',
+        )
+      : metrics
+  },
   evaluate: (members, input) =>
     [true, false].flatMap((isOutage) =>
       findingAmong(
@@ -36,7 +42,7 @@ export const FAST_DISKS: HealthRule = metricsRule({
           ...(isOutage
             ? ({ severity: 'error', isRootCause: true } as const)
             : ({ severity: 'warning' } as const)),
-          cause: `the disk of ${names} is too slow`,
+          cause: `the disk of ${names} ${ill.some((one) => hangs(one, input) || slowSyncsNow(one.signal)) ? 'is' : 'has been'} too slow`,
           next: adviceOnSlowDisks(ill, members, input),
         }),
       ),
@@ -47,12 +53,19 @@ export const slowDiskEvidence = (member: MeasuredMember, input: RuleInput): stri
   const { signal } = member
   if (hangs(member, input))
     return `a sync seems to hang: none finished in ${formatAge(signal.windowMs)}, while the member had a leader and requests were waiting`
+  return slowSyncsNow(signal) ?? (input.reportsPast ? slowSyncsSinceStart(signal, true) : undefined)
+}
+
+/** The counters since the start are evidence only while the window has slow syncs too. */
+export const slowSyncsNow = (signal: MetricsSignal): string | undefined => {
   if (signal.stalls.window > 0) return describeStalls(signal, 'window')
   const work = WORK.find((one) => harmfulSyncs(signal.speed[one].window, one) > 0)
-  return work
-    ? describeSyncs(signal, work, 'window')
-    : slowSyncsSinceStart(signal, input.reportsPast === true)
+  if (work) return describeSyncs(signal, work, 'window')
+  return hasSlowSyncsInWindow(signal) ? slowSyncsSinceStart(signal, false) : undefined
 }
+
+export const hasSlowSyncsInWindow = ({ speed }: MetricsSignal): boolean =>
+  WORK.some((work) => speed[work].window.overHeartbeat > 0 || hasSlowMedian(speed[work].window, work))
 
 /**
  * etcd records a sync only when it ends. Until then it blocks the loop that serves reads and updates
@@ -70,14 +83,10 @@ const hangs = ({ name, health, signal }: MeasuredMember, { from, links = [] }: R
   slowRoundTrips(signal).length === 0 &&
   !deadLinks(links).some((link) => link.from === name || link.to.includes(name))
 
-/** Without `reportsPast`, slow syncs have to be frequent, and fast ones in the window overrule them. */
+/** Without `reportsPast`, slow syncs have to be frequent. */
 export const slowSyncsSinceStart = (signal: MetricsSignal, reportsPast: boolean): string | undefined => {
   const { speed, stalls } = signal
-  const { window, sinceStart } = speed.logSyncs
-  const isFastNow =
-    window.samples > 0 &&
-    WORK.every((work) => speed[work].window.overHeartbeat === 0 && !hasSlowMedian(speed[work].window, work))
-  if (isFastNow && !reportsPast) return undefined
+  const { sinceStart } = speed.logSyncs
   if (stalls.sinceStart >= sinceStart.samples / 100 && isFrequent(stalls.sinceStart, signal, 15 * MINUTE_MS))
     return describeStalls(signal, 'sinceStart')
   const work = WORK.find((one) =>
@@ -87,14 +96,17 @@ export const slowSyncsSinceStart = (signal: MetricsSignal, reportsPast: boolean)
 }
 
 /** The median is the upper bound of a bucket, so only half of it is certain. */
-const hasSlowMedian = ({ medianMs = 0 }: Latency, work: Work): boolean =>
-  medianMs / 2 >= 3 * RECOMMENDED_MS[work]
+const hasSlowMedian = ({ medianMs = 0 }: Latency, work: Work): boolean => medianMs / 2 >= SLOW_MS[work]
+
+/** The slower the syncs, the fewer fit into a window. So their total time can stand in for their number. */
+const ENOUGH_SYNCS = { count: 10, totalMs: 1000 } as const
 
 /** Returns the number of slow syncs, or 0 if they are too few to do harm. */
 const harmfulSyncs = (latency: Latency, work: Work): number => {
-  const { samples, overHeartbeat } = latency
-  if (samples >= 10 && hasSlowMedian(latency, work)) return Math.max(samples / 2, overHeartbeat)
-  return overHeartbeat >= Math.max(10, samples / 100) ? overHeartbeat : 0
+  const { samples, medianMs = 0, overHeartbeat } = latency
+  const isEnough = samples >= ENOUGH_SYNCS.count || (samples * medianMs) / 2 >= ENOUGH_SYNCS.totalMs
+  if (isEnough && hasSlowMedian(latency, work)) return Math.max(samples / 2, overHeartbeat)
+  return overHeartbeat >= Math.max(ENOUGH_SYNCS.count, samples / 100) ? overHeartbeat : 0
 }
 
 const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }: MetricsSignal, span: Span): string =>

@@ -7,9 +7,10 @@ import {
   parseVitalMetrics,
   type RaftTimeouts,
 } from '../../etcd/api/vital-signs.js'
+import type { ReadLatency } from '../../health/latency.js'
 import type { Signal } from '../../health/signal.js'
 import type { MemberSignals, MetricsSignal } from '../../health/signals.js'
-import { isSuspicious } from '../../health/suspicion.js'
+import { isSuspicious, mayHaveBecomeSlow, needsLongerWindow } from '../../health/suspicion.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { type MetricsReading, noMetrics } from '../../observe/health/metrics.js'
@@ -23,6 +24,9 @@ import type { MetricsSource } from './metrics-sources.js'
 
 /** Longer than two default election timeouts, after which a member notices that its leader is gone. */
 const SHORT_WINDOW_MS = 2500
+
+/** Holds a whole sync of 8 s. One that takes longer also fails the reads on its member. */
+const LONG_WINDOW_MS = 10_000
 
 /** A member that just started needs time to connect, and a silently dropped connection takes time to show. */
 const LINK_WAIT_MS = 5000
@@ -85,17 +89,25 @@ const collectMetrics = async (
     const readMs = timed?.[index]?.latencyMs ?? tookMs / 2
     return tookMs >= timeouts.electionMs || readMs >= roundTripLimitMs(timeouts)
   })
-  if (
+  const hasTrouble =
     windowMs !== undefined ||
     !passedAtOnce ||
     wasSlow ||
     signals.some((one) => (one.ok ? isSuspicious(one.value) : one.isUnexpected))
-  ) {
+  const mayHaveSlowDisk = signals.some(
+    (one, index) => one.ok && mayHaveBecomeSlow(one.value, readDelayMs(verdict, index, timed?.[index])),
+  )
+  if (hasTrouble || mayHaveSlowDisk) {
     const began = Math.max(...first.map((reading) => (reading.ok ? reading.value.receivedAt : -Infinity)))
-    await pause(Math.max(0, began + (windowMs ?? SHORT_WINDOW_MS) - performance.now()), run.signal)
-    last = await readAgain()
+    let lengthMs = windowMs ?? SHORT_WINDOW_MS
+    do {
+      await pause(Math.max(0, began + lengthMs - performance.now()), run.signal)
+      last = await readAgain()
+      lengthMs = Math.max(lengthMs, performance.now() - began) + SHORT_WINDOW_MS
+    } while (lengthMs < LONG_WINDOW_MS + SHORT_WINDOW_MS && isInconclusive(verdict, signalsUpTo(last)))
+    // These start a process on each host, and say nothing about a disk.
     const roundTrips = sources.map(async (source, index) =>
-      last[index]!.ok ? source.roundTrips?.() : undefined,
+      hasTrouble && last[index]!.ok ? source.roundTrips?.() : undefined,
     )
     signals = signalsUpTo(last, await Promise.all(roundTrips))
   }
@@ -113,6 +125,22 @@ const collectMetrics = async (
     },
   )
   return { members: signals.map((metrics, index) => ({ ...members[index], metrics })), links }
+}
+
+/** Compares a member's probe with the fastest one, and its slowest timed read with the median. */
+const readDelayMs = ({ endpoints }: HealthVerdict, index: number, timed: ReadLatency | undefined): number => {
+  const { tookMs = 0 } = endpoints[index]!
+  const fastestMs = Math.min(...endpoints.map((one) => one.tookMs ?? Infinity))
+  return Math.max(
+    tookMs - fastestMs,
+    timed?.slowestReadMs === undefined ? 0 : timed.slowestReadMs - timed.latencyMs,
+  )
+}
+
+/** A check that fails anyway is not prolonged. */
+const isInconclusive = ({ healthy }: HealthVerdict, signals: readonly Signal<MetricsSignal>[]): boolean => {
+  const read = signals.flatMap((signal) => (signal.ok ? signal.value : []))
+  return healthy && read.some((signal) => needsLongerWindow(signal, read))
 }
 
 const metricsSignal = (
