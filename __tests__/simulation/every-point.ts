@@ -25,6 +25,7 @@ const seats = (...hosts: readonly number[]) => Array.from({ length: 7 }, (_, hos
 const SIMULATIONS = {
   'patch upgrade': (runs) => simulate(threeMembers('3.5.33', runs)),
   'minor upgrade': (runs) => simulate(threeMembers('3.6.14', runs)),
+  'staged upgrade': (runs) => simulate({ ...threeMembers('3.6.14', runs), stages: [1, 'all-but-one'] }),
   defragmentation: (runs) => simulateDefragment(threeMembers('3.5.30', runs)),
   'change of members': (runs) =>
     simulateMembers({

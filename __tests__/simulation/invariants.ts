@@ -171,7 +171,9 @@ const inOrder = ({ done, leader, kind, task, sentence }: Ended): string[] => {
     ...(names.length === expected.length && new Set(names).size === names.length
       ? []
       : [`restarted ${names.join(', ')}, expected were ${expected.join(', ')}`]),
-    ...(names.at(-1) === leader ? [] : [`the leader ${leader} was not rolled last: ${names.join(', ')}`]),
+    ...(names.at(-1) === leader || !expected.includes(leader ?? '')
+      ? []
+      : [`the leader ${leader} was not rolled last: ${names.join(', ')}`]),
     ...restarts
       .filter((restart) => task.members.length > 1 && restart.leader === restart.member)
       .map(({ member }) => `${member} was restarted while it led`),

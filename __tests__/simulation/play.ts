@@ -3,7 +3,7 @@ import { expect } from 'vitest'
 import { simulateDefragment } from './defragment.js'
 import { memberScenarios, simulateMembers } from './members.js'
 import { renewals, simulateRenewal } from './renew.js'
-import { QUIET, type Scenario, scenarios } from './scenario.js'
+import { QUIET, type Scenario, scenarios, stagedScenarios } from './scenario.js'
 import { simulate } from './simulate.js'
 
 /** The same scenarios each time, so that a change that breaks an invariant is to blame; `script/simulate` tries new ones. */
@@ -67,6 +67,12 @@ export const playRolls = (count: number): Promise<void> =>
     numRuns: count,
     seed: ROLL_SEED,
     examples: [[AHEAD]],
+  })
+
+export const playStagedRolls = (count: number): Promise<void> =>
+  play(stagedScenarios, simulate, ['rolled', 'stopped', 'cancelled', 'died'], {
+    numRuns: count,
+    seed: ROLL_SEED,
   })
 
 /** Expects that so many random renewals of certificates hold the invariants. */

@@ -37,6 +37,8 @@ export interface RunOfScenario {
   readonly delayMs: number
 }
 
+export type StopAfter = number | 'all-but-one'
+
 export interface Scenario {
   readonly seed: number
   readonly from: string
@@ -52,6 +54,8 @@ export interface Scenario {
   readonly guarded: boolean
   /** Set to verify that no soak is cut short. Slow calls would make the engine's clock differ too much. */
   readonly checksSoak?: boolean
+  /** The limits of the stages before the last, each below the number of members. `runs` repeat in every stage. */
+  readonly stages?: readonly StopAfter[]
 }
 
 export const QUIET: RunOfScenario = { faults: [], events: [], hooks: false, delayMs: 0 }
@@ -108,6 +112,14 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
   runs: fc.array(run, { minLength: 1, maxLength: 2 }),
   guarded: fc.constant(true),
 })
+
+/** The same with three or five members, in two or three stages. */
+export const stagedScenarios: fc.Arbitrary<Scenario> = fc
+  .tuple(
+    scenarios.filter(({ behaviours }) => behaviours.length > 1),
+    fc.constantFrom<readonly StopAfter[]>([1], [2], ['all-but-one'], [1, 'all-but-one']),
+  )
+  .map(([scenario, stages]) => ({ ...scenario, stages }))
 
 /**
  * The same of units without the guard, as others write them, where the disks of a quorum are exchanged when the first run begins. The

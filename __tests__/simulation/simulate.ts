@@ -9,6 +9,7 @@ import { convergesAtOnce, type Ended, judgeRun } from './invariants.js'
 import { mendDisks } from './lives.js'
 import { CLUSTER_ID } from './look.js'
 import { buildOf, isUndisturbed, QUIET, randomFrom, type RunOfScenario, type Scenario } from './scenario.js'
+import { Stage } from './stages.js'
 import { type SimulatedRun, startRun } from './world.js'
 
 export type Engine = (
@@ -46,15 +47,15 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
 
   const story: string[] = []
   const endings: string[] = []
-  const play = async (run: RunOfScenario): Promise<Ended | undefined> => {
-    const task = taskOf(cluster, scenario, run.hooks)
+  const play = async (stage: Stage, run: RunOfScenario): Promise<Ended | undefined> => {
+    const task = taskOf(cluster, scenario, stage, run.hooks)
     if (!task) return undefined
     // As a deploy does it: what was left unconfirmed is settled first, then it is looked, planned and prepared anew.
     const ended = await playRun(cluster, task, run, random, async ({ world, signal }) => {
       const policy = withHooks(policyOf(scenario.soakMs, cluster.hosts.length), run.hooks)
       const left = task.members.some(({ unconfirmed }) => unconfirmed)
       const undone = left ? await finishEarlier(task, policy, world, signal) : []
-      const now = left ? taskOf(cluster, scenario, run.hooks) : task
+      const now = left ? taskOf(cluster, scenario, stage, run.hooks) : task
       if (!now) return { rolled: [], reverted: undefined, untouched: [] }
       await finishTurnsStage(now, policy, world, signal)
       for (const host of cluster.hosts) host.prepared = true
@@ -67,15 +68,20 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
     return ended
   }
 
-  for (const run of scenario.runs) {
-    await play(run)
-    cluster.advance(run.delayMs)
+  for (const stopAfter of [...(scenario.stages ?? []), undefined]) {
+    const stage = new Stage(cluster, scenario, stopAfter)
+    for (const run of scenario.runs) {
+      await play(stage, run)
+      cluster.advance(run.delayMs)
+      cluster.violations.push(...stage.violations(false))
+    }
+    putRight(cluster, buildOf(scenario, 'good', 'mended', scenario.to))
+    for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(stage, QUIET)
+    if (taskOf(cluster, scenario, stage, false))
+      cluster.violations.push('resumability: the runs did not converge')
+    await play(stage, { ...QUIET, hooks: true })
+    cluster.violations.push(...cluster.turns.violationsAtEnd(), ...stage.violations(true))
   }
-  putRight(cluster, buildOf(scenario, 'good', 'mended', scenario.to))
-  for (let run = 0; run < RUNS_TO_CONVERGE; run++) await play(QUIET)
-  if (taskOf(cluster, scenario, false)) cluster.violations.push('resumability: the runs did not converge')
-  await play({ ...QUIET, hooks: true })
-  cluster.violations.push(...cluster.turns.violationsAtEnd())
   return { violations: [...new Set(cluster.violations)], story, endings }
 }
 
@@ -119,18 +125,20 @@ export const policyOf = (soakMs: number, size: number): RollPolicy => ({
 })
 
 /** What a plan would ask for, from what runs and what files are in place; undefined: all is as asked. */
-const taskOf = (cluster: Cluster, { to }: Scenario, hooks: boolean): RollTask | undefined => {
-  const members = cluster.hosts.map(({ name, files, staged, process, timerAt }) => ({
-    unconfirmed: timerAt !== undefined,
-    name,
+const taskOf = (cluster: Cluster, { to }: Scenario, stage: Stage, hooks: boolean): RollTask | undefined => {
+  stage.holdBack()
+  const members = cluster.hosts.map((host) => ({
+    unconfirmed: host.timerAt !== undefined,
+    name: host.name,
     votes: true,
-    version: to,
-    roll: files !== staged || process?.build !== staged,
+    version: stage.held.has(host) ? host.staged.version : to,
+    roll: host.files !== host.staged || host.process?.build !== host.staged,
   }))
   const left = cluster.hosts.filter((_, index) => members[index]!.roll)
   const isSettled = cluster.hosts.every(({ timerAt }) => timerAt === undefined)
   if (left.length === 0 && isSettled && !hasTurnsToFinish(cluster.turns, hooks)) return undefined
-  const minorUpgrade = left.some(({ files }) => minorOf(files.version) !== minorOf(to))
+  const minorUpgrade =
+    stage.held.size === 0 && left.some(({ files }) => minorOf(files.version) !== minorOf(to))
   return { members, clusterId: CLUSTER_ID, minorUpgrade }
 }
 

@@ -1,7 +1,13 @@
 import { it } from 'vitest'
 import { playEveryPoint, type Sweep } from '../simulation/every-point.js'
 
-const OPERATIONS = ['patch upgrade', 'minor upgrade', 'defragmentation', 'change of members'] as const
+const OPERATIONS = [
+  'patch upgrade',
+  'minor upgrade',
+  'staged upgrade',
+  'defragmentation',
+  'change of members',
+] as const
 const KINDS = ['lost-before', 'lost-after', 'die-before', 'die-after', 'cancel'] as const
 const HOOKS = [
   [true, true],
