@@ -108,6 +108,15 @@ const runScheduledJobs = async (cluster: Cluster, limit: string, upgraded: numbe
   await expectUpgraded(cluster, upgraded)
 }
 
+/** Starting the last member on the new version would complete the upgrade. */
+const startStoppedLastMember = async (cluster: Cluster): Promise<void> => {
+  const last = cluster.hosts.length
+  await cluster.lab.on(last, 'systemctl stop etcd')
+  const started = await cluster.succeed('deploy', { version: NEW, 'stop-after': 'all-but-one' })
+  expect(remainingOf(started)).toHaveLength(1)
+  await expectUpgraded(cluster, last - 1)
+}
+
 const withClients = async (cluster: Cluster, work: (clients: StreamingClients) => Promise<void>) => {
   const clients = await startStreamingClients(cluster.urls, cluster.client)
   await work(clients).finally(async () => {
@@ -132,6 +141,7 @@ describe.for([
         await deployStage(cluster, '1', [0, 1])
         await goBack(cluster, 1)
         await deployStage(cluster, 'all-but-one', [0, size - 1])
+        await startStoppedLastMember(cluster)
         await goBack(cluster, size - 1)
         await clients.expectUndisturbed()
 
