@@ -4,7 +4,10 @@ import { join } from 'node:path'
 import { afterEach, describe, expect, test } from 'vitest'
 import { hostFor, type Host, withWal, WORKS } from './works.js'
 
-/** Names, kinds, contents and times of all that is in a directory: modes and owners may be put right. */
+/**
+ * Lists the names, types, contents and times in a directory, but not modes and owners, which may be
+ * corrected.
+ */
 const contents = (path: string): string => {
   const sh = 'cd "$1" && find . -type f -exec sha256sum {} + && find . -mindepth 1 -printf "%p %y %s %T@\\n"'
   return execFileSync('sh', ['-c', sh, '_', path], { encoding: 'utf8' }).split('\n').sort().join('\n')
@@ -13,20 +16,23 @@ const contents = (path: string): string => {
 let host: Host | undefined
 afterEach(() => host?.remove())
 
-describe.skipIf(process.getuid?.() !== 0)('data preservation: the data of a member stay as they are', () => {
-  test.each(Object.entries(WORKS))('%s', async (name, { go }) => {
-    host = await hostFor(['sh'], name)
-    const { dataDir, walDir } = withWal(host)
-    mkdirSync(join(dataDir, 'member', 'snap'), { recursive: true })
-    mkdirSync(join(dataDir, 'member', 'wal'))
-    const files = ['member/snap/db', 'member/wal/0000000000000000-0000000000000000.wal'].map((file) =>
-      join(dataDir, file),
-    )
-    for (const file of [...files, join(walDir, '0.wal')]) writeFileSync(file, file)
-    const before = [dataDir, walDir].map(contents)
-    // Some of them end for want of systemd or of an etcd, after what they do before.
-    await go(host).catch(() => undefined)
-    expect([dataDir, walDir].map(contents)).toEqual(before)
-    expect(before.join('')).toContain('0000000000000000-0000000000000000.wal f ')
-  })
-})
+describe.skipIf(process.getuid?.() !== 0)(
+  "data preservation: host operations leave a member's data unchanged",
+  () => {
+    test.each(Object.entries(WORKS))('%s', async (name, { go }) => {
+      host = await hostFor(['sh'], name)
+      const { dataDir, walDir } = withWal(host)
+      mkdirSync(join(dataDir, 'member', 'snap'), { recursive: true })
+      mkdirSync(join(dataDir, 'member', 'wal'))
+      const files = ['member/snap/db', 'member/wal/0000000000000000-0000000000000000.wal'].map((file) =>
+        join(dataDir, file),
+      )
+      for (const file of [...files, join(walDir, '0.wal')]) writeFileSync(file, file)
+      const before = [dataDir, walDir].map(contents)
+      // Some operations fail without systemd or etcd, but their earlier steps are still checked.
+      await go(host).catch(() => undefined)
+      expect([dataDir, walDir].map(contents)).toEqual(before)
+      expect(before.join('')).toContain('0000000000000000-0000000000000000.wal f ')
+    })
+  },
+)

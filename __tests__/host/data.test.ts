@@ -9,66 +9,72 @@ import { siteOf } from './site.js'
 
 const PATIENT_SECONDS = 25
 
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('how fast a disk is, told by $name', ({ argv }) => {
-  let folder = ''
-  beforeEach(() => {
-    folder = mkdtempSync('/var/lib/etcd-deploy-test-')
-    mkdirSync(join(folder, 'data'))
-  })
-  afterEach(() => rmSync(folder, { recursive: true, force: true }))
-  const layout = (walDir = '') => ({
-    serviceUser: 'root',
-    dataDir: join(folder, 'data'),
-    walDir,
-  })
-  /** The script yields to every other process and ends after seconds, so on a busy machine it might not write at all. */
-  const patient = () => {
-    const session = localSession(argv)
-    const run = ({ script, args = [], ...rest }: Command) =>
-      session.run({
-        ...rest,
-        script: script.replace('nice -n 19 ', ''),
-        args: args.map((arg, at) => (at === 3 ? String(PATIENT_SECONDS) : arg)),
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
+  'measuring disk sync times under $name',
+  ({ argv }) => {
+    let folder = ''
+    beforeEach(() => {
+      folder = mkdtempSync('/var/lib/etcd-deploy-test-')
+      mkdirSync(join(folder, 'data'))
+    })
+    afterEach(() => rmSync(folder, { recursive: true, force: true }))
+    const layout = (walDir = '') => ({
+      serviceUser: 'root',
+      dataDir: join(folder, 'data'),
+      walDir,
+    })
+    /**
+     * The script runs at the lowest priority with a short time limit, so on a busy machine it might not write
+     * at all. This session removes the priority and extends the limit.
+     */
+    const patient = () => {
+      const session = localSession(argv)
+      const run = ({ script, args = [], ...rest }: Command) =>
+        session.run({
+          ...rest,
+          script: script.replace('nice -n 19 ', ''),
+          args: args.map((arg, at) => (at === 3 ? String(PATIENT_SECONDS) : arg)),
+        })
+      return { ...session, run }
+    }
+
+    it('returns the duration of each write and leaves no file, not even that of a killed measurement', async () => {
+      writeFileSync(join(folder, 'data/.etcd-deploy-sync'), 'left')
+      const times = await measureSyncTimes(siteOf(patient(), layout()))
+      expect(times.length).toBeGreaterThan(0)
+      expect(times.every((ms) => ms > 0 && ms < PATIENT_SECONDS * 1000)).toBe(true)
+      expect(readdirSync(join(folder, 'data'))).toEqual([])
+    })
+
+    it('writes to an unlinked file, which a power loss cannot leave behind', async () => {
+      const { stdout } = await patient().run({
+        label: 'check how fast its disk is',
+        script: sh['sync-times'].replace('at=$((at + 1))', 'echo "files: [$(ls -A)]"; exit'),
+        args: ['root', join(folder, 'data'), '3', '2'],
+        timeoutMs: 55_000,
       })
-    return { ...session, run }
-  }
-
-  it('is what each write took, and nothing is left of it, nor of one that was killed', async () => {
-    writeFileSync(join(folder, 'data/.etcd-deploy-sync'), 'left')
-    const times = await measureSyncTimes(siteOf(patient(), layout()))
-    expect(times.length).toBeGreaterThan(0)
-    expect(times.every((ms) => ms > 0 && ms < PATIENT_SECONDS * 1000)).toBe(true)
-    expect(readdirSync(join(folder, 'data'))).toEqual([])
-  })
-
-  it('has no file by name that a loss of power could leave behind', async () => {
-    const { stdout } = await patient().run({
-      label: 'check how fast its disk is',
-      script: sh['sync-times'].replace('at=$((at + 1))', 'echo "files: [$(ls -A)]"; exit'),
-      args: ['root', join(folder, 'data'), '3', '2'],
-      timeoutMs: 55_000,
+      expect(parseSyncTimes(stdout)).toHaveLength(1)
+      expect(stdout).toContain('files: []')
     })
-    expect(parseSyncTimes(stdout)).toHaveLength(1)
-    expect(stdout).toContain('files: []')
-  })
 
-  it('is asked only as often as requested', async () => {
-    const { stdout } = await patient().run({
-      label: 'check how fast its disk is',
-      script: sh['sync-times'],
-      args: ['root', join(folder, 'data'), '3', '2'],
-      timeoutMs: 55_000,
+    it('takes the requested number of samples', async () => {
+      const { stdout } = await patient().run({
+        label: 'check how fast its disk is',
+        script: sh['sync-times'],
+        args: ['root', join(folder, 'data'), '3', '2'],
+        timeoutMs: 55_000,
+      })
+      expect(parseSyncTimes(stdout)).toHaveLength(3)
     })
-    expect(parseSyncTimes(stdout)).toHaveLength(3)
-  })
 
-  it('is not known where it cannot be written to', async () => {
-    const asked = measureSyncTimes(siteOf(localSession(argv), layout(join(folder, 'none'))))
-    await expect(asked).rejects.toThrow('cannot measure the speed of its disk')
-  })
-})
+    it('fails if it cannot write to the directory', async () => {
+      const asked = measureSyncTimes(siteOf(localSession(argv), layout(join(folder, 'none'))))
+      await expect(asked).rejects.toThrow('cannot measure the speed of its disk')
+    })
+  },
+)
 
-it('is read off what dd says, of any length', () => {
+it('parses sync times from dd output, including scientific notation', () => {
   const said = [
     '1+0 records in',
     '1+0 records out',

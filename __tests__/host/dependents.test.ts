@@ -5,7 +5,7 @@ import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
-/** A unit's state is in the file of its name. A start gives it the state in `UNIT.next`. */
+/** A stub systemctl. The file `UNIT` holds the unit's state, and a start copies `UNIT.next` over it. */
 const SYSTEMCTL = `#!/bin/sh
 cd "\${0%/*}/../units"
 for unit; do :; done
@@ -18,7 +18,7 @@ esac
 
 const [DB, POOL] = ['db.service', 'pool-a\\x2db.service']
 
-describe.each(SHELLS)('units that do not come back, under $name', ({ argv }) => {
+describe.each(SHELLS)('dependent units that fail to start again, under $name', ({ argv }) => {
   let root: string
   const put = (path: string, text: string): void =>
     writeFileSync(`${root}/${path}`, `${text}\n`, { mode: 0o755 })
@@ -35,7 +35,7 @@ describe.each(SHELLS)('units that do not come back, under $name', ({ argv }) => 
     return result.stdout
   }
   const hasNote = (): boolean => existsSync(`${root}/state/dependents-down`)
-  /** Plays the run that stopped both units, after which `POOL` stays in this state. */
+  /** Simulates the run that stopped both units, after which `POOL` stays in the given state. */
   const firstRun = async (state: string): Promise<void> => {
     put('state/dependents', `${DB}\n${POOL}`)
     put(`units/${DB}.next`, 'active')
@@ -51,15 +51,18 @@ describe.each(SHELLS)('units that do not come back, under $name', ({ argv }) => 
   })
   afterEach(() => rmSync(root, { recursive: true }))
 
-  it.each(['failed', 'activating', 'inactive'])('are tried by each run until they run: %s', async (state) => {
-    await firstRun(state)
-    expect(await resume(DB, POOL)).toBe(`${POOL}\t${state}\n`)
-    put(`units/${POOL}.next`, 'active')
-    expect(await resume(DB, POOL)).toBe(`${POOL}\tactive\n`)
-    expect(hasNote()).toBe(false)
-  })
+  it.each(['failed', 'activating', 'inactive'])(
+    'are retried by every run until they are active, if their state is %s',
+    async (state) => {
+      await firstRun(state)
+      expect(await resume(DB, POOL)).toBe(`${POOL}\t${state}\n`)
+      put(`units/${POOL}.next`, 'active')
+      expect(await resume(DB, POOL)).toBe(`${POOL}\tactive\n`)
+      expect(hasNote()).toBe(false)
+    },
+  )
 
-  it('stay noted through a run that does not ask for them, such as a repair', async () => {
+  it('stay in the marker file during a run that does not list them, such as a repair', async () => {
     await firstRun('failed')
     put(`units/${POOL}.next`, 'active')
     expect(await resume(DB)).toBe('')
@@ -71,7 +74,7 @@ describe.each(SHELLS)('units that do not come back, under $name', ({ argv }) => 
     ['stopped on purpose', '', 'inactive'],
     ['masked', '.load', 'masked'],
     ['deleted', '.load', 'not-found'],
-  ])('are forgotten once they are %s', async (_, file, text) => {
+  ])('are removed from the marker file once they are %s', async (_, file, text) => {
     await firstRun('failed')
     put(`units/${POOL}${file}`, text)
     expect([await resume(DB, POOL), hasNote()]).toEqual(['', false])

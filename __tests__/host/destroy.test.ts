@@ -5,7 +5,7 @@ import { sh } from '../../src/host/scripts.js'
 import { localSession } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
-/** Stands in for systemd, to which every service is loaded and stopped. */
+/** A stub systemctl that reports every service as loaded and stopped. */
 const SYSTEMCTL = `#!/bin/sh
 case $* in *LoadState*) echo LoadState=loaded ;; *ActiveState*) echo ActiveState=inactive ;; esac
 `
@@ -14,7 +14,7 @@ it.skipIf(process.getuid?.() !== 0).each([
   ['# tls: close', true],
   ['# program: /opt/etcd', true],
   ['# etcd-args: --max-txn-ops=256', false],
-])('destroy keeps a drop-in with "%s" for a restore: %s', async (request, stays) => {
+])('destroy keeps a drop-in that contains "%s" for a later restore: %s', async (request, stays) => {
   const folder = ownFolder('destroy-')
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const dropIn = join(folder, 'units/etcd.service.d/zz-etcd-deploy.conf')

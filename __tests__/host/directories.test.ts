@@ -33,7 +33,7 @@ const look = (path: string): string => {
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under $name', ({ argv }) => {
   const session = localSession(argv)
 
-  it('makes all of them with parents, and has nothing to do the second time', async () => {
+  it('creates all directories with their parents, and changes nothing the second time', async () => {
     const { binDir, caDir, dataDir, walDir } = layout('ssd/wal')
     expect(await ensureDirectories(siteOf(session, layout('ssd/wal')))).toHaveLength(4)
     expect([binDir, caDir, dataDir, walDir, join(folder, 'opt'), join(folder, 'ssd')].map(look)).toEqual([
@@ -49,21 +49,24 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     expect([binDir, dataDir].map((path) => statSync(path).ctimeMs)).toEqual(before)
   })
 
-  it.each(['chmod', 'chown'])('finishes after a run that ended before its first %s', async (program) => {
-    const places = { ...layout('ssd/log/wal'), inheritsDirectories: true, isLogInWalDir: true } as const
-    mkdirSync(join(folder, 'ending'))
-    writeFileSync(join(folder, 'ending', program), '#!/bin/sh\nkill -9 $PPID\n', { mode: 0o755 })
-    const ending = localSession(argv, { PATH: `${join(folder, 'ending')}:${process.env.PATH}` })
-    await ensureDirectories(siteOf(ending, places)).catch(() => undefined)
-    await ensureDirectories(siteOf(session, places))
-    expect([places.binDir, join(folder, 'ssd/log'), places.walDir].map(look)).toEqual([
-      '755 root',
-      `700 ${USER}`,
-      `700 ${USER}`,
-    ])
-  })
+  it.each(['chmod', 'chown'])(
+    'completes the work of a run that was killed before its first %s',
+    async (program) => {
+      const places = { ...layout('ssd/log/wal'), inheritsDirectories: true, isLogInWalDir: true } as const
+      mkdirSync(join(folder, 'ending'))
+      writeFileSync(join(folder, 'ending', program), '#!/bin/sh\nkill -9 $PPID\n', { mode: 0o755 })
+      const ending = localSession(argv, { PATH: `${join(folder, 'ending')}:${process.env.PATH}` })
+      await ensureDirectories(siteOf(ending, places)).catch(() => undefined)
+      await ensureDirectories(siteOf(session, places))
+      expect([places.binDir, join(folder, 'ssd/log'), places.walDir].map(look)).toEqual([
+        '755 root',
+        `700 ${USER}`,
+        `700 ${USER}`,
+      ])
+    },
+  )
 
-  it('does not mind an upload that makes bin-dir at the same moment', async () => {
+  it('tolerates an upload that creates bin-dir at the same time', async () => {
     const { binDir } = layout()
     mkdirSync(join(folder, 'racing'))
     const ahead = `case $* in *./opt) /bin/mkdir opt ;; *./bin) /bin/mkdir bin ;; esac`
@@ -75,7 +78,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     expect([join(folder, 'opt'), binDir].map(look)).toEqual(['755 root', '755 root'])
   })
 
-  it('goes through links of root, and gives away the directory, never the link', async () => {
+  it("follows root's symlinks, and changes the owner of the directory instead of the link", async () => {
     mkdirSync(join(folder, 'disk/etcd'), { recursive: true })
     mkdirSync(join(folder, 'var'))
     symlinkSync('../disk/./etcd', join(folder, 'var/etcd'))
@@ -84,7 +87,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     expect(lstatSync(join(folder, 'var/etcd')).uid).toBe(0)
   })
 
-  it('closes a data directory that is open or belongs to another user', async () => {
+  it('corrects the mode and owner of an existing data directory', async () => {
     const { dataDir } = layout()
     mkdirSync(dataDir, { recursive: true, mode: 0o755 })
     expect(await ensureDirectories(siteOf(session, layout()))).toEqual(
@@ -93,7 +96,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     expect(look(dataDir)).toBe(`700 ${USER}`)
   })
 
-  it('never loosens or takes over a certificate directory that was there', async () => {
+  it('keeps the mode and owner of an existing certificate directory', async () => {
     const { caDir } = layout()
     mkdirSync(caDir, { recursive: true })
     chmodSync(caDir, 0o711)
@@ -101,7 +104,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     expect(look(caDir)).toBe('711 root')
   })
 
-  it('names the directory the service user cannot pass', async () => {
+  it('reports the directory that the service user cannot traverse', async () => {
     mkdirSync(join(folder, 'etc'), { mode: 0o700 })
     await expect(ensureDirectories(siteOf(session, layout()))).rejects.toThrow(
       new RegExp(
@@ -110,7 +113,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('ensureDirectories under 
     )
   })
 
-  it('says what is in the way', async () => {
+  it('reports a file that is in the place of a directory', async () => {
     execFileSync('touch', [join(folder, 'var')])
     await expect(ensureDirectories(siteOf(session, layout()))).rejects.toThrow(
       /cannot create the directories: .*var/,

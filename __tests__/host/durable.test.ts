@@ -11,7 +11,7 @@ describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
     root = ownFolder('durable-')
     for (const name of ['bin', 'a', 'b c']) mkdirSync(`${root}/${name}`)
     for (const name of ['a/one', 'a/two']) writeFileSync(`${root}/${name}`, name)
-    // Each prints its call and then runs. The file `broken` makes every sync fail.
+    // Each wrapper prints its arguments and runs the real program. The file `broken` makes every sync fail.
     for (const name of ['sync', 'mv', 'rm', 'mkdir']) {
       const fault = name === 'sync' ? `[ ! -e '${root}/broken' ] || exit 1` : ''
       const print = `call=${name}; for word; do case $word in -*) ;; *) call="$call $word" ;; esac; done; echo "$call"`
@@ -46,25 +46,25 @@ describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
     ['flush_data .//a', ['sync .//a/one .//a/two .//a/']],
     // Without a path, sync would sync every file system.
     ['flush missing && durable_remove missing && durable_rename && durable_mkdir a', []],
-  ])('%s', async (line, calls) => {
+  ])('syncs in the right order for: %s', async (line, calls) => {
     const { code, stdout } = await run(line)
     expect([code, stdout.split('\n').filter(Boolean)]).toEqual([0, calls])
   })
 
-  it('a write whose sync fails keeps the old file, and leaves no other', async () => {
+  it('a write whose sync fails keeps the old file and leaves no temporary file', async () => {
     writeFileSync(`${root}/broken`, '')
     expect((await run('echo new | durable_write a/one')).code).toBe(1)
     expect(readdirSync(`${root}/a`)).toEqual(['one', 'two'])
     expect(readFileSync(`${root}/a/one`, 'utf8')).toBe('a/one')
   })
 
-  it('prefers the GNU sync that Ubuntu has beside that of uutils', async () => {
+  it('prefers GNU sync, which Ubuntu installs next to the uutils version', async () => {
     writeFileSync(`${root}/bin/gnusync`, '#!/bin/sh\necho gnusync "$@"\n', { mode: 0o755 })
     const { stdout } = await run('flush a/one && flush_data "./b c"')
     expect(stdout).toBe('gnusync -- a/one\ngnusync -- ./b c/\n')
   })
 
-  it('a dangling link is removed, and a directory only with -r', async () => {
+  it('durable_remove deletes a dangling symlink, and deletes a directory only with -r', async () => {
     symlinkSync('missing', `${root}/a/link`)
     expect((await run('durable_remove a/link')).code).toBe(0)
     expect((await run('durable_remove a')).code).not.toBe(0)

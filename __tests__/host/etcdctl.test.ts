@@ -18,7 +18,7 @@ describe.each(SHELLS)('etcdctlOn under $name', ({ argv }) => {
   })
   const run = etcdctlOn(siteThatRuns(session))
 
-  it('gives the program its words as they are, and no environment of the host', async () => {
+  it("passes arguments unchanged, without the host's environment variables", async () => {
     const words = ['a b', "c'd", '$HOME', '--', '', '"x"', 'ü']
     const { code, stdout } = await run(
       ['etcdctl', '/bin/sh', '-c', 'printf "%s|" "$@"; env', 'x', ...words],
@@ -30,7 +30,7 @@ describe.each(SHELLS)('etcdctlOn under $name', ({ argv }) => {
     expect(stdout).toContain('ETCDCTL_API=3')
   })
 
-  it('keeps stdout, stderr and exit status apart', async () => {
+  it('returns stdout, stderr and the exit status separately', async () => {
     expect(await run(['etcdctl', '/bin/sh', '-c', 'echo out; echo err >&2; exit 5'], 20_000)).toEqual({
       code: 5,
       stdout: 'out\n',
@@ -38,22 +38,25 @@ describe.each(SHELLS)('etcdctlOn under $name', ({ argv }) => {
     })
   })
 
-  it('says so where the program took too long', async () => {
+  it('reports a timeout', async () => {
     const { code, stderr } = await run(['etcdctl', '/bin/sleep', '30'], 200)
     expect(code).toBe(124)
     expect(stderr).toMatch(/Error: no answer within 200 ms/)
   })
 
-  it('takes the status 125 for a timeout too, as uutils 0.0.30 gives it', async () => {
+  it('also treats exit status 125 as a timeout, as returned by uutils 0.0.30', async () => {
     const { stderr } = await run(['etcdctl', '/bin/sh', '-c', 'exit 125'], 20_000)
     expect(stderr).toMatch(/Error: no answer within 20/)
   })
 })
 
-describe.each(SHELLS)('a login under $name', ({ argv }) => {
+describe.each(SHELLS)('etcdctl credentials under $name', ({ argv }) => {
   const password = ` it's \\ $HOME: "x" `
   const login = { user: 'root', password: () => password }
-  /** Tells its login and arguments. At the endpoint `closed` it refuses a call without a login, as etcd does. */
+  /**
+   * A stub etcdctl that prints its credentials and arguments. Like etcd, the endpoint `closed` rejects a call
+   * without credentials.
+   */
   const ETCDCTL = `#!/bin/sh
 [ "$1\${ETCDCTL_USER-}" != --endpoints=http://closed ] || { echo '[]'; echo 'Error: etcdserver: user name is empty' >&2; exit 1; }
 [ "$1" != --endpoints=http://down ] || { echo 'Error: no route' >&2; exit 3; }
@@ -71,14 +74,14 @@ printf '%s|' "\${ETCDCTL_USER-}" "\${ETCDCTL_PASSWORD-}" "$@"`
     ['--endpoints=http://open endpoint status', false],
     ['--endpoints=http://open --user=other member list', false],
     ['snapshot status', false],
-  ])('of %s is used: %s', async (line, isUsed) => {
+  ])('are passed to "%s": %s', async (line, isUsed) => {
     const words = line.split(' ')
     const { code, stdout, stderr } = await etcdctlOn(await siteWithLogin())(['etcdctl', ...words], 20_000)
     const told = [...(isUsed ? ['root', password] : ['', '']), ...words, '']
     expect([code, stdout.trimEnd(), stderr]).toEqual([0, told.join('|'), ''])
   })
 
-  it('passes on another failure of a status', async () => {
+  it('do not hide an endpoint status error that is unrelated to authentication', async () => {
     const words = ['etcdctl', '--endpoints=http://down', 'endpoint', 'status']
     expect(await etcdctlOn(await siteWithLogin())(words, 20_000)).toMatchObject({
       code: 3,
@@ -86,7 +89,7 @@ printf '%s|' "\${ETCDCTL_USER-}" "\${ETCDCTL_PASSWORD-}" "$@"`
     })
   })
 
-  it('reaches every command of a batch', async () => {
+  it('are passed to every command of a batch', async () => {
     const commands = ['a', 'b', 'c'].map((key) => ({
       argv: ['etcdctl', '--endpoints=http://closed', key],
       timeoutMs: 20_000,
@@ -100,7 +103,7 @@ printf '%s|' "\${ETCDCTL_USER-}" "\${ETCDCTL_PASSWORD-}" "$@"`
 describe.each(SHELLS)('etcdctlAtRest under $name', ({ argv }) => {
   const says = ['etcdctl', '/bin/echo', 'read']
 
-  it('runs nothing while a process has the database, nor makes one that is not there', async () => {
+  it('runs only if the database exists and is not locked, and never creates it', async () => {
     const dir = await mkdtemp(join(tmpdir(), 'at-rest-'))
     const database = join(dir, 'db')
     const run = (words: string[], timeoutMs: number) =>
@@ -135,7 +138,7 @@ describe.each(SHELLS)('prefetchingEtcdctl under $name', ({ argv: shell }) => {
     timeoutMs: 20_000,
   })
 
-  it('has the answers to what is asked next by the first trip, once', async () => {
+  it('fetches all results in one round trip, and uses each result only once', async () => {
     const { session, trips } = counted()
     const commands = [says('one'), says('two'), says('three')]
     const run = prefetchingEtcdctl(session, commands)
@@ -154,7 +157,7 @@ describe.each(SHELLS)('prefetchingEtcdctl under $name', ({ argv: shell }) => {
     expect(trips()).toBe(3)
   })
 
-  it('runs nothing behind a command that fails, and asks for it where somebody still wants it', async () => {
+  it('stops the batch at a failed command, and runs later commands on request', async () => {
     const { session, trips } = counted()
     const commands = [says('one', 1), says('two')]
     const run = prefetchingEtcdctl(session, commands)
@@ -164,8 +167,8 @@ describe.each(SHELLS)('prefetchingEtcdctl under $name', ({ argv: shell }) => {
   })
 })
 
-describe('a program that could not be started', () => {
-  // As timeout(1), dash and ld.so write it.
+describe('explainExecError', () => {
+  // The messages of timeout(1), dash and ld.so.
   it.each([
     [
       "timeout: failed to run command '/opt/kube/bin/etcd': Permission denied",
@@ -194,7 +197,7 @@ describe('a program that could not be started', () => {
       /free -m/,
     ],
     ["timeout: failed to run command '/opt/kube/bin/etcd': Text file busy", /is writing to/, /run again/],
-  ])('%s', (said, why, next) => {
+  ])('explains: %s', (said, why, next) => {
     const reason = explainExecError(said, '/opt/kube/bin')
     expect(reason?.why).toMatch(why)
     expect(reason?.next).toMatch(next)
@@ -206,10 +209,10 @@ describe('a program that could not be started', () => {
     'etcd: error while loading shared libraries: unexpected PLT reloc type 0xffffffff',
     'flag provided but not defined: -x',
     '',
-  ])('says nothing of: %s', (said) => expect(explainExecError(said, '/opt')).toBeUndefined())
+  ])('has no explanation for: %s', (said) => expect(explainExecError(said, '/opt')).toBeUndefined())
 })
 
-describe('a refusal', () => {
+describe('commandFailure', () => {
   const session = { member: 'etcd-1', target: 'root@10.0.0.1:22' } as HostSession
   const of = (stderr: string) =>
     commandFailure(session, 'cannot do it', { code: 1, stdout: '', stderr }).message
@@ -219,9 +222,9 @@ describe('a refusal', () => {
     ['rpc error: code = Unknown desc = auth: user not found', "etcd's authentication refuses it"],
     ['cp: cannot create regular file: Permission denied', 'permission denied, even for root'],
     ['write: No space left on device', 'no space left on the disk'],
-  ])('%s', (stderr, says) => expect(of(stderr)).toContain(`cannot do it: ${says} (${stderr})`))
+  ])('explains: %s', (stderr, says) => expect(of(stderr)).toContain(`cannot do it: ${says} (${stderr})`))
 
-  it('by etcd says nothing of a disk', () => {
+  it('does not blame the disk if etcd denies permission', () => {
     expect(of('Error: etcdserver: permission denied')).not.toMatch(/lsattr|disk|even for root/)
   })
 })

@@ -6,7 +6,7 @@ import { sh } from '../../src/host/scripts.js'
 import { localSession } from './local-session.js'
 
 it.each(['unit', 'ca', 'certificate', 'marker'])(
-  'no more of a file comes than one of its kind can have: %s',
+  'reading host facts truncates an oversized file: %s',
   async (label) => {
     const folder = mkdtempSync(join(tmpdir(), 'facts-'))
     try {

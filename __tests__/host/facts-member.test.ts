@@ -10,7 +10,7 @@ let folder: string
 beforeEach(() => (folder = ownFolder('asks-')))
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Returns the results of commands on a host whose service is in that state. */
+/** Returns the results of commands on a host whose service is in the given state. */
 const runCommands = async (
   shell: readonly string[],
   commands: readonly (readonly string[])[],
@@ -41,8 +41,8 @@ const runCommands = async (
   return found.results
 }
 
-describe.each(SHELLS)('what is asked beside the facts of a host, under $name', ({ argv: shell }) => {
-  it('gets its words as they are, and no environment of the host', async () => {
+describe.each(SHELLS)('etcdctl commands sent along with the host facts, under $name', ({ argv: shell }) => {
+  it("get their arguments unchanged, without the host's environment variables", async () => {
     const words = [
       'a b',
       "c'd",
@@ -63,7 +63,7 @@ describe.each(SHELLS)('what is asked beside the facts of a host, under $name', (
     expect(more).toEqual([])
   })
 
-  it('is asked to its end where something fails, with the words of that', async () => {
+  it('all run even if one fails, and each returns its own output', async () => {
     const failing = ['/bin/sh', '-c', 'echo out; echo err >&2; exit 5']
     expect(await runCommands(shell, [failing, ['/bin/echo', 'b']])).toEqual([
       { code: 5, stdout: 'out', stderr: 'err' },
@@ -71,7 +71,7 @@ describe.each(SHELLS)('what is asked beside the facts of a host, under $name', (
     ])
   })
 
-  it('says so where it took too long', async () => {
+  it('report a timeout', async () => {
     const [late] = await runCommands(shell, [['/bin/sleep', '30']], { timeoutMs: 300 })
     expect(late).toMatchObject({
       code: 124,
@@ -79,7 +79,7 @@ describe.each(SHELLS)('what is asked beside the facts of a host, under $name', (
     })
   })
 
-  it('is not asked where the service is not active', async () => {
+  it('do not run if the service is not active', async () => {
     expect(await runCommands(shell, [['/bin/echo', 'a']], { state: 'activating' })).toEqual([])
   })
 })

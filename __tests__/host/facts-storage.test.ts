@@ -21,12 +21,12 @@ describe('parseStorage', () => {
       { device: '98:0', point: '/var/lib/etcd', type: 'ext4', noexec: false },
     ],
     [
-      'a bind mount that is noexec, with two optional fields',
+      'a noexec bind mount with two optional fields',
       '36 35 8:1 /opt /opt rw,noexec,nosuid shared:1 master:2 - xfs /dev/sda1 rw,exec',
       { device: '8:1', point: '/opt', type: 'xfs', noexec: true },
     ],
     [
-      'a path with a blank, without optional fields',
+      'a path with a space, without optional fields',
       '36 35 0:27 / /my\\040disk ro - nfs4 srv:/x\\011y rw,noexec',
       { device: '0:27', point: '/my disk', type: 'nfs4', noexec: false },
     ],
@@ -35,20 +35,20 @@ describe('parseStorage', () => {
   })
 
   it.each([
-    ['no line of that mount', '37 35 98:0 / /x rw - ext4 /dev/sdb1 rw'],
-    ['half a line', '36 35 98:0 / /x rw'],
-    ['something else', '36 is not a mount at all - is it'],
-  ])('says nothing of %s', (_, line) => expect(dataOf({ lines: [[line]] })).toEqual({}))
+    ["no line has the mount's ID", '37 35 98:0 / /x rw - ext4 /dev/sdb1 rw'],
+    ['the line is truncated', '36 35 98:0 / /x rw'],
+    ['the line has another format', '36 is not a mount at all - is it'],
+  ])('returns no mount if %s', (_, line) => expect(dataOf({ lines: [[line]] })).toEqual({}))
 
   it.each([
-    ['counted', [['1000 12 3 4096'], ['0 0 1 1']], { availableInodes: 12, availableBytes: 12_288 }],
-    ['none left', [['1000 0 0 4096'], ['0 0 1 1']], { availableInodes: 0, availableBytes: 0 }],
-    ['inodes not counted by this file system', [['0 0 3 1024'], ['1 1 1 1']], { availableBytes: 3072 }],
-    ['of fewer places than there are', [['1000 12 3 4096']], {}],
-    ['that are no numbers', [['? ? 1 1'], ['1 1 1 1']], {}],
-  ])('space: %s', (_, storage, expected) => expect(dataOf({ storage })).toEqual(expected))
+    ['some is free', [['1000 12 3 4096'], ['0 0 1 1']], { availableInodes: 12, availableBytes: 12_288 }],
+    ['none is free', [['1000 0 0 4096'], ['0 0 1 1']], { availableInodes: 0, availableBytes: 0 }],
+    ['the file system does not count inodes', [['0 0 3 1024'], ['1 1 1 1']], { availableBytes: 3072 }],
+    ['there are fewer rows than directories', [['1000 12 3 4096']], {}],
+    ['the values are not numbers', [['? ? 1 1'], ['1 1 1 1']], {}],
+  ])('parses free space if %s', (_, storage, expected) => expect(dataOf({ storage })).toEqual(expected))
 
-  it('takes any text, in linear time', () => {
+  it('parses arbitrary text in linear time', () => {
     const text = fc.array(fc.string({ unit: 'binary' }), { maxLength: 3 })
     fc.assert(
       fc.property(fc.array(text), fc.array(text), fc.array(text), (mounts, lines, storage) => {
@@ -64,10 +64,18 @@ describe('parseStorage', () => {
 
 describe('parseAccount', () => {
   it.each([
-    ['as it should be', ['998', 'etcd', 'yes'], { uid: '998', nameOfUid: 'etcd', groupExists: true }],
-    ['without a group', ['998', 'etcd', 'no'], { uid: '998', nameOfUid: 'etcd', groupExists: false }],
-    ['that is not in /etc/passwd', ['70001', '', 'yes'], { uid: '70001', nameOfUid: '', groupExists: true }],
-    ['of which nothing more is told', ['yes'], undefined],
-    ['that is not there', undefined, undefined],
-  ])('%s', (_, row, expected) => expect(parseAccount(row)).toEqual(expected))
+    ['a normal account', ['998', 'etcd', 'yes'], { uid: '998', nameOfUid: 'etcd', groupExists: true }],
+    [
+      'an account without a group',
+      ['998', 'etcd', 'no'],
+      { uid: '998', nameOfUid: 'etcd', groupExists: false },
+    ],
+    [
+      'an account that is not in /etc/passwd',
+      ['70001', '', 'yes'],
+      { uid: '70001', nameOfUid: '', groupExists: true },
+    ],
+    ['an incomplete row', ['yes'], undefined],
+    ['a missing row', undefined, undefined],
+  ])('handles %s', (_, row, expected) => expect(parseAccount(row)).toEqual(expected))
 })

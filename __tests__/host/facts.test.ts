@@ -44,7 +44,7 @@ describe.each(SHELLS)('readFacts under $name', ({ argv }) => {
   const read = (walDir?: string, ports: readonly number[] = [2379]) =>
     readFacts(session, { layout: layout(walDir), ports })
 
-  it('sees a blank host', async () => {
+  it('describes a host without etcd', async () => {
     const facts = await read()
     expect(facts).toMatchObject({
       member: 'etcd-local',
@@ -63,16 +63,16 @@ describe.each(SHELLS)('readFacts under $name', ({ argv }) => {
     expect(facts.machine).not.toBe('')
     expect(facts.init).not.toBe('')
     expect(facts.dataDir.availableBytes).toBeGreaterThan(1e6)
-    // Both clocks are the same one here.
+    // The runner and the host share one clock in this test.
     expect(Math.abs(facts.clockSkewMs)).toBeLessThanOrEqual(facts.clockErrorMs + 2)
   })
 
-  it('sees which addresses a blank host can bind, unless it cannot tell', async () => {
+  it('lists the addresses that a host can bind, or returns undefined if it cannot list them all', async () => {
     const seenWith = async (script: string) => {
       put(join(folder, 'stub/ip'), `#!/bin/sh\n${script}\n`, 0o755)
       const env = { ...process.env, PATH: `${join(folder, 'stub')}:${process.env['PATH']}` }
       const { addresses } = await readFacts(localSession(argv, env), { layout: layout(), ports: [] })
-      // These follow the settings of this machine's kernel.
+      // The /0 entries depend on this machine's kernel settings.
       return addresses?.filter((one) => !one.endsWith('/0'))
     }
     const routes = `echo 'local 10.0.0.1 dev eth0 proto kernel'; echo 'local 10.8.0.0/16 dev lo proto kernel'
@@ -88,7 +88,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     expect(await seenWith("seq -f '3: ipvs inet 10.96.0.%g/32' 300")).toBeUndefined()
   })
 
-  it('sees which ways others than root can change, each by its first such directory', async () => {
+  it('reports the first directory in each path that non-root users can write to', async () => {
     expect((await read()).exposed).toBeUndefined()
     mkdirSync(join(folder, 'shared/wal'), { recursive: true })
     chmodSync(join(folder, 'shared'), 0o1777)
@@ -105,7 +105,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     )
   })
 
-  it("sees etcd's own directory on the way to another one of ours", async () => {
+  it('reports a group-writable data directory that contains wal-dir', async () => {
     const { dataDir } = layout()
     mkdirSync(join(dataDir, 'wal'), { recursive: true })
     chmodSync(dataDir, 0o770)
@@ -113,7 +113,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     expect(facts.exposed).toEqual([expect.objectContaining({ of: 'wal', path: dataDir, isEtcds: true })])
   })
 
-  it('sees mounts, inodes and the account of the service user', async () => {
+  it("reports mounts, inodes and the service user's account", async () => {
     const facts = await readFacts(session, {
       layout: { ...layout('/dev/shm'), caDir: '/proc/self' },
       ports: [],
@@ -122,7 +122,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     expect(facts.account).toEqual({
       uid: String(userInfo().uid),
       nameOfUid: userInfo().username,
-      // Not everybody has a group of the same name: nobody has none.
+      // Not every user has a group of the same name, for example the user `nobody`.
       groupExists: spawnSync('getent', ['group', userInfo().username]).status === 0,
     })
     expect(facts.walDir?.mount).toMatchObject({ point: '/dev/shm', type: 'tmpfs' })
@@ -133,14 +133,14 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     expect(facts.walDir?.availableInodes).toBeGreaterThan(0)
   })
 
-  it('sees no account of a user that there is not', async () => {
+  it('reports no account if the service user does not exist', async () => {
     const facts = await readFacts(session, { layout: { ...layout(), serviceUser: 'nobody-here' }, ports: [] })
     expect(facts.userExists).toBe(false)
     expect(facts.account).toBeUndefined()
     expect(facts.snapshotDir).toBeUndefined()
   })
 
-  it('sees files, and of the key only how it is kept', async () => {
+  it('reads certificates, but only the mode and owner of the private key', async () => {
     const { caDir } = layout()
     put(join(caDir, 'ca.pem'), 'the ca\nünder\n')
     put(join(caDir, 'etcd.pem'), 'c'.repeat(9000), 0o640)
@@ -159,7 +159,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     expect(JSON.stringify(facts)).not.toContain('SECRET')
   })
 
-  it('hashes binaries it knows nothing of, and asks etcd for its version', async () => {
+  it('hashes an unrecorded etcd binary and reads its version', async () => {
     const etcd = '#!/bin/sh\necho etcd Version: 3.5.16\necho Git SHA: 123\n'
     put(join(folder, 'bin/etcd'), etcd, 0o755)
     put(join(folder, 'bin/etcdctl'), 'ctl', 0o755)
@@ -171,14 +171,14 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
 
   it.each([
     ['cannot run', '\x7fELF'],
-    ['says something else', '#!/bin/sh\necho hello\n'],
+    ['prints something else', '#!/bin/sh\necho hello\n'],
     ['fails', '#!/bin/sh\necho etcd Version: x >&2; exit 1\n'],
-  ])('gives no version of an etcd that %s', async (_name, script) => {
+  ])('reports no version for an etcd binary that %s', async (_name, script) => {
     put(join(folder, 'bin/etcd'), script, 0o755)
     expect((await read()).binaries.etcd).toEqual({ sha256: sha256(script), version: '' })
   })
 
-  it('takes the recorded digest of an unchanged binary, and hashes a changed one', async () => {
+  it('uses the recorded digest of an unchanged binary, and hashes a changed one', async () => {
     const { size, ctime } = recordRelease()
     writeFileSync(join(folder, 'bin/.etcd/v1/.manifest'), `etcd ${'a'.repeat(64)} 3.5.16 ${size} ${ctime}\n`)
     expect((await read()).binaries.etcd).toEqual({ sha256: 'a'.repeat(64), version: '3.5.16' })
@@ -189,7 +189,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
   it.each([
     ['a copy of the installed binary', '/bin/sleep', /^-$/],
     ['another binary', '/bin/cat', /^[0-9a-f]{64}$/],
-  ])('tells a process that runs %s, though no digest was recorded', async (_, installed, digest) => {
+  ])('detects that the process runs %s, although no digest was recorded', async (_, installed, digest) => {
     const { size, ctime } = recordRelease(readFileSync(installed))
     writeFileSync(join(folder, 'bin/.etcd/v1/.manifest'), `etcd - 3.5.16 ${size} ${ctime}\n`)
     const child = spawn('/bin/sleep', ['60'])
@@ -224,16 +224,16 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
   it.each([
     ['in the data directory', 'data/member/wal', '', true],
     ['in wal-dir', 'wal', 'wal', true],
-    ['in the folder inside wal-dir', 'wal/wal', 'wal', true],
-    ['in a wal-dir that is not asked for', 'wal', '', false],
-    ['of no member', 'data/wal', '', false],
-  ])('sees a log %s', async (_name, place, walDir, expected) => {
+    ['in a subdirectory of wal-dir', 'wal/wal', 'wal', true],
+    ['in a wal-dir that is not configured', 'wal', '', false],
+    ['outside the member directory', 'data/wal', '', false],
+  ])('decides whether a WAL file %s is member data', async (_name, place, walDir, expected) => {
     put(join(folder, place, '0000000000000000-0000000000000000.wal'), '')
     const facts = await read(walDir === '' ? '' : join(folder, walDir))
     expect(facts.hasMemberData).toBe(expected)
   })
 
-  it('tells whose log it is by the one that is asked for, where an old one is left beside it', async () => {
+  it('reads the WAL in the configured wal-dir, not an old one in the data directory', async () => {
     put(join(folder, 'data/member/wal/0.wal'), 'old')
     put(join(folder, 'wal/wal/0.wal'), 'new')
     const { logHead } = await readHost(siteOf(session, layout(join(folder, 'wal'))), { ports: [] })
@@ -242,19 +242,19 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
 
   it.each([
     ['nothing', [], true],
-    ['lost+found alone', ['lost+found/x'], true],
+    ['only lost+found', ['lost+found/x'], true],
     ['a hidden file', ['.hidden'], false],
     ['a file', ['some file'], false],
-  ])('calls a directory with %s empty or not', async (_name, files, empty) => {
+  ])('decides whether a directory that contains %s is empty', async (_name, files, empty) => {
     mkdirSync(join(folder, 'data'))
     for (const file of files) put(join(folder, 'data', file), '')
     expect((await read()).dataDir).toMatchObject({ exists: true, empty })
   })
 
   it.each([
-    ['by ss', 'ss -Htne state listening'],
-    ['where there is no ss', 'no-such-program'],
-  ])('sees who listens on a port, once, %s', async (_, program) => {
+    ['using ss', 'ss -Htne state listening'],
+    ['if ss is not installed', 'no-such-program'],
+  ])('reports the process that listens on a port once, %s', async (_, program) => {
     const without: typeof session = {
       ...session,
       run: (command) => {
@@ -278,7 +278,7 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     }
   })
 
-  it('does not find a user that is not there', async () => {
+  it('reports that the service user does not exist', async () => {
     const facts = await readFacts(session, {
       layout: { ...layout(), serviceUser: 'nobody-has-this-name' },
       ports: [],
@@ -287,14 +287,14 @@ echo 'local 10.7.0.1 dev eth0 proto 66'; echo 'broadcast 10.0.0.255 dev eth0'`
     expect(facts.listeners).toEqual([])
   })
 
-  it('measures a clock that is off', async () => {
+  it('measures clock skew', async () => {
     const hourAgo = (): number => Date.now() - 3_600_000
     const facts = await readFacts(session, { layout: layout(), ports: [], now: hourAgo })
     expect(Math.abs(facts.clockSkewMs - 3_600_000)).toBeLessThanOrEqual(facts.clockErrorMs + 2)
   })
 })
 
-/** A release in the store of `bin`, linked to; gives what its manifest has to say of etcd. */
+/** Installs a release under `bin` and links to it. Returns the size and ctime of etcd for the manifest. */
 const recordRelease = (program: string | Buffer = '#!/bin/sh\necho 1\n'): { size: number; ctime: string } => {
   const path = join(folder, 'bin/.etcd/v1/etcd')
   put(path, program, 0o755)

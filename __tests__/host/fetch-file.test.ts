@@ -23,10 +23,10 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
   const MIB = 1024 * 1024
 
   it.each([
-    ['nothing', 0],
-    ['one byte', 1],
-    ['more than anybody holds at once', 9 * MIB + 12_345],
-  ])('brings %s over as it is, for its owner alone', async (_name, size) => {
+    ['an empty file', 0],
+    ['a one-byte file', 1],
+    ['a file larger than the buffers', 9 * MIB + 12_345],
+  ])('copies %s unchanged, with mode 600', async (_name, size) => {
     const bytes = randomBytes(size)
     const path = join(folder, 'from')
     writeFileSync(path, bytes)
@@ -49,7 +49,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     expect(copies.map((path) => readFileSync(path, 'utf8'))).toEqual(['a', 'b', 'c', 'd'])
   })
 
-  it('leaves nothing where the connection breaks in the middle, and says so', async () => {
+  it('reports a connection that breaks during the copy, and leaves no partial file', async () => {
     const bytes = randomBytes(10 * MIB)
     const path = join(folder, 'from')
     writeFileSync(path, bytes)
@@ -71,7 +71,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     expect(readdirSync(folder)).toEqual(['from'])
   })
 
-  it('leaves nothing where the disk of the host fails in the middle, and says so', async () => {
+  it('reports a read error on the host during the copy, and leaves no partial file', async () => {
     const path = join(folder, 'from')
     writeFileSync(path, randomBytes(10 * MIB))
     const script = 'head -c 5000000 -- "$1"; echo "cat: $1: Input/output error" >&2; exit 1'
@@ -83,7 +83,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     expect(readdirSync(folder)).toEqual(['from'])
   })
 
-  it('takes no more from the host than it can seal', async () => {
+  it('stops reading from the host while encryption is stalled', async () => {
     const path = join(folder, 'from')
     writeFileSync(path, randomBytes(40 * MIB))
     let come = 0
@@ -99,7 +99,7 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     await expect.poll(() => session.running.size, { timeout: 30_000 }).toBe(0)
   })
 
-  it('puts on the disk what it is sealed to, tells how far it is, and wants room for it first', async () => {
+  it('writes the encrypted stream, reports progress, and checks free space first', async () => {
     const bytes = randomBytes(5 * MIB)
     const path = join(folder, 'from')
     writeFileSync(path, bytes)
@@ -120,9 +120,9 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
   })
 
   it.each([
-    ['has another digest', 'content', 7, /SHA-256 of what arrived is [0-9a-f]{64}, expected aaaa/],
-    ['is not there', undefined, 7, /from is not there/],
-  ])('leaves nothing where the file %s', async (_name, content, size, message) => {
+    ['has the wrong digest', 'content', 7, /SHA-256 of what arrived is [0-9a-f]{64}, expected aaaa/],
+    ['does not exist', undefined, 7, /from is not there/],
+  ])('fails and leaves no file if the source %s', async (_name, content, size, message) => {
     const path = join(folder, 'from')
     if (content !== undefined) writeFileSync(path, content)
     const to = join(folder, 'to')

@@ -32,7 +32,7 @@ const modeOf = (name: string): string => (statSync(join(folder, name)).mode & 0o
 describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
   const session = localSession(argv)
 
-  it('writes several files with their modes and leaves nothing else', async () => {
+  it('writes several files with their modes and leaves no temporary files', async () => {
     await putFiles(session, [
       fileOf('ca.pem', 'ca\n', '644'),
       fileOf('etcd.pem', '', '640'),
@@ -43,7 +43,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     expect([modeOf('ca.pem'), modeOf('etcd.pem'), modeOf('etcd-key.pem')]).toEqual(['644', '640', '600'])
   })
 
-  it('replaces by rename: who has the old file open keeps it whole', async () => {
+  it('replaces a file by renaming, so that readers of the old file are not affected', async () => {
     writeFileSync(join(folder, 'unit'), 'old')
     const before = statSync(join(folder, 'unit')).ino
     await putFiles(session, [fileOf('unit', 'new')])
@@ -51,14 +51,14 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     expect(statSync(join(folder, 'unit')).ino).not.toBe(before)
   })
 
-  it('sweeps what a killed try left, whatever its mode was', async () => {
+  it('deletes the temporary file of a killed attempt, whatever its mode', async () => {
     writeFileSync(join(folder, '.key.etcd-deploy-99999'), 'half', { mode: 0o666 })
     chmodSync(join(folder, '.key.etcd-deploy-99999'), 0o666)
     await putFiles(session, [fileOf('key', 'whole')])
     expect(readdirSync(folder)).toEqual(['key'])
   })
 
-  it('refuses a directory in the place of the second file and leaves the first alone', async () => {
+  it('fails if the second path is a directory, and leaves the first file unchanged', async () => {
     writeFileSync(join(folder, 'a'), 'old')
     mkdirSync(join(folder, 'b'))
     await expect(putFiles(session, [fileOf('a', 'new'), fileOf('b', 'new')])).rejects.toThrow(
@@ -68,13 +68,13 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     expect(readdirSync(folder).sort()).toEqual(['a', 'b'])
   })
 
-  it('names the folder that is missing', async () => {
+  it('reports a missing parent directory', async () => {
     await expect(putFiles(session, [fileOf('no/such', 'x')])).rejects.toThrow(
       /its directory .*\/no does not exist/,
     )
   })
 
-  it('says why when an owner does not exist, without the content, and leaves the old file', async () => {
+  it('reports an unknown owner without printing the content, and keeps the old file', async () => {
     writeFileSync(join(folder, 'a'), 'old')
     const failed = putFiles(session, [{ ...fileOf('a', 'SECRET'), owner: 'no-such-user' }])
     await expect(failed).rejects.toThrow(/cannot write .*invalid (user|spec).*the old files are untouched/)
@@ -83,7 +83,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     expect(readdirSync(folder)).toEqual(['a'])
   })
 
-  it('takes any bytes under any name', async () => {
+  it('writes arbitrary bytes under arbitrary file names', async () => {
     const name = fc
       .string({ unit: fc.constantFrom(...'ab \'"$`\\*?[]!#&;|<>(){}~-é\t'), minLength: 1, maxLength: 12 })
       .filter((text) => text !== '.' && text !== '..')
@@ -110,7 +110,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     )
   })
 
-  it('never has a moment in which a private file is readable by others', async () => {
+  it('never makes a private file readable by others, even briefly', async () => {
     const content = Buffer.alloc(300_000, 'k')
     const modes = new Set<string>()
     const done = putFiles(slowly(session, 3), [fileOf('key', content)]).then(() => true)
@@ -119,19 +119,19 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
         try {
           modes.add(modeOf(name))
         } catch {
-          // Renamed between the two calls.
+          // The file was renamed between the two calls.
         }
       }
     }
-    // On a busy machine all may have happened between two looks.
+    // On a busy machine, the whole write may happen between two polls.
     modes.add(modeOf('key'))
     expect([...modes]).toEqual(['600'])
   })
 
   it.each([
     ['the shell is killed', 'SIGKILL'],
-    ['the shell is told to stop', 'SIGTERM'],
-  ] as const)('keeps the old files when %s in the middle', async (_name, signal) => {
+    ['the shell receives SIGTERM', 'SIGTERM'],
+  ] as const)('keeps the old files if %s during the transfer', async (_name, signal) => {
     writeFileSync(join(folder, 'cert'), 'old cert')
     writeFileSync(join(folder, 'key'), 'old key')
     const stalled = {
@@ -142,7 +142,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     const outcome = expect(failed).rejects.toThrow()
     await vi.waitUntil(() => readdirSync(folder).some((name) => name.startsWith('.key')), 30_000)
     for (const child of session.running) child.kill(signal)
-    // The shell's own child still reads: its end of the pipe closes with the test's.
+    // The shell's child process is still reading, and exits only when the test closes the pipe.
     for (const child of session.running) child.stdin?.destroy()
     await outcome
     expect([read('cert'), read('key')]).toEqual(['old cert', 'old key'])
@@ -151,7 +151,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     expect([read('cert'), read('key')]).toEqual(['new cert', 'new key'])
   })
 
-  it('leaves nothing behind where the connection is gone and nobody hears it any more', async () => {
+  it('deletes its temporary files if the connection drops and its output is closed', async () => {
     const stalled = {
       ...session,
       run: (command: Command) => session.run({ ...command, stdin: stall(command) }),
@@ -167,7 +167,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
     expect(readdirSync(folder)).toEqual([])
   })
 
-  it('keeps the old files when the connection ends in the middle of the last one', async () => {
+  it('keeps the old files if the connection ends during the last file', async () => {
     writeFileSync(join(folder, 'key'), 'old key')
     const cut = {
       ...session,
@@ -182,7 +182,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
   })
 })
 
-it('refuses a path that is none before anything is run', async () => {
+it('rejects an invalid path before running any command', async () => {
   const session = localSession()
   for (const path of ['relative', '/ends/', '/new\nline', '']) {
     await expect(putFiles(session, [{ ...fileOf('x', ''), path }])).rejects.toThrow(/not an absolute path/)
@@ -190,7 +190,7 @@ it('refuses a path that is none before anything is run', async () => {
   expect(session.ran).toEqual([])
 })
 
-/** All but the last bytes, and then nothing, as from a network that hangs. */
+/** Sends all but the last bytes and then stalls, like a hung network. */
 const stall = (command: Command): Readable => {
   const bytes = Buffer.from(command.stdin as Buffer)
   const stream = new Readable({ read: () => {} })
@@ -198,7 +198,7 @@ const stall = (command: Command): Readable => {
   return stream
 }
 
-/** The same session, over a line that takes `pieces` times 10 ms. */
+/** Wraps the session so that stdin arrives in `pieces` chunks, 10 ms apart. */
 const slowly = (session: ReturnType<typeof localSession>, pieces: number) => ({
   ...session,
   run: (command: Command) => {

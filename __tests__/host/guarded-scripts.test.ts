@@ -1,10 +1,10 @@
 import { describe, expect, it, test } from 'vitest'
 import { readShell, scriptPaths } from '../../script/generators/shell-json.js'
 
-describe('each script that changes something by its path', () => {
+describe('host scripts that modify files by path', () => {
   const scripts = scriptPaths()
     .map((script) => ({ script, text: readShell(script).replace(/^#.*$/gm, '') }))
-    // Only root can write in /run itself, so a file there needs no look.
+    // Only root can write to /run itself, so a file there needs no path check.
     .filter(({ script }) => script !== 'etcdctl/stdin-as-file.sh')
     // It deletes only a pipe in the private directory that mktemp has just created.
     .filter(({ script }) => script !== 'etcdctl/time-write.sh')
@@ -12,9 +12,9 @@ describe('each script that changes something by its path', () => {
       /\b(?:mkdir|chown|chmod|mv|rm|cp|ln|tee|install|tar)\b|[^&2<]>"(?!\/run\/[^/"]+")/.test(text),
     )
 
-  it('is found', () => expect(scripts.length).toBeGreaterThan(15))
+  it("are found by this test's search", () => expect(scripts.length).toBeGreaterThan(15))
 
-  test.each(scripts)('$script looks at the way first, or works as the service user', ({ text }) => {
+  test.each(scripts)('$script checks the path first, or runs as the service user', ({ text }) => {
     expect(text).toMatch(
       /\bguard "|\bguard_all "|\btake_lock\b|\b(?:approach|enter) "|\bpin "|\bown_state "|^\. lib\/restore\.sh$|^\$as sh -/m,
     )

@@ -33,7 +33,7 @@ const runInRoot = async (script: string, args: readonly string[]): Promise<strin
   return result.stdout
 }
 
-it('the facts of a host include the marker file while it exists', async () => {
+it('host facts include the health baseline marker file while it exists', async () => {
   const observe = async () => {
     const args = ['etcd', `${root}/bin`, root, `${root}/data`, '', USER, '', `${root}/etcd/bootstrap`]
     const rows = (await runInRoot(sh.facts, [...args, root, root])).split('\n').map((row) => row.split('\t'))
@@ -44,12 +44,12 @@ it('the facts of a host include the marker file while it exists', async () => {
   expect(await observe()).not.toHaveProperty('healthBaselineFile')
 })
 
-it('removing or replacing a member deletes the marker file, even if its data is lost', async () => {
+it('removing or replacing a member deletes the health baseline marker file, even if its data is lost', async () => {
   await runInRoot(sh['set-aside'], ['etcd', `${root}/data`, '', 'a1', '20260101T000000Z'])
   expect(existsSync(marker)).toBe(false)
 })
 
-it('a restore deletes the marker file', async () => {
+it('a restore deletes the health baseline marker file', async () => {
   writeFileSync(`${root}/etcd/restore`, '')
   await runInRoot(sh['restore-open'], [`${root}/etcd`, 'etcd', USER, `${root}/data`, '', '{}', 'disable', ''])
   expect(existsSync(marker)).toBe(false)

@@ -5,8 +5,8 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { parseHostHistory, sinceRestore } from '../../src/host/history.js'
 import { localSession, SHELLS } from './local-session.js'
 
-describe.each(SHELLS)('under $name', ({ argv }) => {
-  it('a backup counts as later only if it is of the restored cluster, and newer than the record', async () => {
+describe.each(SHELLS)('restore history and tool errors under $name', ({ argv }) => {
+  it('a backup counts as taken since the restore only if it is newer and belongs to the restored cluster', async () => {
     const dir = await mkdtemp(`${tmpdir()}/history-`)
     onTestFinished(() => rm(dir, { recursive: true }))
     const put = async (name: string, hoursAgo: number): Promise<void> => {
@@ -30,16 +30,16 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     [`Error: no space left on device\n${INFO}\n`, 'Error: no space left on device'],
     [`${INFO}\npanic: bad page\n\ngoroutine 1:\nmain.go:3\n`, 'panic: bad page'],
     ['setpriv: Permission denied\n', 'setpriv: Permission denied'],
-  ])('a tool that fails after %j', async (input, reason) => {
+  ])('tool_error extracts the reason from the output %j', async (input, reason) => {
     const library = await readFile(new URL('../../src/host/sh/lib/tool-error.sh', import.meta.url), 'utf8')
     const words = [...argv.slice(1), '-ec', `${library}\ntool_error /bin/etcdutl 1`]
     expect(spawnSync(argv[0]!, words, { input, encoding: 'utf8' }).stdout).toBe(`${reason}\n`)
   })
 })
 
-it('a damaged note says nothing', () => {
+it('parseHostHistory ignores damaged marker files', () => {
   const rows = ['{"clusterId":', '{"clusterId":"../x"}', 'null'].map((note) => [btoa(note)])
-  // These two count by being there.
+  // For these two markers, only existence matters.
   const isMark = (key: string) => key === 'newdata' || key === 'users'
   expect(parseHostHistory('etcd', (key) => (isMark(key) ? [] : rows))).toEqual({})
 })

@@ -74,7 +74,7 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
     ['a start before the WAL is open', { opens: `3>${DB}` }],
     ['a defragmentation', { before: `touch ${DB}`, opens: `3>${DB}.tmp.1 4>${WAL}` }],
     ['a received snapshot', { opens: `3>${DB} 4>${WAL}; rm ${DB}; exec 5>${DB}` }],
-  ])('show no lost file with %s', async ([, options], context) => {
+  ])('report no lost file with %s', async ([, options], context) => {
     const { read } = await holder(context, options)
     expect(await read()).toMatchObject({
       lostFiles: ok([]),
@@ -90,7 +90,7 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
     [`mv ${WAL} ${WAL}.bak`, ['wal moved']],
     ['rm -r data', ['wal', 'snap-directory']],
     ['mv data old', ['wal moved', 'snap-directory moved']],
-  ] as const)('show the loss after %s', async ([command, kinds], context) => {
+  ] as const)('report lost files after %s', async ([command, kinds], context) => {
     const { read, shell } = await holder(context)
     shell(command)
     const { lostFiles } = await read()
@@ -121,18 +121,18 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
     expect((await read()).lostFiles.ok).toBe(false)
   })
 
-  it('do not take a wrapper script for etcd', async (context) => {
+  it('do not mistake a wrapper script for etcd', async (context) => {
     const { read } = await holder(context, { opens: '' })
     expect((await read()).lostFiles.ok).toBe(false)
   })
 
-  it('follow no link in a container', async (context) => {
+  it('do not follow symlinks for a process in a container', async (context) => {
     const { read, child } = await holder(context, { before: 'mv data real; ln -s "$PWD/real" data' })
     const process = { pid: child.pid!, uid: 0, gid: 0, groups: '', container: 'x' }
     expect(await read({ process })).toMatchObject({ lostFiles: { ok: false }, disks: { ok: false } })
   })
 
-  it('show a suspended process', async (context) => {
+  it('report a suspended process', async (context) => {
     const { read, child } = await holder(context)
     expect((await read()).process).toEqual(ok({ pid: child.pid, serviceName: 'no-such-etcd' }))
     child.kill('SIGSTOP')
@@ -140,7 +140,7 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
     expect((await read()).process).toMatchObject(ok({ frozen: { by: 'signal' } }))
   })
 
-  it('list the missing files that a start needs', async (context) => {
+  it('list missing files that the next start needs', async (context) => {
     const { read, unit, cwd } = await holder(context, {
       flags: ['--cert-file=@/cert', '--key-file=@/key'],
       before: 'touch cert',
@@ -149,7 +149,7 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
     expect((await read()).boot).toMatchObject(ok({ missing: [`${cwd}/etcd`, `${cwd}/key`] }))
   })
 
-  it('count restarts since the last manual start, and for an hour', async (context) => {
+  it('count restarts since the last manual start, within the last hour', async (context) => {
     const { read, unit, stub } = await holder(context)
     stub('journalctl', 'printf "INVOCATION_ID=%s\\n" a b c')
     unit('NRestarts=9')
@@ -162,7 +162,7 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
 
   it('do not wait for a hung disk', { timeout: 30_000 }, async (context) => {
     const { read, stub, cwd } = await holder(context)
-    // In a session of its own, it survives the timeout like a process that waits for a disk.
+    // With setsid, the stub survives the timeout, like a process that is blocked on a disk.
     stub('stat', 'echo $$ >hung; exec setsid /bin/sleep 25')
     const signals = await read()
     process.kill(Number(readFileSync(join(cwd, 'hung'), 'utf8')))

@@ -17,12 +17,12 @@ const program = (name: string, lines: string): void => {
   writeFileSync(join(folder, name), `#!/bin/sh\n${lines}\n`)
   chmodSync(join(folder, name), 0o755)
 }
-/** Logs and listens where etcd would, until it is told to end. */
+/** A stub etcd that logs a line and listens on the client port until it is terminated. */
 const LISTEN = `for flag; do case $flag in --listen-client-urls=*) port=\${flag##*:} ;; --key-file=*) key=\${flag#*=} ;; esac; done
 echo starting
 exec '${process.execPath}' -e 'require("net").createServer().listen(process.argv[1], "127.0.0.1")' "$port"`
 
-// The key is handed to another user, which only root can do.
+// Only root can change the key's owner to another user.
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('tryKeyAndCertificate under $name', ({ argv }) => {
   const judged = (caDir = '/nowhere', withKey = true) => {
     const parts = { caPem: 'ca\n', certificatePem: 'certificate\n' }
@@ -39,7 +39,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('tryKeyAndCertificate und
   }
   const left = (): boolean => existsSync(join(folder, 'scratch'))
 
-  it('has etcd started as the service user, with a key that is for that user alone, and leaves nothing', async () => {
+  it('starts etcd as the service user, with a key that only that user can read, and cleans up', async () => {
     mkdirSync(join(folder, 'seen'), { mode: 0o777 })
     chmodSync(join(folder, 'seen'), 0o777)
     const seen = join(folder, 'seen', 'words')
@@ -56,7 +56,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('tryKeyAndCertificate und
     expect(left()).toBe(false)
   })
 
-  it('gives all that was said where the client is refused', async () => {
+  it('returns the error output if the TLS client is rejected', async () => {
     program('etcd', LISTEN)
     program('etcdctl', 'echo x509: certificate has expired >&2; exit 1')
     expect(await judged()).toMatchObject({
@@ -66,13 +66,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('tryKeyAndCertificate und
     expect(left()).toBe(false)
   })
 
-  it('gives what etcd said where it ends at once', async () => {
+  it("returns etcd's output if etcd exits immediately", async () => {
     program('etcd', 'echo tls: private key does not match public key; exit 1')
     program('etcdctl', 'exit 1')
     expect(await judged()).toMatchObject({ kind: 'refused', said: expect.stringContaining('does not match') })
   })
 
-  it('tries another port where somebody was quicker', async () => {
+  it('retries on another port if the first one is already in use', async () => {
     const twice = join(folder, 'twice')
     mkdirSync(twice, { mode: 0o777 })
     chmodSync(twice, 0o777)
@@ -84,7 +84,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('tryKeyAndCertificate und
     expect(await judged()).toEqual({ kind: 'accepted' })
   })
 
-  it('takes the key that is on the host', async () => {
+  it('uses the existing key on the host if none is given', async () => {
     writeFileSync(join(folder, 'etcd-key.pem'), 'the old key\n', { mode: 0o600 })
     program('etcd', LISTEN)
     program(
@@ -94,7 +94,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('tryKeyAndCertificate und
     expect(await judged(folder, false)).toEqual({ kind: 'accepted' })
   })
 
-  it('says why it could not be tried', async () => {
+  it('reports why the check could not run', async () => {
     program('etcd', LISTEN)
     program('etcdctl', 'exit 0')
     expect(await judged('/nowhere', false)).toMatchObject({

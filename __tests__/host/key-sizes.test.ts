@@ -24,7 +24,7 @@ const revisions = fc.array(
 const bytesOf = (all: readonly Revision[]): number =>
   all.reduce((sum, { key, valueBytes = 0 }) => sum + key.length + valueBytes, 0)
 
-describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
+describe.each(SHELLS)('key sizes read from the database file under $name', ({ argv }) => {
   const dataDir = ownFolder('key-sizes-')
   mkdirSync(`${dataDir}/member/snap`, { recursive: true })
   afterAll(() => rmSync(dataDir, { recursive: true }))
@@ -94,7 +94,7 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
     Array.from({ length: 20 }, (_, n) => ({ key: `/k/${n}`, valueBytes: 500, lease: 0 })),
   )
 
-  it('come to an end whatever is damaged in the headers of pages, and still show no value', () =>
+  it('are read in bounded time and leak no values if page headers are damaged', () =>
     fc.assert(
       fc.asyncProperty(
         fc.array(fc.tuple(fc.nat(SAMPLE.length / 4096 - 1), fc.nat(90), fc.nat(200)), {
@@ -112,7 +112,7 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
       { numRuns: 15 },
     ))
 
-  it('are called estimates if a page is not what its parent says', async () => {
+  it("are marked as estimates if a page does not match its parent's reference", async () => {
     const file = Buffer.from(SAMPLE).fill(0, 5 * 4096, 6 * 4096)
     expect((await read(file)).contents).toMatchObject({
       keys: 17,
@@ -120,7 +120,7 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
     })
   })
 
-  it('count no row twice if etcd has used the newest leaf for a branch meanwhile', async () => {
+  it('count no row twice if etcd reuses the newest leaf page as a branch page during the read', async () => {
     // Two leaves under one branch: the pages 3 (the newest), 5 and 6.
     const file = boltFile(['a', 'b', 'c', 'd'].map((key) => ({ key, valueBytes: 500, lease: 0 })))
     file.copy(file, 3 * 4096 + 8, 6 * 4096 + 8, 7 * 4096)
@@ -133,7 +133,7 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
   })
 
   it.skipIf(!existsSync('/proc/self/autogroup'))(
-    'are read in an autogroup of low priority, and the session keeps its own',
+    "are read in a low-priority autogroup, without changing the session's priority",
     async () => {
       writeFileSync(`${dataDir}/member/snap/db`, SAMPLE)
       const awk = '#!/bin/sh\ncut -d" " -f2- /proc/self/autogroup /proc/$PPID/autogroup\n'
@@ -149,6 +149,6 @@ describe.each(SHELLS)('the sizes of keys under $name', ({ argv }) => {
     },
   )
 
-  it('are refused for another file', () =>
+  it('cannot be read from a file that is not a database', () =>
     expect(read(Buffer.from('root:x:0:0\n'))).rejects.toThrow('the file is damaged'))
 })

@@ -5,7 +5,7 @@ import { memberPrefix } from '../../src/host/as-member.js'
 import { ownFolder } from './own-folder.js'
 
 test.skipIf(process.getuid?.() !== 0)(
-  'a command that outlives its run does not bring back its temporary folder',
+  'a command that outlives its run does not recreate its temporary directory',
   () => {
     const parent = ownFolder('late-')
     onTestFinished(() => rmSync(parent, { recursive: true }))

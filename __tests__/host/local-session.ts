@@ -11,33 +11,33 @@ import type { Ending, StartedCommand } from '../../src/ssh/session-channel.js'
 import { ENVIRONMENT, quote } from '../../src/ssh/shell.js'
 
 /**
- * The shells that hosts have as `sh`: each script has to run under both. ONLY_SHELL chooses one, so that
- * script/test tries dash, and the shard `slow` bash (vitest.config.ts).
+ * The shells that hosts use as `sh`. Every script must work under both. ONLY_SHELL selects one, so that
+ * script/test uses dash and the `slow` shard uses bash (vitest.config.ts).
  */
 export const SHELLS: readonly { readonly name: string; readonly argv: readonly string[] }[] = [
   { name: 'dash', argv: ['dash'] },
   { name: 'bash --posix', argv: ['bash', '--posix'] },
 ].filter(({ argv: [shell] }) => shell === (process.env['ONLY_SHELL'] ?? shell))
 
-/** The program that lib/durable.sh syncs with on this machine. */
+/** The sync program that lib/durable.sh uses on this machine. */
 export const SYNC = existsSync('/usr/bin/gnusync') ? 'gnusync' : 'sync'
 
-/** A command that runs here: its pipes, and a signal for all of its processes. */
+/** A running local command: its pipes, and a way to signal all of its processes. */
 export interface LocalCommand extends Pick<ChildProcess, 'stdin' | 'stdout' | 'stderr'> {
   kill(signal: NodeJS.Signals): void
 }
 
-/** A session whose commands can be looked at and killed while they run. */
+/** A session whose commands can be inspected and killed while they run. */
 export interface LocalSession extends HostSession {
   /** Command lines run so far. */
   readonly ran: readonly string[]
-  /** The commands that run now. */
+  /** The commands that are still running. */
   readonly running: ReadonlySet<LocalCommand>
 }
 
 /**
- * The pipes of a process as the channel of an SSH session. Closed from here, the process goes on without
- * them, as under sshd.
+ * Presents the pipes of a process as an SSH channel. As under sshd, the process keeps running if the client
+ * closes the channel.
  */
 class LocalChannel extends Duplex {
   readonly stderr
@@ -69,9 +69,9 @@ class LocalChannel extends Duplex {
 }
 
 /**
- * The port, on this machine: every script goes through the same code, and the same command line, as over SSH,
- * to real processes and files, as this user. Only the shell that runs it and its PATH are those given; `env`
- * is what a login would set.
+ * A HostSession on this machine. Scripts use the same code and command line as over SSH, and run as the
+ * current user on real processes and files. Only the shell and its PATH are replaced. `env` is the
+ * environment that a login would set.
  */
 export const localSession = (
   shell: readonly string[] = ['sh'],
@@ -84,8 +84,8 @@ export const localSession = (
     const line = asked
       .replace(`PATH=${ENVIRONMENT.PATH}`, () => `PATH=${quote(env['PATH'] ?? '')}`)
       .replace(' sh -c ', () => ` ${shell.map(quote).join(' ')} -c `)
-    // `exec`, as bash does for the last command. A group of their own, so that a signal reaches all of its
-    // processes.
+    // `exec` matches what bash does for the last command. A separate process group lets a signal reach all of
+    // the command's processes.
     const child = spawn('/bin/sh', ['-c', `exec ${line}`], {
       env: { ...env, PATH: process.env['PATH'] },
       detached: true,

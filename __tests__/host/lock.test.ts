@@ -22,7 +22,7 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     holdLock(on, { serviceName, info, folder })
   const content = (): string => readFileSync(join(folder, 'etcd-deploy-etcd.lock'), 'utf8')
 
-  it('refuses a second run, naming the first one', async () => {
+  it('rejects a second run and reports which run holds the lock', async () => {
     const lock = await take()
     await expect(take()).rejects.toThrow(
       'etcd-local (root@localhost:22): another run is working on this host: https://ci/run "7", started by o\'neil, ' +
@@ -31,13 +31,13 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await lock.release()
   })
 
-  it('can be had again once released, and leaves no name behind', async () => {
+  it("can be acquired again after release, which clears the holder's details", async () => {
     await (await take()).release()
     expect(content()).toBe('')
     await (await take()).release()
   })
 
-  it('is waited for where a run is just ending', async () => {
+  it('waits for a run that is about to release the lock', async () => {
     const ending = await take()
     const next = take()
     await sleep(200)
@@ -45,12 +45,12 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await (await next).release()
   })
 
-  it('keeps services of one host apart', async () => {
+  it('uses a separate lock for each service on a host', async () => {
     const locks = [await take(), await take(session(), 'etcd-events')]
     await Promise.all(locks.map((lock) => lock.release()))
   })
 
-  it('is gone at once when its shell is killed', async () => {
+  it('releases the lock as soon as its shell is killed', async () => {
     const on = session()
     const lock = await take(on)
     for (const child of on.running) child.kill('SIGKILL')
@@ -58,9 +58,9 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await (await take()).release()
   })
 
-  it('is given up when the heartbeat stops, as in a cut network', async () => {
+  it('releases the lock when heartbeats stop, as in a network partition', async () => {
     const on = session()
-    // The command goes through, and then nothing more does.
+    // The command reaches the host, but no heartbeat does.
     const cut = {
       ...on,
       hold: (command: Command) => on.hold({ ...command, stdin: new Readable({ read: () => {} }) }),
@@ -70,7 +70,7 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await (await take()).release()
   })
 
-  it('is kept as long as the heart beats', async () => {
+  it('keeps the lock while heartbeats arrive', async () => {
     const lock = await holdLock(session(), { serviceName: 'etcd', info, folder, heartbeatMs: 1000 })
     let over = false
     void lock.ended.then(() => (over = true))

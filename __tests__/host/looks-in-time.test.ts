@@ -16,14 +16,14 @@ let folder: string
 beforeEach(() => (folder = ownFolder('late-')))
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-describe.each(SHELLS)('under $name', ({ argv }) => {
+describe.each(SHELLS)('host searches, sockets and addresses under $name', ({ argv }) => {
   const sessionWith = (programs: Readonly<Record<string, string>>) => {
     mkdirSync(join(folder, 'stub'), { recursive: true })
     for (const [name, script] of Object.entries({ systemctl: 'echo MainPID=0', ...programs }))
       writeFileSync(join(folder, 'stub', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
     return localSession(argv, { ...process.env, PATH: `${folder}/stub:${process.env['PATH']}` })
   }
-  /** Only the command with this word runs out of time. The other limited ones find nothing. */
+  /** Only the command that contains this word times out. Other commands with a time limit find nothing. */
   const lateAt = (word: string) => sessionWith({ timeout: `case "$*" in *${word}*) exit 124 ;; esac` })
   const layout = () => ({
     binDir: folder,
@@ -41,28 +41,28 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
   it.each([
     ['cmdline', 'processes'],
     ['-lsE', 'units'],
-  ])('a host is not taken for blank if the search of %s runs out of time', async (word, what) => {
+  ])('a host is not treated as empty if the search with %s times out', async (word, what) => {
     const look = () => readFacts(siteOf(lateAt(word), layout()), { ports: [] })
     await expect(look()).rejects.toMatchObject({ facts: { kinds: ['search-incomplete'] } })
     giveData()
     expect((await look()).host.unsearched).toEqual([what])
   })
 
-  it('a log that was not read to its end does not show which members ran', async () => {
+  it('reading member history from the WAL fails if it times out', async () => {
     giveData()
     await expect(readDataExcerpts(siteOf(lateAt('attributes'), layout()))).rejects.toThrow(
       'more than a minute',
     )
   })
 
-  it('a file that was not read in time is not missing', async () => {
+  it('a file read that times out is an error, not a missing file', async () => {
     const path = join(folder, 'etcd.yml')
     writeFileSync(path, 'name: a')
     const root = { pid: 0, uid: 0, gid: 0, groups: '', container: '' }
     await expect(checkMemberFiles(lateAt('head'), root, [{ kind: 'text', path }])).rejects.toThrow('too long')
   })
 
-  it('the sockets of a process are those at which it listens', async () => {
+  it('lists only the listening sockets of the given process', async () => {
     const server = createServer().listen(0, '127.0.0.2')
     await once(server, 'listening')
     const socket = { address: '127.0.0.2', port: (server.address() as AddressInfo).port }
@@ -76,7 +76,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     expect(parents).not.toContainEqual(socket)
   })
 
-  it("a name has only those addresses that are the host's own", async () => {
+  it("resolves a name to the host's own addresses only", async () => {
     const session = sessionWith({
       getent: String.raw`printf '%s STREAM\n' 10.0.0.3 10.0.0.3 192.0.2.3 0.0.0.3 fd00::3`,
       ip: String.raw`printf '2: eth0 inet %s scope global\n' 10.0.0.3/24 fd00::3/64`,
@@ -90,6 +90,6 @@ it.each([
   ['7F000001:094B', 's390x', '127.0.0.1'],
   ['000000FD000000000000000003000000:094B', 'aarch64', 'fd00::3'],
   [`${'0'.repeat(32)}:094B`, 'x86_64', '::'],
-])('%s on %s is %s', (text, machine, address) =>
+])('decodes the socket address %s on %s as %s', (text, machine, address) =>
   expect(decodeSocket(text, machine)).toEqual({ address, port: 2379 }),
 )

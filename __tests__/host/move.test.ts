@@ -7,7 +7,7 @@ import { put } from './one-member.js'
 
 let host: ReturnType<typeof movingMember>
 
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a move of data under $name', ({ argv }) => {
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('moving member data under $name', ({ argv }) => {
   beforeEach(() => {
     host = movingMember(argv)
   })
@@ -15,7 +15,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a move of data under $na
 
   const toDisk = () => host.move('disk/wal', ['old/member', 'new/member'], ['new/member/wal', 'disk/wal'])
 
-  it('is kept once the member serves, and the original of a copy stays', async () => {
+  it('is kept once the member is healthy, and preserves the original of copied data', async () => {
     expect(await toDisk()).toEqual([host.path(`new/member/wal.${MOVED}`)])
     expect(await host.settle()).toBe(true)
     expect(host.data()).toEqual({
@@ -26,7 +26,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a move of data under $na
     expect(host.leftovers()).toEqual([])
   })
 
-  it('to a bind mount of the same disk is a verified copy, because it cannot be a rename', async (context) => {
+  it('to a bind mount of the same disk uses a verified copy, because a rename is impossible', async (context) => {
     const target = host.path('new')
     context.skip(spawnSync('mount', ['--bind', target, target]).status !== 0, 'this machine allows no mounts')
     try {
@@ -38,7 +38,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a move of data under $na
     }
   })
 
-  it('is undone without a trace if etcd has not touched the copy', async () => {
+  it('is rolled back completely if etcd has not written to the copy', async () => {
     const before = host.world()
     put(host.path('refuses'), '')
     await expect(toDisk()).rejects.toThrow('etcd did not start')
@@ -47,21 +47,21 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a move of data under $na
     expect(host.world()).toEqual(before)
   })
 
-  it('never goes back to the original once etcd has written to the copy', async () => {
+  it('rolls back without losing what etcd has written to the copy', async () => {
     put(host.path('fails'), '')
     await expect(toDisk()).rejects.toThrow('etcd did not start')
     expect(await host.settle()).toBe(false)
     expect(host.data()['old/member/wal/0.wal']).toBe('first start restart')
   })
 
-  it('does not stop a member whose target exists', async () => {
+  it('does not stop the member if the target already exists', async () => {
     mkdirSync(host.path('disk/wal'))
     await expect(toDisk()).rejects.toThrow(`${host.path('disk/wal')} already exists`)
     expect(await host.settle()).toBe(false)
     expect(readFileSync(host.path('units/started'), 'utf8')).toBe('1')
   })
 
-  it('finishes what an older version left half-way without a record', async () => {
+  it('completes a move that an older version left unfinished without a record', async () => {
     rmSync(host.path('units/started'))
     renameSync(host.path('old/member'), host.path('new/member'))
     await toDisk()

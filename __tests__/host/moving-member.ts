@@ -11,16 +11,16 @@ const LIMITS = { copyMs: 30_000, startMs: 30_000 }
 export const MOVED = 'moved-20261219T005007Z'
 
 /**
- * A running member with data in `old`. `new` and `fast` are on the same disk, and `disk` is another one.
+ * A running member with data in `old`. `new` and `fast` are on the same disk, and `disk` is on another.
  *
- * Its etcd appends a line to the log that its unit names at each start. Files in `path` steer the host:
- * on the new unit, `refuses` ends a start before it writes and `fails` after that. `power` has the number of
- * syncs and renames that are left.
+ * At each start, the stub etcd appends a line to the WAL that its unit specifies. Files in `path` inject
+ * failures. With the new unit, `refuses` fails a start before that write, and `fails` fails it afterwards.
+ * `power` holds the number of syncs and renames left before a simulated power loss.
  */
 export const movingMember = (shell: readonly string[]) => {
   const host = oneMember(shell)
   const path = (name: string): string => join(host.folder, name)
-  // /dev/shm is a file system of its own.
+  // /dev/shm is a separate file system.
   const disk = mkdtempSync('/dev/shm/move-data-')
   symlinkSync(disk, path('disk'))
   for (const name of ['old/member/wal', 'old/member/snap', 'new', 'fast', 'front'])
@@ -39,7 +39,7 @@ export const movingMember = (shell: readonly string[]) => {
   const countDown =
     '[ ! -f "$at/power" ] || { read -r n <"$at/power"; echo $((n - 1)) >"$at/power"; [ "$n" -gt 0 ] || { : >"$at/off"; exit 1; }; }'
   front('mv', countDown)
-  // Nothing that is written here has to last.
+  // Skips the real sync, because test data need not be durable.
   front(SYNC, `${countDown}\nexit 0`)
   for (const name of ['cp', 'rm']) front(name, '')
   front(
@@ -59,7 +59,7 @@ esac`,
   )
   const session = localSession(shell, { ...host.env, PATH: `${path('front')}:${host.env.PATH}` })
   const layout = { ...host.layout, serviceUser: 'root' }
-  // The revert unit runs with the PATH of the stub, and must find this systemctl too.
+  // The rollback unit runs with the PATH of the stub, and must find this systemctl too.
   const stub = path('stub/systemctl')
   const inner = readFileSync(stub, 'utf8').replace('\n', `\nPATH='${path('front')}':$PATH\n`)
   writeFileSync(stub, inner)
@@ -67,7 +67,7 @@ esac`,
   return {
     ...host,
     path,
-    /** Moves folders. `log` is where the log is afterwards. */
+    /** Moves directories. `log` is the WAL directory after the move. */
     move: (log: string, ...moves: readonly FolderMove[]) =>
       moveData(
         siteOf(session, layout),
@@ -80,14 +80,14 @@ esac`,
         host.roots,
       ),
     settle: () => settleMove(siteOf(session, layout), LIMITS, host.roots),
-    /** Runs the revert as a boot does, before etcd starts. */
+    /** Runs the rollback as systemd would at boot, before etcd starts. */
     boot: (): void => {
       for (const name of ['off', 'units/started']) rmSync(path(name), { force: true })
       const revert = join(host.state, 'previous/revert')
       if (existsSync(revert))
         execFileSync('sh', [revert], { env: { PATH: `${path('front')}:${host.env.PATH}` }, stdio: 'pipe' })
     },
-    /** Returns the files of data, each with its lines. */
+    /** Returns the content of each data file by path. */
     data: (): Record<string, string> =>
       Object.fromEntries(
         execFileSync('find', ['old', 'new', 'fast', 'disk/', '-type', 'f'], { cwd: host.folder })

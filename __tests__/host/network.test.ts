@@ -14,7 +14,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** As iproute2 prints them. */
+/** Sample output of iproute2's ss. */
 const TO_HERE = [
   '0      0      10.0.0.1:2379      10.0.0.9:41234',
   '0      0      10.0.0.1:2379      10.0.0.9:41235',
@@ -27,7 +27,7 @@ const FROM_HERE = [
   '0      0      10.0.0.1:5003      10.0.0.2:2379',
 ]
 
-describe.each(SHELLS)('who is connected, under $name', ({ argv }) => {
+describe.each(SHELLS)('readConnectedClients under $name', ({ argv }) => {
   const seenWith = (script: string) => {
     writeFileSync(join(folder, 'ss'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
     return readConnectedClients(
@@ -36,7 +36,7 @@ describe.each(SHELLS)('who is connected, under $name', ({ argv }) => {
     )
   }
 
-  it('is told once, by address or by the name of the program', async () => {
+  it('lists each client once, by address or by program name', async () => {
     const print = (lines: readonly string[]): string =>
       `printf '%s\\n' ${lines.map((line) => `'${line}'`).join(' ')}`
     const seen = await seenWith(
@@ -48,7 +48,7 @@ describe.each(SHELLS)('who is connected, under $name', ({ argv }) => {
     })
   })
 
-  it('may be nobody', async () => {
+  it('returns empty lists if no client is connected', async () => {
     expect(await seenWith('exit 0')).toEqual({ addresses: [], programs: [] })
   })
 })
@@ -56,7 +56,7 @@ describe.each(SHELLS)('who is connected, under $name', ({ argv }) => {
 const caDir = mkdtempSync(join(tmpdir(), 'running-'))
 afterAll(() => rmSync(caDir, { recursive: true }))
 
-it('a health check reads what a member shows and what it trusts, where they are there', async () => {
+it("a health check reads the member's certificate and CA file if they exist", async () => {
   const read = async () =>
     (await readRunningFacts(siteOf(localSession(), { serviceName: 'no-such-etcd', caDir }))).pems
   expect(await read()).toEqual({ certificate: '', ca: '' })
@@ -66,7 +66,7 @@ it('a health check reads what a member shows and what it trusts, where they are 
   expect(await read()).toEqual({ certificate: 'the certificate\n', ca: 'the CA\n' })
 })
 
-it('a health check sees whether any service of the host has the record of a restore', async () => {
+it('a health check detects an unfinished restore of any service on the host', async () => {
   const local = localSession()
   const run: HostSession['run'] = ({ args = [], ...command }) =>
     local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? folder : word)) })
@@ -77,7 +77,7 @@ it('a health check sees whether any service of the host has the record of a rest
   expect((await readRunningFacts(site)).isRestoring).toBe(true)
 })
 
-it('a health check sees a switch to authentication that is not proven', async () => {
+it('a health check detects an unverified switch to authentication', async () => {
   const local = localSession()
   const run: HostSession['run'] = ({ args = [], ...command }) =>
     local.run({ ...command, args: args.map((word) => (word === STATE_DIR ? folder : word)) })

@@ -22,7 +22,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const standIn = (name: string, body: string): void =>
   writeFileSync(at(`tools/${name}`), `#!/bin/sh\n${body}\n`, { mode: 0o755 })
 
-describe.each(SHELLS)('what a host offers, under $name', ({ argv }) => {
+describe.each(SHELLS)('host capabilities under $name', ({ argv }) => {
   const read = async (more: Partial<Layout> = {}) => {
     const session = localSession(argv, { PATH: `${at('tools')}:${process.env['PATH']}` })
     const layout = {
@@ -40,7 +40,7 @@ describe.each(SHELLS)('what a host offers, under $name', ({ argv }) => {
     ...new Set((await read(more)).offers?.closed.map(({ path }) => path)),
   ]
 
-  it('counts a tar that lacks an option as missing', async () => {
+  it('treats tar as missing if it lacks a required option', async () => {
     expect((await read()).offers?.lacks).not.toContain('tar')
     standIn('tar', 'case $* in *--strip-components*) exit 1 ;; esac')
     expect((await read()).offers?.lacks).toContain('tar')
@@ -51,31 +51,34 @@ describe.each(SHELLS)('what a host offers, under $name', ({ argv }) => {
     ['systemd 255 (255.4-1ubuntu8)', 255],
     ['systemd 258~rc1', 258],
     ['', undefined],
-  ])('reads the version in %j', async (line, version) => {
+  ])('parses the systemd version from %j', async (line, version) => {
     standIn('systemctl', `[ "$1" != --version ] || echo '${line}'`)
     expect((await read()).offers?.systemd).toBe(version)
   })
 
-  it('names a few files of the data directory, and none that could pass for a row', async () => {
+  it('lists a few files of the data directory, skipping names that could forge an output row', async () => {
     mkdirSync(at('lib/data'), { recursive: true })
     for (const name of ['0\ndata\tyes', ...'abcdefg']) writeFileSync(at(`lib/data/${name}`), '')
     expect(await read()).toMatchObject({ hasMemberData: false, dataDir: { entries: [...'abcd'] } })
   })
 
-  describe.skipIf(process.getuid?.() !== 0)('folders', () => {
-    it.each(['daemon', 'not-there-yet'])('are closed to %s, also behind each other', async (serviceUser) => {
-      mkdirSync(at('opt/bin'), { recursive: true, mode: 0o750 })
-      expect(await closed({ serviceUser })).toEqual([at('opt/bin'), at('opt')])
-    })
+  describe.skipIf(process.getuid?.() !== 0)('directories that the service user cannot access', () => {
+    it.each(['daemon', 'not-there-yet'])(
+      'are reported for the user %s, including nested ones',
+      async (serviceUser) => {
+        mkdirSync(at('opt/bin'), { recursive: true, mode: 0o750 })
+        expect(await closed({ serviceUser })).toEqual([at('opt/bin'), at('opt')])
+      },
+    )
 
-    it('are closed behind a link', async () => {
+    it('are found behind a symlink', async () => {
       mkdirSync(at('disk'), { mode: 0o700 })
       mkdirSync(at('disk/lib'))
       symlinkSync('disk/lib', at('lib'))
       expect(await closed()).toEqual([at('disk')])
     })
 
-    it('are open to their group and to root, and the data directory will be given away', async () => {
+    it('exclude those open to its group, all for root, and the data directory, whose owner will change', async () => {
       mkdirSync(at('lib'))
       mkdirSync(at('lib/data'), { mode: 0o700 })
       mkdirSync(at('ssl'), { mode: 0o750 })

@@ -11,7 +11,7 @@ const OLD = 'member.removed-a1-20261201T030000Z'
 const LINK = 'member.removed-a2-20261201T030000Z'
 const MOVED = 'member.moved-20261202T030000Z'
 
-describe.each(SHELLS)('under $name', ({ argv }) => {
+describe.each(SHELLS)('old data directories under $name', ({ argv }) => {
   const session = localSession(argv)
   let root: string
   const put = (path: string, text = 'text'): void => {
@@ -22,7 +22,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     root = ownFolder('old-')
     for (const folder of ['data/member', `data/${OLD}`, 'data/member.removed-1', `former/${MOVED}`, 'other'])
       put(`${folder}/snap/db`)
-    // Like a directory of etcd's user, it is not private.
+    // Like a directory of the etcd user, this one is writable by someone other than root.
     chmodSync(`${root}/data`, 0o770)
     symlinkSync(`${root}/other`, `${root}/data/${LINK}`)
   })
@@ -30,7 +30,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
   const remove = (name: string) =>
     removeOldFolder(session, { serviceName: 'etcd', path: `${root}/data/${name}` }, `${root}/state`)
 
-  it('lists what this action has named, also where data has moved from, but no link', async () => {
+  it('lists directories that etcd-deploy set aside, including in former locations, but no symlinks', async () => {
     for (const service of ['etcd', 'events']) put(`state/${service}/data-folders`, `${root}/former/member\n`)
     const where = { serviceName: 'etcd', folders: [`${root}/data/member`] }
     const found = await oldDataOn(session, where, `${root}/state`)
@@ -40,7 +40,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     ])
   })
 
-  it('data preservation: deletes only a folder that was set aside, and none during a restore or a move', async () => {
+  it('data preservation: deletes only a directory that was set aside, and none during a restore or a move', async () => {
     for (const name of ['member', 'member.removed-1', LINK]) await expect(remove(name)).rejects.toThrow()
     for (const sign of ['restore', 'previous/moves']) {
       put(`state/etcd/${sign}`)
@@ -56,7 +56,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     expect(left).toEqual([false, true, true, true])
   })
 
-  it('reads old data, but through no link', async () => {
+  it('reads old data, but never through a symlink', async () => {
     const read = (name: string) => inspectSnapshot(session, { path: `${root}/data/${name}/snap/db`, size: 4 })
     expect((await read(OLD)).head.toString()).toBe('text')
     await expect(read(LINK)).rejects.toThrow('link')
@@ -65,7 +65,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     await expect(read(OLD)).rejects.toThrow('link')
   })
 
-  it('finds a file by its path, unless others could exchange it', async () => {
+  it('finds a snapshot by path, unless a non-root user could replace it', async () => {
     symlinkSync('other/snap/db', `${root}/latest`)
     expect(await findSnapshotOnHost(session, `${root}/latest`)).toEqual({
       path: `${root}/other/snap/db`,

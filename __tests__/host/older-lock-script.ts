@@ -1,4 +1,4 @@
-/** The lock of versions up to 0.1.0, as they sent it: one file that everybody may open to read. */
+/** The exact lock script of versions up to 0.1.0. It locks one world-readable file. */
 export const OLDER_LOCK_SCRIPT = `set -u
 LC_ALL=C; PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin; export LC_ALL PATH
 file=$1/etcd-deploy-$2.lock

@@ -42,7 +42,7 @@ export const put = (path: string, text: string, mode = 0o644): void => {
   chmodSync(path, mode)
 }
 
-/** Waits until it is so; fails after 45 s. */
+/** Waits until `done` returns true, and fails after 45 s. */
 const until = async (done: () => boolean | Promise<boolean>): Promise<void> => {
   for (const end = Date.now() + 45_000; !(await done()); await sleep(20)) {
     if (Date.now() > end) throw new Error('it did not come to that')
@@ -57,7 +57,7 @@ const isRunning = (pid: number): boolean => {
   }
 }
 
-/** A member as a deploy leaves it, in a folder of its own, with the next release in its store. */
+/** Creates a deployed member in a separate directory, with the next release already uploaded. */
 export const oneMember = (shell: readonly string[]) => {
   const folder = ownFolder('change-')
   const systemd = stubSystemd(folder)
@@ -115,29 +115,29 @@ export const oneMember = (shell: readonly string[]) => {
     confirm: () => disarmRevert(siteOf(session, layout), '', roots),
     revert: () => revertNow(siteOf(session, layout), roots),
     where: () => changeState(session, layout, roots),
-    /** Stages, arms and swaps. */
+    /** Stages the files, starts the rollback timer and swaps the files in. */
     change: async (seconds = LONG): Promise<void> => {
       await stage()
       await arm(seconds)
       await swap()
     },
-    /** The timer that is set now. A test lets it run out, since no time that it could wait for suits every machine. */
+    /** The current rollback timer. Tests expire it explicitly, because no fixed wait suits every machine. */
     timer: () => {
       const pid = Number(readFileSync(join(systemd.units, 'etcd-deploy-revert-etcd.timer.pid'), 'utf8'))
       return {
         seconds: Number(readFileSync(`${systemd.log}.seconds`, 'utf8')),
-        /** Resolves when what it started has ended. A timer that was stopped starts nothing. */
+        /** Expires the timer and waits for its rollback to finish. A stopped timer starts nothing. */
         runOut: async (): Promise<void> => {
           try {
             process.kill(pid, 'SIGUSR1')
           } catch {
-            // It was stopped.
+            // The timer was already stopped.
           }
           await until(() => !isRunning(pid))
         },
       }
     },
-    /** All that a roll replaces, with modes and owners. */
+    /** Returns everything that a rolling change replaces, with modes and owners. */
     world: (): unknown => ({
       links: ['etcd', 'etcdctl', 'etcdutl'].map((tool) => {
         const path = join(layout.binDir, tool)
@@ -150,7 +150,7 @@ export const oneMember = (shell: readonly string[]) => {
       }),
     }),
     restarts: (): number => readFileSync(systemd.log, 'utf8').split(/^restart /m).length - 1,
-    /** Files that a change must not leave in other people's folders. */
+    /** Returns temporary files that a change left in shared directories. There should be none. */
     leftovers: (): readonly string[] =>
       [layout.caDir, roots.unitDir, layout.binDir].flatMap((path) =>
         readdirSync(path).filter((name) => /etcd-deploy|\.link-/.test(name)),
@@ -163,7 +163,7 @@ export const oneMember = (shell: readonly string[]) => {
           // The process has already exited.
         }
       }
-      // A detached reload may still write to the log, which would fill the folder again.
+      // A detached reload may still write to the log, which would recreate a file during the deletion.
       renameSync(folder, `${folder}.gone`)
       rmSync(`${folder}.gone`, { recursive: true, force: true })
     },

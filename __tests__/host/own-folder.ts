@@ -3,8 +3,8 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 
 /**
- * A new folder that nobody else can exchange: scripts do not work below one for everybody, such as /tmp. Its
- * parents are root's, or of whoever runs the tests.
+ * Creates a directory that no other user can replace, because host scripts refuse to work below a
+ * world-writable one such as /tmp. Its parents belong to root or to the user who runs the tests.
  */
 export const ownFolder = (prefix: string): string =>
   mkdtempSync(join(process.getuid?.() === 0 ? '/var/lib' : homedir(), `.etcd-deploy-test-${prefix}`))

@@ -22,14 +22,20 @@ import { SOMEBODY } from './somebody.js'
 
 describe('cgroupOwner', () => {
   const units: readonly [name: string, cgroup: string, unit: string][] = [
-    ['unified', '0::/system.slice/etcd.service\n', 'etcd.service'],
-    ['older', '4:memory:/x.scope\n1:name=systemd:/system.slice/my-etcd.service\n0::/\n', 'my-etcd.service'],
-    ['a template', '0::/system.slice/system-etcd.slice/etcd@main.service\n', 'etcd@main.service'],
-    ['a login', '0::/user.slice/user-0.slice/session-3.scope\n', 'session-3.scope'],
-    ['none', '0::/\n', ''],
-    ['nothing', '', ''],
+    ['cgroup v2', '0::/system.slice/etcd.service\n', 'etcd.service'],
+    [
+      'cgroup v1',
+      '4:memory:/x.scope\n1:name=systemd:/system.slice/my-etcd.service\n0::/\n',
+      'my-etcd.service',
+    ],
+    ['a template instance', '0::/system.slice/system-etcd.slice/etcd@main.service\n', 'etcd@main.service'],
+    ['a login session', '0::/user.slice/user-0.slice/session-3.scope\n', 'session-3.scope'],
+    ['the root cgroup', '0::/\n', ''],
+    ['empty input', '', ''],
   ]
-  it.each(units)('a unit: %s', (_, cgroup, unit) => expect(cgroupOwner(cgroup)).toEqual({ unit }))
+  it.each(units)('parses the unit from %s', (_, cgroup, unit) =>
+    expect(cgroupOwner(cgroup)).toEqual({ unit }),
+  )
 
   const containers: readonly [name: string, cgroup: string, container: string][] = [
     [
@@ -37,9 +43,9 @@ describe('cgroupOwner', () => {
       '0::/kubepods.slice/kubepods-burstable.slice/kubepods-burstable-pod1.slice/cri-containerd-abc.scope\n',
       'kubepods/cri-containerd-abc.scope',
     ],
-    ['the kubelet without', '1:name=systemd:/kubepods/burstable/pod1/abc\n', 'kubepods/abc'],
+    ['the kubelet without systemd', '1:name=systemd:/kubepods/burstable/pod1/abc\n', 'kubepods/abc'],
     ['docker with systemd', '0::/system.slice/docker-abc.scope\n', 'docker-abc.scope'],
-    ['docker without', '1:name=systemd:/docker/abc\n', 'docker/abc'],
+    ['docker without systemd', '1:name=systemd:/docker/abc\n', 'docker/abc'],
     [
       'containerd',
       '0::/system.slice/containerd.service/../cri-containerd-abc.scope\n',
@@ -47,18 +53,14 @@ describe('cgroupOwner', () => {
     ],
     ['CRI-O', '0::/kubepods.slice/kubepods-pod1.slice/crio-abc.scope\n', 'kubepods/crio-abc.scope'],
     ['podman', '0::/machine.slice/libpod-123.scope/container\n', 'libpod-123.scope'],
+    ['lxc with its own etcd.service', '0::/lxc.payload.web/system.slice/etcd.service\n', 'lxc.payload.web'],
     [
-      'lxc, whose systemd has a unit of our name',
-      '0::/lxc.payload.web/system.slice/etcd.service\n',
-      'lxc.payload.web',
-    ],
-    [
-      'nspawn, whose systemd has a unit of our name',
+      'nspawn with its own etcd.service',
       '0::/machine.slice/systemd-nspawn@web.service/payload/system.slice/etcd.service\n',
       'systemd-nspawn@web.service',
     ],
   ]
-  it.each(containers)('a container: %s', (_, cgroup, container) =>
+  it.each(containers)('detects a container of %s', (_, cgroup, container) =>
     expect(cgroupOwner(cgroup)).toEqual({ unit: '', container }),
   )
 
@@ -67,18 +69,18 @@ describe('cgroupOwner', () => {
     ['/lxc.payload.101', '/lxc.payload.101/system.slice/etcd.service', { unit: 'etcd.service' }],
     ['/lxc/101/init.scope', '/lxc/101/docker/abc', { unit: '', container: 'docker/abc' }],
     ['/init.scope', '/system.slice/etcd.service', { unit: 'etcd.service' }],
-  ])('a host that is a container itself: first %s, etcd %s', (root, cgroup, owner) => {
+  ])('resolves the owner relative to PID 1 in %s, for etcd in %s', (root, cgroup, owner) => {
     expect(cgroupOwner(`1:name=systemd:${cgroup}\n`, `1:name=systemd:${root}\n`)).toEqual(owner)
   })
 
   it.each([
-    ['v2, and a v1 hierarchy that systemd does not use', '/', { unit: 'containerd.service' }],
+    ['cgroup v2, and a v1 hierarchy that systemd does not use', '/', { unit: 'containerd.service' }],
     [
-      'both, where an old engine moves processes only in v1',
+      'cgroup v1 and v2, where an old container engine moves processes only in v1',
       '/init.scope',
       { unit: '', container: 'docker/abc' },
     ],
-  ])('a host with %s', (_, initInV1, owner) => {
+  ])('picks the right hierarchy on a host with %s', (_, initInV1, owner) => {
     const cgroup = '1:name=systemd:/docker/abc\n0::/system.slice/containerd.service\n'
     expect(cgroupOwner(cgroup, `1:name=systemd:${initInV1}\n0::/init.scope\n`)).toEqual(owner)
   })
@@ -92,7 +94,7 @@ const SERVICE = coded('0::/system.slice/etcd-main.service\n')
 describe('parseEtcds', () => {
   const argv = coded('etcd\0--data-dir\0/x\0')
 
-  it('reads a process with its environment, its file and its folder', () => {
+  it('parses a process with its environment, config file and working directory', () => {
     const { foreignEtcd } = parse(
       ['first', coded('0::/init.scope\n')],
       ['foreign', '9', SERVICE, argv],
@@ -112,15 +114,15 @@ describe('parseEtcds', () => {
   })
 
   it.each([
-    ['what its unit started', '9', undefined],
-    ['not what its unit started', '8', true],
-  ])('tells a process that is %s', (_, mainPid, byHand) => {
+    ["its unit's main process", '9', undefined],
+    ["not its unit's main process", '8', true],
+  ])('decides whether etcd was started manually if it is %s', (_, mainPid, byHand) => {
     const show = ['Id=etcd-main.service', 'ActiveState=active', `MainPID=${mainPid}`, 'UnitFileState=enabled']
     const { foreignEtcd } = parse(['foreign', '9', SERVICE, argv], ...show.map((line) => ['unit-show', line]))
     expect(foreignEtcd[0]?.byHand).toBe(byHand)
   })
 
-  it('leaves out units whose process it has, and tells the state of the others', () => {
+  it('omits units whose process is already listed, and reports the state of the others', () => {
     const { dormantEtcd } = parse(
       ['foreign', '9', SERVICE, argv],
       ['dormant', 'etcd-main.service', '/etc/systemd/system/etcd-main.service', coded('[Service]\n')],
@@ -140,12 +142,12 @@ describe('parseEtcds', () => {
     ])
   })
 
-  it('leaves out one that only tells its version, as another run asks it to', () => {
+  it('ignores an etcd --version process, which another run may have started', () => {
     expect(parse(['foreign', '9', SERVICE, coded('/opt/kube/bin/etcd\0--version\0')]).foreignEtcd).toEqual([])
   })
 })
 
-describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
+describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv }) => {
   let folder: string
   const put = (path: string, text: string): string => {
     const file = join(folder, path)
@@ -158,7 +160,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     return join(folder, dir)
   }
   const look = async () => {
-    // The script gives its search of all processes five seconds, which a busy machine may not keep.
+    // The script allows five seconds for searching all processes, which may be too short on a busy machine.
     chmodSync(put('patient/timeout', '#!/bin/sh\nshift\nexec "$@"\n'), 0o755)
     const env = { ...process.env, PATH: `${folder}/patient:${ENVIRONMENT.PATH}` }
     const { stdout, code } = await localSession(argv, env).run({
@@ -198,7 +200,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
   })
   afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-  it('units by flags, by a file, by environment files, by drop-ins, of templates and of shells', async () => {
+  it('finds units configured by flags, config files, environment files, drop-ins, templates and shells', async () => {
     const [flags, file, variable, shell] = ['a', 'my data/b', 'c', 'd'].map((dir) =>
       member(dir.replace(' ', '-')),
     )
@@ -226,7 +228,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     mkdirSync(join(folder, 'units/multi-user.target.wants'))
     symlinkSync('../many@.service', join(folder, 'units/multi-user.target.wants/many@one.service'))
     member('one')
-    // None of these is one, and our own is told elsewhere.
+    // The first unit does not run etcd, and our own unit is reported separately.
     put('units/backup.service', '[Service]\nExecStart=/usr/bin/tar -cf /x /var/lib/etcd\n')
     put('units/etcd.service', '[Service]\nExecStart=/usr/bin/etcd\n')
     const { unit, dormantEtcd } = await look()
@@ -242,7 +244,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     expect(JSON.stringify(dormantEtcd)).not.toContain('/secret')
   })
 
-  it('an instance once, with the drop-ins of its template and the file that a specifier names', async () => {
+  it("finds a template instance once, with the template's drop-ins and with specifiers expanded", async () => {
     const data = member('one')
     put('units/many@.service', '[Service]\nExecStart=/usr/bin/etcd\n')
     put('units/many@.service.d/10.conf', `[Service]\nEnvironmentFile=${folder}/%p-%i.*\n`)
@@ -253,7 +255,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     expect(dormantEtcd.filter(({ name }) => name.startsWith('many@'))).toHaveLength(1)
   })
 
-  it("an administrator's unit, and not the package's that it hides and that an alias still links to", async () => {
+  it("finds an administrator's unit instead of the packaged unit that it overrides, despite an alias", async () => {
     const packaged = put('lib/db.service', '[Service]\nExecStart=/usr/bin/etcd --name=packaged\n')
     symlinkSync(packaged, join(folder, 'units/db2.service'))
     put('units/db.service', '[Service]\nExecStart=/opt/etcd --name=ours\n')
@@ -262,7 +264,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     ])
   })
 
-  it('a member in the default place below the folder of its unit, and no data where there is none', async () => {
+  it('finds data in the default location below the working directory, and none in a missing directory', async () => {
     member('home/default.etcd')
     put('units/relative.service', `[Service]\nWorkingDirectory=${folder}/home\nExecStart=/usr/bin/etcd\n`)
     put('units/empty.service', `[Service]\nExecStart=/usr/bin/etcd --data-dir=${folder}/nothing\n`)
@@ -271,7 +273,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     expect(unit('empty.service')?.dataIn).toEqual([])
   })
 
-  it('the folder that a unit gives to a container, which is gone with its end', async () => {
+  it('finds data in a directory that a unit mounts into a temporary container', async () => {
     const data = member('given/data')
     put(
       'units/boxed.service',
@@ -280,22 +282,22 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     expect((await look()).unit('boxed.service')?.dataIn).toEqual([data])
   })
 
-  it('where the unit of a member that does not run has its data', async () => {
+  it('finds the data directory in the unit of a stopped member', async () => {
     const [data, log] = [member('old'), join(folder, 'gone')]
     put('units/etcd.service', `[Service]\nExecStart=/x/etcd --data-dir=${data} \\\n  --wal-dir=${log}\n`)
     expect((await look()).ownHolds).toEqual([data])
   })
 
   it.each([
-    ['its program', 'etcd', 'another word', true],
-    ['the word it was started with', 'renamed', '/opt/etcd', true],
-    ['neither', 'renamed', '/opt/etcd-backup', false],
-    ['a word that is not its first', 'renamed', 'backup', false],
-  ])('a process by %s', async (_, program, word, expected) => {
+    ['its binary is named etcd', 'etcd', 'another word', true],
+    ['its argv[0] is etcd', 'renamed', '/opt/etcd', true],
+    ['its argv[0] only starts with etcd', 'renamed', '/opt/etcd-backup', false],
+    ['neither its binary nor its argv[0] is etcd', 'renamed', 'backup', false],
+  ])('decides whether a process is etcd if %s', async (_, program, word, expected) => {
     const path = join(folder, program)
     copyFileSync('/bin/sleep', path)
     chmodSync(path, 0o755)
-    // A process that has no member's data open and does not listen counts only if root runs it.
+    // A process that neither listens nor has member data open counts only if it runs as root.
     const db = openSync(join(member('held'), 'member/snap/db'), 'r')
     const child = spawn(path, ['60'], {
       argv0: word,
@@ -318,7 +320,7 @@ describe.each(SHELLS)('the facts script under $name finds', ({ argv }) => {
     ['does nothing', 'setInterval(() => {}, 1000); console.log()', false],
     ['listens', 'require("net").createServer().listen(0, "127.0.0.1", () => console.log())', true],
   ])(
-    'a process of an ordinary user that is called etcd only where it is more: it %s',
+    'counts a non-root process named etcd only if it acts like a server: it %s',
     async (_, program, expected) => {
       const child = spawn(process.execPath, ['-e', program], {
         argv0: 'etcd',

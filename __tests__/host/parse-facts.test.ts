@@ -23,7 +23,7 @@ const put = (path: string, ...lines: readonly string[]): string => {
   return file
 }
 
-describe.each(SHELLS)('what a host tells of an environment, under $name', ({ argv }) => {
+describe.each(SHELLS)("reading the service's environment under $name", ({ argv }) => {
   const session = localSession(argv)
   const read = async (pid = 0, service = 'etcd'): Promise<EnvironmentFact> => {
     const { stdout, stderr } = await session.run({
@@ -32,7 +32,7 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
       args: [service, folder, String(pid)],
       timeoutMs: 30_000,
     })
-    // Without systemd there is nothing to be said for it.
+    // Ignores the errors of systemctl on a machine without systemd.
     expect(
       stderr.replace(/^.*systemctl.*$|^System has not been booted.*$|^Failed to connect.*$/gim, '').trim(),
     ).toBe('')
@@ -43,11 +43,11 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
     given.filter(({ kind }) => kind !== 'manager' && kind !== 'specifier')
   const textsIn = (fact: EnvironmentFact): readonly string[] => ofFiles(fact).map(({ text }) => text)
 
-  it('is nothing where nothing is set', async () => {
+  it('returns nothing if no variable is set', async () => {
     expect(ofFiles(await read())).toEqual([])
   })
 
-  it('tells no variable whose name only begins as one of etcd does', async () => {
+  it("ignores variables whose names only resemble etcd's", async () => {
     put(
       'etcd.service',
       '[Service]',
@@ -56,7 +56,7 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
     expect(ofFiles(await read())).toEqual([])
   })
 
-  it('names the file and the line of each variable, in the order in which systemd reads them', async () => {
+  it('reports the file and line of each variable, in the order in which systemd reads them', async () => {
     const unit = put(
       'etcd.service',
       '[Service]',
@@ -91,13 +91,13 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
     ])
   })
 
-  it('takes the drop-in for one service before that for all with the same name', async () => {
+  it("prefers a service's drop-in to a global drop-in with the same name", async () => {
     put('service.d/10.conf', '[Service]', 'Environment=ETCD_A=all')
     put('etcd.service.d/10.conf', '[Service]', 'Environment=ETCD_A=one')
     expect(textsIn(await read())).toEqual(['ETCD_A=one'])
   })
 
-  it('tells what resets, takes away, starts another command, and is missing', async () => {
+  it('reports resets, unset variables, ExecStart overrides and missing files', async () => {
     put(
       'etcd.service.d/10.conf',
       ...[
@@ -131,7 +131,7 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
       nextStartVariables({ given: (await read(0, service)).given.filter(({ kind }) => kind !== 'manager') }),
     )
 
-  it('sends whole assignments, which mean what they mean in their file', async () => {
+  it('returns complete assignments that parse to the same values as in their file', async () => {
     const lines = [
       'ETCD_A="x,\\',
       'y"',
@@ -155,7 +155,7 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
     expect(variables).toEqual(valuesIn(environmentFile.read(lines.join('\n'), '')))
   })
 
-  it('reads a quoted variable of a unit that goes on in the next line', async () => {
+  it('reads a quoted variable that continues on the next line of a unit', async () => {
     put('etcd.service', '[Service]', 'Environment="ETCD_A=x \\', ' y" "DB=a \\', 'ETCD_B=hush" ETCD_C=3')
     expect(await variablesOf()).toEqual({ ETCD_A: 'x   y', ETCD_C: '3' })
   })
@@ -174,7 +174,7 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
     })
   })
 
-  it('sends no secret that goes on in the next line, or that follows a forgotten quote', async () => {
+  it('sends no secret that continues on the next line or follows an unclosed quote', async () => {
     const file = put(
       'etcd.env',
       ...['KEY="a', 'ETCD_A=hush1"', 'OTHER=a\\', 'ETCD_B=hush2', 'ETCD_AUTH_TOKEN = a\\', 'hush3'],
@@ -222,7 +222,7 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
     }
   })
 
-  it('tells an environment that holds nothing from one that it cannot see', async () => {
+  it('distinguishes an empty process environment from an unavailable one', async () => {
     const child = spawn('sleep', ['60'], { env: {} })
     try {
       expect((await read(child.pid)).process).toEqual([])
@@ -233,7 +233,7 @@ describe.each(SHELLS)('what a host tells of an environment, under $name', ({ arg
   })
 })
 
-it('reads a value with tabs in it, and no row of a kind that it does not know', () => {
+it('parseEnvironment keeps tabs in a value and ignores rows of an unknown kind', () => {
   expect(
     parseEnvironment([
       ['unit', '/a', '2', '/a', 'ETCD_A=x', 'y'],
@@ -262,7 +262,7 @@ const parse = (...rows: readonly (readonly string[])[]) =>
   })
 
 describe('parseFacts', () => {
-  it('refuses an answer that is cut off', () => {
+  it('rejects truncated output', () => {
     const text = 'clock\t1\ninit\tsystemd\n'
     expect(() => parseFacts({ member: 'etcd-1', layout, tempDir: '/tmp', trip, text })).toThrow(/cut off/)
   })
@@ -301,9 +301,9 @@ describe('parseFacts', () => {
   it.each([
     ['Assert', '7', { startRefused: 'assert' }],
     ['Condition', '7', { startRefused: 'condition' }],
-    // Never asked: systemd says no all the same.
+    // systemd also reports "no" for a check that never ran.
     ['Assert', '0', {}],
-  ])('tells a start that was refused by %s at %s', (kind, at, refused) => {
+  ])('detects whether a failed %s check with timestamp %s prevented the start', (kind, at, refused) => {
     const { service } = parse(
       ['show', `${kind}Result=no`],
       ['show', `${kind}TimestampMonotonic=${at}`],
@@ -336,10 +336,10 @@ describe('parseFacts', () => {
   })
 
   it.each([
-    ['before the process began', '990', '1000', false],
-    ['as it began, as far as whole seconds tell', '1002', '1000', false],
-    ['after it had begun', '1003', '1000', true],
-  ])('sees a CA file that was put there %s', (_name, changed, born, since) => {
+    ['before the process started', '990', '1000', false],
+    ['at about the time the process started', '1002', '1000', false],
+    ['after the process started', '1003', '1000', true],
+  ])('decides whether the process has a stale CA if the file changed %s', (_name, changed, born, since) => {
     const running = ['process', '77', coded('etcd')]
     const ca = ['stat', '644', 'root', 'regular file', `${layout.caDir}/ca.pem`, changed]
     expect(parse(running, ['born', born], ca).process?.caChangedSince).toBe(since)
@@ -350,9 +350,9 @@ describe('parseFacts', () => {
   it.each([
     ['X.Y.Z', '3.6.14', '3.6.14'],
     ['a pre-release', '3.8.0-alpha.0', '3.8.0-alpha.0'],
-    ['no version', 'hello', ''],
-    ['nothing', '', ''],
-  ])('reads %s as version', (_name, printed, version) => {
+    ['other text', 'hello', ''],
+    ['empty output', '', ''],
+  ])('parses the etcd version from %s', (_name, printed, version) => {
     expect(parse(['binary', 'etcd', 'abc', printed]).binaries.etcd).toEqual({ sha256: 'abc', version })
   })
 
@@ -375,26 +375,30 @@ describe('parseFacts', () => {
     expect(facts.binDir).toMatchObject({ exists: false, empty: true, writable: false, availableBytes: 400 })
   })
 
-  it('leaves out another etcd that is ending', () => {
+  it('ignores another etcd process that is exiting', () => {
     expect(parse(['foreign', '9', coded('0::/etcd.service\n'), '']).foreignEtcd).toEqual([])
   })
 
-  it('leaves out our own that judges a certificate', () => {
+  it('ignores the temporary etcd that etcd-deploy starts to verify a certificate', () => {
     const line = coded('etcd\0--data-dir=/var/lib/.etcd-deploy-judge-etcd/data\0')
     expect(parse(['foreign', '9', coded('0::/x.scope\n'), line]).foreignEtcd).toEqual([])
   })
 
   it.each([
-    ['unified', '0::/system.slice/etcd.service\n', 'etcd.service'],
-    ['older', '4:memory:/x.scope\n1:name=systemd:/system.slice/my-etcd.service\n0::/\n', 'my-etcd.service'],
-    ['none', '0::/\n', ''],
-  ])('reads the unit of another etcd from its cgroup, %s', (_name, cgroup, unit) => {
+    ['cgroup v2', '0::/system.slice/etcd.service\n', 'etcd.service'],
+    [
+      'cgroup v1',
+      '4:memory:/x.scope\n1:name=systemd:/system.slice/my-etcd.service\n0::/\n',
+      'my-etcd.service',
+    ],
+    ['the root cgroup', '0::/\n', ''],
+  ])('reads the unit of another etcd from %s', (_name, cgroup, unit) => {
     expect(parse(['foreign', '9', coded(cgroup), coded('etcd\0--data-dir\0/x\0')]).foreignEtcd).toEqual([
       { pid: 9, unit, argv: ['etcd', '--data-dir', '/x'] },
     ])
   })
 
-  it('reads ports, and a process on two addresses once', () => {
+  it('lists a process that listens on two addresses of a port once', () => {
     expect(
       parse(
         ['listener', '2379', '5', 'etcd'],
@@ -407,7 +411,7 @@ describe('parseFacts', () => {
     ])
   })
 
-  it('tells an empty marker from none', () => {
+  it('distinguishes an empty bootstrap marker from a missing one', () => {
     expect(parse(['text', 'marker', '']).bootstrapMarker).toBe('')
     expect(parse().bootstrapMarker).toBeUndefined()
   })
@@ -424,13 +428,13 @@ describe('estimateClockSkew', () => {
       [base + 3_600_040, base + 3_600_060],
       { clockSkewMs: 3_600_000, clockErrorMs: 40 },
     ],
-    ['a host behind', [base - 960, base - 940], { clockSkewMs: -1000, clockErrorMs: 40 }],
-    ['all of the time spent there', [base, base + 100], { clockSkewMs: 0, clockErrorMs: 0 }],
-  ])('%s', (_name, [began, done], expected) => {
+    ['a host one second behind', [base - 960, base - 940], { clockSkewMs: -1000, clockErrorMs: 40 }],
+    ['a round trip without network delay', [base, base + 100], { clockSkewMs: 0, clockErrorMs: 0 }],
+  ])('handles %s', (_name, [began, done], expected) => {
     expect(estimateClockSkew([ns(began!), ns(done!)], { sentMs: base, gotMs: base + 100 })).toEqual(expected)
   })
 
-  it('makes do with seconds where date knows no more', () => {
+  it('falls back to seconds if date does not support nanoseconds', () => {
     const { clockSkewMs } = estimateClockSkew(['1700000000N', '1700000000N'], {
       sentMs: base,
       gotMs: base + 100,

@@ -29,7 +29,7 @@ ended=0
 printf '%s %s %s' "$ended" "$PWD" "$([ "$ended" -eq 29 ] && echo "$exposed $openness" || echo "\${last-}")"
 `)
 
-describe.each(SHELLS)('a way under $name', ({ argv }) => {
+describe.each(SHELLS)('the path safety check under $name', ({ argv }) => {
   const go = async (how: 'approach' | 'enter', path: string): Promise<string> => {
     const { stdout, stderr } = await localSession(argv).run({
       label: how,
@@ -41,7 +41,7 @@ describe.each(SHELLS)('a way under $name', ({ argv }) => {
   }
 
   test.skipIf(process.getuid?.() !== 0)(
-    'is looked at ahead as it is written, and nothing else is',
+    'marks as safe in advance only the exact paths that it verified',
     async () => {
       for (const name of ['a/b', 'blank ', 'a/blank', 'open', 'open/in'])
         make(name, name === 'open' ? 0o777 : 0o755)
@@ -71,12 +71,12 @@ describe.each(SHELLS)('a way under $name', ({ argv }) => {
   )
 
   test.skipIf(process.getuid?.() !== 0)(
-    'begins at a / that is looked at, whatever was found below it',
+    'checks / itself, even if the directories below it are safe',
     async () => {
       for (const name of ['a', 'b']) make(name)
       const { stdout } = await localSession(argv).run({
         label: 'ahead',
-        // As if everybody could write to /, and nobody to what is below.
+        // Simulates a world-writable / with safe directories below it.
         script: shellScript(`set -e
 stat() { command stat "$@" | sed 's,^\\(0 d[^ ]* \\)[0-9]* //$,\\1777 //,; s,^0 755$,0 777,'; }
 . lib/private-way.sh
@@ -90,7 +90,7 @@ private && echo private || echo exposed $exposed`),
     },
   )
 
-  test('that is private is gone to its end, or to the folder of its end', async () => {
+  test('enters a safe path, or stops at its parent directory', async () => {
     make('a/b')
     expect(await go('enter', at('a/b'))).toBe('0 ~/a/b b')
     expect(await go('approach', at('a/b'))).toBe('0 ~/a b')
@@ -100,10 +100,10 @@ private && echo private || echo exposed $exposed`),
   })
 
   test.each([
-    ['beside it', 'b'],
-    ['with dots in it', '.././a/../a//b'],
-    ['to another link', 'again'],
-  ])('goes through a link %s', async (_name, target) => {
+    ['to a sibling', 'b'],
+    ['with dots in its target', '.././a/../a//b'],
+    ['to another symlink', 'again'],
+  ])('follows a symlink %s', async (_name, target) => {
     make('a/b')
     symlinkSync('./b/', at('a/again'))
     symlinkSync(target, at('a/link'))
@@ -112,18 +112,18 @@ private && echo private || echo exposed $exposed`),
     expect(await go('approach', at('a/link/new'))).toBe('0 ~/a/b new')
   })
 
-  test('goes through a link from the root of the file system', async () => {
+  test('follows an absolute symlink', async () => {
     make('a/b')
     symlinkSync(at('a'), at('link'))
     expect(await go('enter', at('link/b'))).toBe('0 ~/a/b b')
   })
 
   test.each([
-    ['a directory that is not there', 'gone/x'],
-    ['a file in its place', 'file/x'],
-    ['links in a circle', 'circle/x'],
-    ['a link to nowhere', 'nowhere/x'],
-  ])('ends at %s', async (_name, path) => {
+    ['a missing directory', 'gone/x'],
+    ['a file in place of a directory', 'file/x'],
+    ['a symlink loop', 'circle/x'],
+    ['a dangling symlink', 'nowhere/x'],
+  ])('stops with status 28 at %s', async (_name, path) => {
     writeFileSync(at('file'), '')
     symlinkSync('circle', at('circle'))
     symlinkSync('nothing', at('nowhere'))
@@ -132,28 +132,28 @@ private && echo private || echo exposed $exposed`),
 
   test.each<[string, number]>([
     ['its group', 0o775],
-    ['everybody', 0o757],
-    ['everybody, with the sticky bit', 0o1777],
-    ['its group, with the set-group bit', 0o2775],
-    ['its group, and nobody else at all', 0o720],
-  ])('is refused where %s may write', async (_name, mode) => {
+    ['everyone', 0o757],
+    ['everyone, with the sticky bit', 0o1777],
+    ['its group, with the setgid bit', 0o2775],
+    ['its group, with no access for others', 0o720],
+  ])('rejects a directory that is writable by %s', async (_name, mode) => {
     make('a/b/c')
     make('a', mode)
     expect(await go('enter', at('a/b/c'))).toMatch(/^29 ~\/a ~\/a d[rwxsStT-]{9}, owner \S+$/)
     expect(await go('approach', at('a/b'))).toMatch(/^29 ~\/a ~\/a /)
     expect(await go('enter', at('a'))).toMatch(/^29 ~\/a ~\/a /)
-    // A directory's own mode does not show who can replace it.
+    // Who can replace a directory depends on its parent's mode, not on its own.
     expect(await go('approach', at('a'))).toBe('0 ~ a')
   })
 
-  describe.skipIf(process.getuid?.() !== 0)('that somebody else owns', () => {
-    it('is refused at the directory, however closed that is', async () => {
+  describe.skipIf(process.getuid?.() !== 0)('with a directory that another user owns', () => {
+    it('rejects the directory, however strict its mode is', async () => {
       make('a/b')
       make('a', 0o500, SOMEBODY)
       expect(await go('enter', at('a/b'))).toMatch(/^29 ~\/a ~\/a dr-x------, owner daemon$/)
     })
 
-    it('is refused before a link in it is followed, wherever it leads', async () => {
+    it('rejects the directory before following a symlink in it', async () => {
       make('mine/b')
       make('a', 0o755, SOMEBODY)
       symlinkSync('../mine', at('a/link'))
@@ -161,14 +161,14 @@ private && echo private || echo exposed $exposed`),
       expect(await go('approach', at('a/link'))).toMatch(/^29 ~\/a /)
     })
 
-    it('is refused behind a link of root', async () => {
+    it('rejects the directory behind a symlink that root owns', async () => {
       make('a/b')
       make('a', 0o755, SOMEBODY)
       symlinkSync('a/b', at('link'))
       expect(await go('enter', at('link'))).toMatch(/^29 ~\/a /)
     })
 
-    it('is refused where a link leads through it and back out again', async () => {
+    it('rejects a symlink that passes through the directory and leaves it again', async () => {
       make('mine')
       make('a', 0o755, SOMEBODY)
       symlinkSync('a/../mine', at('link'))

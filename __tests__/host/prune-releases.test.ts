@@ -28,13 +28,13 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }))
 
 describe.each(SHELLS)('pruneReleases under $name', ({ argv }) => {
-  it('keeps what is asked for, what is linked, and what is not ours', async () => {
+  it('keeps requested releases, the linked release and directories that it did not create', async () => {
     expect(await prune(argv, '3.5.30')).toEqual(['v3.4.23-aa', 'v3.5.3-bb'])
     expect(await left()).toEqual(['replaced', 'v3.5.30-cc', 'v3.6.14-dd', 'v3.7.1-ee'])
     expect(await prune(argv, '3.5.30')).toEqual([])
   })
 
-  it('keeps what runs', async () => {
+  it('keeps a release whose binary is running', async () => {
     const binary = join(bin(), '.etcd/v3.4.23-aa/etcd')
     await copyFile('/bin/sleep', binary)
     const child = spawn(binary, ['60'])
@@ -46,13 +46,16 @@ describe.each(SHELLS)('pruneReleases under $name', ({ argv }) => {
     }
   })
 
-  it.each(['previous', 'next'])('deletes nothing while a member there has a %s', async (pending) => {
-    await mkdir(join(states(), 'other', pending), { recursive: true })
-    expect(await prune(argv)).toEqual([])
-    expect(await left()).toHaveLength(6)
-  })
+  it.each(['previous', 'next'])(
+    'deletes nothing while a member on the host has a pending change in %s',
+    async (pending) => {
+      await mkdir(join(states(), 'other', pending), { recursive: true })
+      expect(await prune(argv)).toEqual([])
+      expect(await left()).toHaveLength(6)
+    },
+  )
 
-  it('minds no host without a store', async () => {
+  it('does nothing if the host has no release directory', async () => {
     await rm(bin(), { recursive: true })
     expect(await prune(argv)).toEqual([])
   })

@@ -17,7 +17,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-/** `systemctl` that notes what it was told, and what the unit was then. */
+/** A stub `systemctl` that logs its arguments and the unit's content at the time of the call. */
 const withSystemctl = (argv: readonly string[], script = 'exit 0'): HostSession => {
   const stub = join(folder, 'stub')
   mkdirSync(stub)
@@ -28,9 +28,9 @@ const withSystemctl = (argv: readonly string[], script = 'exit 0'): HostSession 
 const log = (): string => readFileSync(join(folder, 'log'), 'utf8')
 const unit = (): string => join(units, 'etcd.service')
 
-// Owners are part of it, so only root can try; the end-to-end tests do it on real hosts in any case.
+// Changing file owners requires root. The end-to-end tests always cover this on real hosts.
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('putUnit under $name', ({ argv }) => {
-  test('replaces the text, and systemd reads it in the same command', async () => {
+  test('replaces the unit and reloads systemd in the same command', async () => {
     writeFileSync(unit(), 'old\n', { mode: 0o600 })
     await putUnit(siteOf(withSystemctl(argv), { serviceName: 'etcd' }), 'new % $ "\\\n', units)
     expect(readFileSync(unit(), 'utf8')).toBe('new % $ "\\\n')
@@ -39,7 +39,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('putUnit under $name', ({
     expect(readdirSync(units)).toEqual(['etcd.service'])
   })
 
-  test('writes nothing where the text is there already', async () => {
+  test('does not rewrite an unchanged unit', async () => {
     writeFileSync(unit(), 'same\n')
     const before = statSync(unit())
     await putUnit(siteOf(withSystemctl(argv), { serviceName: 'etcd' }), 'same\n', units)
@@ -47,7 +47,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('putUnit under $name', ({
     expect(readdirSync(units)).toEqual(['etcd.service'])
   })
 
-  test('leaves the old unit where the text was cut off on the way', async () => {
+  test('keeps the old unit if the transfer is truncated', async () => {
     writeFileSync(unit(), 'old\n')
     const session = withSystemctl(argv)
     const cut: HostSession = { ...session, run: (command) => session.run({ ...command, stdin: 'ne' }) }
@@ -58,7 +58,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('putUnit under $name', ({
     expect(readFileSync(unit(), 'utf8')).toBe('old\n')
   })
 
-  test('says so where systemd does not read it', async () => {
+  test('reports a failed daemon-reload', async () => {
     const session = withSystemctl(argv, 'echo "Failed to reload daemon" >&2; exit 1')
     await expect(putUnit(siteOf(session, { serviceName: 'etcd' }), 'new\n', units)).rejects.toThrow(
       /systemctl daemon-reload failed.*no service was restarted; run systemctl daemon-reload there/s,

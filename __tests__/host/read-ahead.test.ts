@@ -9,12 +9,16 @@ import { siteOf } from './site.js'
 
 const DB = 'data/member/snap/db'
 
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('reading ahead with $name', ({ argv }) => {
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('preloadDatabase under $name', ({ argv }) => {
   it.each([
     ['reads the database', `echo pages >${DB}`, true],
-    ['skips one that does not fit into memory', `truncate -s ${totalmem()} ${DB}`, false],
+    ['skips a database that does not fit into memory', `truncate -s ${totalmem()} ${DB}`, false],
     ['skips a pipe', `mkfifo ${DB}`, false],
-    ['follows no link to a file of root', `echo x >own; chmod 600 own; ln -s "$PWD/own" ${DB}`, false],
+    [
+      'does not follow a symlink to a file that root owns',
+      `echo x >own; chmod 600 own; ln -s "$PWD/own" ${DB}`,
+      false,
+    ],
   ])('%s', async (_, create, isRead) => {
     const cwd = ownFolder('read-ahead-')
     onTestFinished(() => rmSync(cwd, { recursive: true }))

@@ -24,11 +24,11 @@ const memberIn = (name: string, before: Buffer) => {
   return { ...desiredOf().layout, dataDir, walDir: '' }
 }
 
-describe.each(SHELLS)('what is left of a member, read by $name', ({ name, argv }) => {
+describe.each(SHELLS)('readDataExcerpts under $name', ({ name, argv }) => {
   it.each([
-    ['a short log', Buffer.alloc(0)],
-    ['a long one', Buffer.alloc(3_000_000, 0xa5)],
-  ])('%s', async (of, before) => {
+    ['a short WAL', Buffer.alloc(0)],
+    ['a long WAL', Buffer.alloc(3_000_000, 0xa5)],
+  ])('reads the members and the last entry from data with %s', async (of, before) => {
     const layout = memberIn(`${name} ${of}`, before)
     writeFileSync(join(layout.dataDir, 'member/snap/db'), GROWN)
     writeFileSync(
@@ -43,7 +43,7 @@ describe.each(SHELLS)('what is left of a member, read by $name', ({ name, argv }
     expect(rows.map(({ name }) => name).sort()).toEqual(['', '', 'etcd-1'])
   })
 
-  it('the peer URLs that members were given, in the order of the log', async () => {
+  it('reads peer URL updates in WAL order', async () => {
     const entries = [
       '{"id":18446744073709551615,"peerURLs":["https://[::1]:2","https://b:2"]}',
       '{"id":10,"peerURLs":["https://in-a-value:2"],"name":"a"}',
@@ -57,7 +57,7 @@ describe.each(SHELLS)('what is left of a member, read by $name', ({ name, argv }
     ])
   })
 
-  it('nothing', async () => {
+  it('returns empty excerpts if the data directory does not exist', async () => {
     const layout = { ...desiredOf().layout, dataDir: join(folder, 'none'), walDir: '' }
     expect(await readDataExcerpts(siteOf(localSession(argv), layout))).toEqual({
       head: Buffer.alloc(0),

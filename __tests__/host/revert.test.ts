@@ -13,13 +13,13 @@ import { siteOf } from './site.js'
 let host: ReturnType<typeof oneMember>
 afterEach(() => host.remove())
 
-// Owners are part of it, so only root can try; the end-to-end tests do it on real hosts in any case.
+// Changing file owners requires root. The end-to-end tests always cover this on real hosts.
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change under $name', ({ argv }) => {
   beforeEach(() => {
     host = oneMember(argv)
   })
 
-  test('takes everything back at once, the second time too, and says so to who would confirm', async () => {
+  test('is rolled back completely and only once, and a later confirmation reports the rollback', async () => {
     const before = host.world()
     await host.change()
     await host.swap()
@@ -35,7 +35,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     await expect(host.swap()).rejects.toThrow(/the rollback timer is not running/)
   })
 
-  test('is rolled back although a power loss has left its unit empty', async () => {
+  test('is rolled back even if a power loss has emptied the rollback unit', async () => {
     const before = host.world()
     await host.change()
     await host.swap()
@@ -45,9 +45,9 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(host.leftovers()).toEqual([])
   })
 
-  test('leaves alone what it did not touch: a CA that is put there anew passes for one that no process has read', async () => {
+  test('is rolled back without rewriting unchanged files, because a rewritten CA would look unloaded', async () => {
     const before = host.world()
-    // Inodes are used again, the time of a change is not.
+    // Compares ctimes, because inode numbers are reused.
     const changes = () => host.places.slice(0, 2).map((path) => statSync(path, { bigint: true }).ctimeNs)
     const untouched = changes()
     await host.stage({ pair: NEXT.pair })
@@ -58,7 +58,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(changes()).toEqual(untouched)
   })
 
-  test('takes everything back though its client was gone before it could send any input', async () => {
+  test('is rolled back even if the client disconnected before sending any input', async () => {
     const before = host.world()
     const dying = { ...host.session, run: (command: Command) => host.session.run({ ...command, stdin: '' }) }
     await host.stage()
@@ -68,7 +68,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(host.world()).toEqual(before)
   })
 
-  test('takes everything back by itself when the time is over', async () => {
+  test('is rolled back automatically when the timer expires', async () => {
     const before = host.world()
     await host.change(777)
     const timer = host.timer()
@@ -78,7 +78,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect([host.world(), host.restarts()]).toEqual([before, 1])
   })
 
-  test('is taken back once where timer and run come together', async () => {
+  test('is rolled back only once if the timer and a run trigger the rollback together', async () => {
     const before = host.world()
     await host.change()
     await Promise.all([host.timer().runOut(), host.revert(), host.revert()])
@@ -86,7 +86,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
   })
 
   test.each([0, 15, 50])(
-    'is either confirmed or taken back, never both, where the timer comes %i ms after the confirmation is sent',
+    'is either confirmed or rolled back, never both, if the timer expires %i ms after the confirmation is sent',
     async (afterMs) => {
       const before = host.world()
       await host.change()
@@ -103,7 +103,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     },
   )
 
-  test('restarts nothing where nothing was swapped yet', async () => {
+  test('is rolled back without a restart if no file was swapped yet', async () => {
     const before = host.world()
     await host.stage()
     await host.arm()
@@ -112,7 +112,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(readdirSync(host.state)).toEqual(['outcome'])
   })
 
-  test('keeps what was there before the first unconfirmed change when armed again', async () => {
+  test('rolls back to the original files after a second unconfirmed change', async () => {
     const before = host.world()
     await host.change()
     await host.stage({ unit: 'a third unit\n' })
@@ -123,7 +123,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(host.world()).toEqual(before)
   })
 
-  test('finishes a revert that was killed in the middle, and lets nobody confirm the half of it', async () => {
+  test('completes an interrupted rollback, and cannot be confirmed in the meantime', async () => {
     const before = host.world()
     await host.change()
     writeFileSync(join(host.state, 'outcome'), 'reverting\n')
@@ -135,7 +135,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(host.world()).toEqual(before)
   })
 
-  test('takes files away that were not there before', async () => {
+  test('deletes newly created files on rollback', async () => {
     for (const path of host.places) rmSync(path)
     const before = host.world()
     await host.change()
@@ -144,7 +144,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(host.world()).toEqual(before)
   })
 
-  test('brings a plain binary back that was in the place of the link', async () => {
+  test('restores a regular binary that a symlink replaced', async () => {
     rmSync(join(host.layout.binDir, 'etcd'))
     put(join(host.layout.binDir, 'etcd'), '#!/bin/sh\necho by hand\n', 0o755)
     await host.change()
@@ -153,7 +153,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(execFileSync(join(host.layout.binDir, 'etcd'), { encoding: 'utf8' })).toBe('by hand\n')
   })
 
-  test('survives everything of it but the files being lost with a reboot', async () => {
+  test('is rolled back at boot after a reboot has lost the timer', async () => {
     const before = host.world()
     await host.change()
     const name = 'etcd-deploy-revert-etcd.service'
@@ -166,14 +166,14 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(await host.where()).toBe('reverted')
   })
 
-  test('has nothing to take back where nothing was ever armed', async () => {
+  test('has nothing to roll back if the timer was never set', async () => {
     expect(await host.revert()).toBe('none')
     expect(await host.confirm()).toBe('confirmed')
     expect(await host.where()).toBe('none')
     expect(existsSync(host.state)).toBe(false)
   })
 
-  test('leaves the host as it was where the timer cannot be set', async () => {
+  test('leaves the host unchanged if the timer cannot be set', async () => {
     writeFileSync(join(host.systemd.units, 'fail-run'), '')
     const before = host.world()
     await host.stage()
@@ -186,14 +186,14 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('an unconfirmed change un
     expect(existsSync(join(host.systemd.units, 'etcd-deploy-revert-etcd.service'))).toBe(false)
   })
 
-  test('sets the timer where systemd finds a new unit only by a reload', async () => {
+  test('sets the timer even if systemd needs a reload to find the new unit', async () => {
     writeFileSync(join(host.systemd.units, 'coarse-times'), '')
     await host.stage()
     await host.arm()
     expect(existsSync(join(host.systemd.units, 'etcd-deploy-revert-etcd.timer.pid'))).toBe(true)
   })
 
-  test('restarts no process that runs since before the change, and one that was restarted since', async () => {
+  test('restarts etcd on rollback only if etcd was restarted after the change', async () => {
     put(join(host.systemd.units, 'started'), '100\n')
     const before = host.world()
     await host.change()

@@ -11,9 +11,9 @@ let other: ChildProcess
 
 const modeOf = (path: string): string => (statSync(path).mode & 0o777).toString(8)
 
-// A process of another user is part of it.
+// Starting a process as another user requires root.
 describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
-  'a change of a member whose folder a local user has locked since it was open, under $name',
+  'a change while a local user holds a lock on the formerly readable state directory, under $name',
   ({ argv }) => {
     beforeEach(async () => {
       host = oneMember(argv)
@@ -26,13 +26,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       host.remove()
     })
 
-    test('is made and confirmed, and the folder is closed', async () => {
+    test('is applied and confirmed, and makes the directory private', async () => {
       await host.change()
       expect([dirname(host.state), host.state].map(modeOf)).toEqual(['700', '700'])
       expect(await host.confirm()).toBe('confirmed')
     })
 
-    test('is taken back', async () => {
+    test('can be rolled back', async () => {
       const before = host.world()
       await host.change()
       expect(await host.revert()).toBe('reverted')

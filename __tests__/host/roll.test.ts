@@ -9,18 +9,18 @@ import { siteOf } from './site.js'
 let host: ReturnType<typeof oneMember>
 afterEach(() => host.remove())
 
-/** A process runs since then, on the host's clock; none ran before. */
+/** Simulates an etcd process that started at this time on the host's clock. Initially, none runs. */
 const started = (at: number): void => writeFileSync(join(host.systemd.units, 'started'), `${at}\n`)
 const asked = () => readUnconfirmedChange(siteOf(host.session, host.layout), host.roots)
 const PAIR = { pair: NEXT.pair }
 
-// Owners are part of it, so only root can try; the end-to-end tests do it on real hosts in any case.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a change that was left, under $name', ({ argv }) => {
+// Changing file owners requires root. The end-to-end tests always cover this on real hosts.
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('readUnconfirmedChange under $name', ({ argv }) => {
   beforeEach(() => {
     host = oneMember(argv)
   })
 
-  test('is none where nothing was begun, or it is over', async () => {
+  test('returns nothing before a change, after its confirmation and after its rollback', async () => {
     expect(await asked()).toBeUndefined()
     started(5)
     await host.change()
@@ -31,7 +31,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a change that was left, 
     expect(await asked()).toBeUndefined()
   })
 
-  test('costs no restart while nothing is swapped', async () => {
+  test('reports that a rollback needs no restart while no file is swapped', async () => {
     started(5)
     await host.stage()
     await host.arm()
@@ -39,7 +39,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a change that was left, 
     expect(await asked()).toBe('same-process')
   })
 
-  test('costs no restart under the process from before, which is so no more once that is another one', async () => {
+  test('reports that a rollback needs no restart only while the original process is running', async () => {
     started(5)
     await host.stage(PAIR)
     await host.arm()
@@ -55,16 +55,19 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a change that was left, 
   })
 
   test.each([
-    ['a new pair alone', PAIR, 'started'],
-    ['a new unit too', { ...PAIR, unit: NEXT.unit }, undefined],
-    ['a new CA too', { ...PAIR, ca: NEXT.ca }, undefined],
-    ['a new release', { ...PAIR, release: NEXT.release }, undefined],
-    ['no pair', { unit: NEXT.unit }, undefined],
-  ] as const)('tells one that none ran before from others, with %s', async (_name, next, expected) => {
-    await host.stage(next)
-    await host.arm()
-    await host.swap()
-    started(7)
-    expect(await asked()).toBe(expected)
-  })
+    ['only a new certificate and key', PAIR, 'started'],
+    ['a new certificate and unit', { ...PAIR, unit: NEXT.unit }, undefined],
+    ['a new certificate and CA', { ...PAIR, ca: NEXT.ca }, undefined],
+    ['a new certificate and release', { ...PAIR, release: NEXT.release }, undefined],
+    ['only a new unit', { unit: NEXT.unit }, undefined],
+  ] as const)(
+    'recognizes a stopped member that was started only for a new certificate, given %s',
+    async (_name, next, expected) => {
+      await host.stage(next)
+      await host.arm()
+      await host.swap()
+      started(7)
+      expect(await asked()).toBe(expected)
+    },
+  )
 })

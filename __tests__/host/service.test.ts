@@ -12,19 +12,23 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-describe.each(SHELLS)('audit under $name', ({ argv }) => {
+describe.each(SHELLS)('writeAuditEntry under $name', ({ argv }) => {
   const session = () => localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` })
   const program = (text: string): void =>
     writeFileSync(join(folder, 'systemd-cat'), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
 
   it.each([
     [
-      'all that is known',
+      'the action, the run and the actor',
       { what: 'restarting', run: 'https://ci/1', actor: 'me' },
       'etcd-local: restarting run=https://ci/1 actor=me\n',
     ],
-    ['what alone', { what: '%s $(id) `id` \'"', run: '', actor: '' }, 'etcd-local: %s $(id) `id` \'"\n'],
-    ['one line of several', { what: 'a\nb\tc', run: '', actor: '' }, 'etcd-local: a b c\n'],
+    [
+      'only the action, with shell characters unchanged',
+      { what: '%s $(id) `id` \'"', run: '', actor: '' },
+      'etcd-local: %s $(id) `id` \'"\n',
+    ],
+    ['multi-line text as one line', { what: 'a\nb\tc', run: '', actor: '' }, 'etcd-local: a b c\n'],
   ])('writes %s', async (_name, entry, line) => {
     program(`echo "$*" >'${folder}/words'; cat >'${folder}/line'`)
     await writeAuditEntry(session(), entry)
@@ -32,7 +36,7 @@ describe.each(SHELLS)('audit under $name', ({ argv }) => {
     expect(readFileSync(join(folder, 'words'), 'utf8')).toBe('-t etcd-deploy -p notice\n')
   })
 
-  it('says so where it cannot', async () => {
+  it('fails if the journal cannot be written', async () => {
     program('echo no journal >&2; exit 1')
     await expect(writeAuditEntry(session(), { what: 'x', run: '', actor: '' })).rejects.toThrow(
       /cannot write into the journal: no journal/,
@@ -40,8 +44,8 @@ describe.each(SHELLS)('audit under $name', ({ argv }) => {
   })
 })
 
-describe.each(SHELLS)('the state of a service under $name', ({ argv }) => {
-  /** Asks a systemd that reports `start` so often, and then `next`. */
+describe.each(SHELLS)('serviceState under $name', ({ argv }) => {
+  /** Queries a stub systemd that reports `start` for the first `starting` calls, and then `next`. */
   const asked = async (starting: number, next: string, options?: { awaitsStart: boolean }, first = '') => {
     const count = join(folder, 'count')
     const shown = `[ "$(wc -l <'${count}')" -le ${starting} ] && echo SubState=start || echo SubState=${next}`
@@ -53,12 +57,12 @@ describe.each(SHELLS)('the state of a service under $name', ({ argv }) => {
     return [subState, readFileSync(count).length]
   }
 
-  it('comes at once', async () => expect(await asked(2, 'running')).toEqual(['start', 1]))
+  it('returns immediately by default', async () => expect(await asked(2, 'running')).toEqual(['start', 1]))
 
   it.each(['running', 'auto-restart'])('can wait for a start that ends in %s', async (next) =>
     expect(await asked(1, next, { awaitsStart: true })).toEqual([next, 2]),
   )
 
-  it('waits no longer for a slow systemd', async () =>
+  it('does not extend the wait if systemd responds slowly', async () =>
     expect(await asked(100, 'running', { awaitsStart: true }, 'sleep 1.1')).toEqual(['start', 1]))
 })

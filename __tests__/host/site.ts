@@ -7,7 +7,7 @@ import { desiredOf } from '../etcd/desired.fixture.js'
 
 const USUAL = desiredOf().layout
 
-/** The site of a member in our layout on this session's host. What `layout` leaves out is the default. */
+/** Returns the site of a member on this session's host. Fields missing from `layout` get their defaults. */
 export const siteOf = (session: Partial<HostSession>, layout: Partial<Layout> = {}): Site =>
   ({ metricsUrl: METRICS_URL, ...session, layout: { ...USUAL, ...layout } }) as Site
 

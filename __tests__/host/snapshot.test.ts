@@ -25,15 +25,15 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 const digest = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
-/** As etcd sends it: whole pages, with their digest behind them. */
+/** Builds a snapshot as etcd sends it: whole pages, followed by their digest. */
 const asSent = (text: string): Buffer => {
   const pages = Buffer.alloc(512 * Math.ceil(text.length / 512), text)
   return Buffer.concat([pages, createHash('sha256').update(pages).digest()])
 }
 const modeOf = (path: string): string => (statSync(path).mode & 0o777).toString(8)
 
-// The snapshots are given to root, so only root can try this; the end-to-end tests do it in any case.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', ({ argv }) => {
+// Making root the owner of snapshots requires root. The end-to-end tests always cover this.
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshot files on a host under $name', ({ argv }) => {
   const session = localSession(argv)
   const keep = async (dir: string, name: string, older: readonly string[] = [], bytes = asSent(name)) => {
     const saved = await prepareSnapshot(session, dir, 1)
@@ -45,7 +45,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     return { ...checked, ...kept }
   }
 
-  it('makes a closed directory and gives the snapshot its name, closed too, with its digest', async () => {
+  it('creates a private directory and stores the snapshot there with mode 600 and its digest', async () => {
     const dir = join(folder, 'to be made', 'etcd')
     const kept = await keep(dir, 'etcd-c1-20260101T000000Z-rev7.db', [], asSent('content'))
     expect(kept).toEqual({
@@ -91,7 +91,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     expect(readdirSync(folder).sort()).toEqual(withRecords(4))
   })
 
-  it('deletes the files that are named and nothing else, and no link, no folder and not the new one', async () => {
+  it('deletes only the listed files, and never a symlink, a directory or the new snapshot', async () => {
     const [link, directory, old, unnamed, name] = [1, 2, 3, 4, 5].map(
       (day) => `etcd-c1-2026010${day}T000000Z-rev1.db`,
     ) as [string, string, string, string, string]
@@ -103,7 +103,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     for (const file of [link, directory, unnamed, name]) expect(existsSync(join(folder, file))).toBe(true)
   })
 
-  it('records who took it, whether its member was compared, and the number to keep', async () => {
+  it('records who took the snapshot, whether its member was compared, and the number to keep', async () => {
     const saved = await prepareSnapshot(session, folder, 1)
     writeFileSync(saved, asSent('content'))
     const more = {
@@ -116,14 +116,14 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
     expect(await listSnapshots(session, folder)).toMatchObject([more])
   })
 
-  it('refuses where there is no room, with both figures, and leaves nothing', async () => {
+  it('reports the free and required space if the disk is too full, and leaves no files', async () => {
     await expect(prepareSnapshot(session, folder, 1e15)).rejects.toThrow(
       /cannot take a snapshot: .* has \d+\.\d MiB free, the snapshot needs 953674316\.\d MiB; no member was touched; free some space there, or choose another snapshot-dir/,
     )
     expect(readdirSync(folder)).toEqual([])
   })
 
-  it('sweeps what a killed try left, and what is discarded', async () => {
+  it('deletes the files of a killed attempt and of a discarded snapshot', async () => {
     const first = await prepareSnapshot(session, folder, 1)
     writeFileSync(first, 'half')
     const second = await prepareSnapshot(session, folder, 1)
@@ -134,25 +134,25 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshots under $name', 
   })
 
   it.each([
-    ['changed in one byte', Buffer.concat([Buffer.from('x'), asSent('content').subarray(1)])],
-    ['cut off', asSent('content').subarray(0, 20)],
+    ['has one changed byte', Buffer.concat([Buffer.from('x'), asSent('content').subarray(1)])],
+    ['is truncated', asSent('content').subarray(0, 20)],
     [
-      'without its last page',
+      'lacks its last page',
       Buffer.concat([asSent('x'.repeat(1000)).subarray(0, 512), asSent('x'.repeat(1000)).subarray(-32)]),
     ],
     [
-      'longer than whole pages, with the right digest',
+      'has the right digest but does not consist of whole pages',
       Buffer.concat([Buffer.from('x'), createHash('sha256').update('x').digest()]),
     ],
-    ['empty', Buffer.alloc(0)],
-  ])('does not keep one that is %s', async (_name, bytes) => {
+    ['is empty', Buffer.alloc(0)],
+  ])('rejects a snapshot that %s', async (_name, bytes) => {
     await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', [], bytes)).rejects.toThrow(
       /cannot keep the snapshot: the file does not match the checksum that etcd sent with it/,
     )
     expect(readdirSync(folder).filter((name) => !name.startsWith('.'))).toEqual([])
   })
 
-  it('takes what is whole, and nothing that was altered or cut anywhere', async () => {
+  it('accepts an intact snapshot, and rejects one that is altered or truncated at any position', async () => {
     const saved = await prepareSnapshot(session, folder, 1)
     const pages = fc.uint8Array({ minLength: 1, maxLength: 2000 })
     const where = fc.nat({ max: 100_000 })

@@ -3,10 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process'
 /** A user that every system has and that is not root: "daemon". */
 export const SOMEBODY = 1
 
-/**
- * A process of that user (of root with `uid` 0), which prints `ready` once it is where it is to be, and stays
- * there.
- */
+/** Starts a process as that user, or as root if `uid` is 0. It runs the script, prints `ready` and waits. */
 export const processOf = (script: string, uid = SOMEBODY): Promise<ChildProcess> =>
   new Promise((resolve, reject) => {
     const child = spawn('sh', ['-c', `${script}\necho ready\nread -r _`], {

@@ -34,32 +34,37 @@ const output = (restarts: number | undefined, entries: readonly string[]): strin
 const historyOf = (restarts: number | undefined, entries: readonly string[]) =>
   parseMemberHistory(output(restarts, entries), SUBJECT)!
 
-describe('the crashes of an upgraded member', () => {
+describe('the crash history of an upgraded member', () => {
   it.each([
-    ['none', 0, UPGRADED, 'no crash'],
-    ['one', 1, [...UPGRADED, ...crashed('a', 'oom-kill'), ...started('b')], '1 crash, 4 h ago (oom-kill)'],
+    ['no crash', 0, UPGRADED, 'no crash'],
     [
-      'two',
+      'one crash',
+      1,
+      [...UPGRADED, ...crashed('a', 'oom-kill'), ...started('b')],
+      '1 crash, 4 h ago (oom-kill)',
+    ],
+    [
+      'two crashes',
       2,
       [...UPGRADED, ...crashed('a'), ...started('b'), ...crashed('b')],
       '2 crashes, the last one 2 h ago (signal)',
     ],
     [
-      'one before a reboot',
+      'a crash before a reboot',
       0,
       [...UPGRADED, ...crashed('a'), ...started('b'), stopping('b'), ...started('c')],
       '1 crash, 7 h ago (signal)',
     ],
     [
-      'one that systemd has not restarted',
+      'a crash without an automatic restart',
       0,
       [...UPGRADED, failed('a', 'core-dump')],
       '1 crash, 1 h ago (core-dump)',
     ],
     ['an exit with status 0', 1, [...UPGRADED, restartScheduled('a')], '1 crash, 1 h ago'],
-    ['those that the journal has lost', 3, [], '3 crashes'],
-    ['one whose start the journal has lost', 1, crashed('a'), '1 crash, 2 h ago (signal)'],
-    ['one on the old version', 0, [...started('0'), ...crashed('0'), ...UPGRADED], 'no crash'],
+    ['crashes that the journal has lost', 3, [], '3 crashes'],
+    ['a crash whose start the journal has lost', 1, crashed('a'), '1 crash, 2 h ago (signal)'],
+    ['a crash on the old version', 0, [...started('0'), ...crashed('0'), ...UPGRADED], 'no crash'],
     ['a reboot', 0, [...UPGRADED, stopping('a'), ...started('b')], 'no crash'],
     [
       'a stop that timed out',
@@ -74,37 +79,42 @@ describe('the crashes of an upgraded member', () => {
       'no crash',
     ],
     [
-      'one before the restart operation',
+      'a crash before the restart operation',
       0,
       [...UPGRADED, ...crashed('a'), ...started('b'), audit('etcd-1: restarted, and healthy again')],
       'no crash',
     ],
     [
-      'one before the reboot operation',
+      'a crash before the reboot operation',
       0,
       [...UPGRADED, ...crashed('a'), audit('etcd-1: rebooted, and healthy again')],
       '1 crash, 3 h ago (signal)',
     ],
     [
-      'one before the restart of another member on the host',
+      'a crash before the restart of another member on the host',
       0,
       [...UPGRADED, ...crashed('a'), audit('etcd-10: restarted, and healthy again')],
       '1 crash, 3 h ago (signal)',
     ],
-    ['none in a journal without the upgrade', 0, started('b'), 'no crash since the service was last started'],
     [
-      'one on an earlier version, before a manual upgrade',
+      'no crash in a journal without the upgrade',
+      0,
+      started('b'),
+      'no crash since the service was last started',
+    ],
+    [
+      'a crash on an earlier version, before a manual upgrade',
       0,
       [audit('etcd-1: rolled, serves 3.6.1'), ...crashed('0'), ...started('a')],
       'no crash since the service was last started',
     ],
     [
-      'a systemd without a counter',
+      'a systemd without a restart counter',
       undefined,
       UPGRADED,
       'crashes not checked, because systemd before 235 does not record them',
     ],
-  ])('%s', (_, restarts, entries, expected) => {
+  ])('is correct for %s', (_, restarts, entries, expected) => {
     expect(describeCrashes(historyOf(restarts, entries))).toBe(expected)
   })
 })
@@ -115,7 +125,7 @@ it('dates the upgrade by the first restart with that version, after any rollback
   expect(historyOf(0, entries).upgradedAgoMs).toBe(2 * 3_600_000)
 })
 
-it('rejects incomplete output', () => {
+it('parseMemberHistory rejects incomplete output', () => {
   const whole = output(0, UPGRADED)
   for (const text of ['', whole.replace('END=\n', ''), whole.replace(/^NOW.*\n/, '')])
     expect(parseMemberHistory(text, SUBJECT)).toBeUndefined()

@@ -2,9 +2,9 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 /**
- * `systemctl`, `systemd-run` and `journalctl` as small real scripts, for what the scripts of a roll ask of
- * them: units are files in `units`, a timer is a process that sleeps, and `log` has a line for each call that
- * changes something. SIGUSR1 lets a timer run out at once, and `log.seconds` has the time that it was set to.
+ * Stub scripts for `systemctl`, `systemd-run` and `journalctl` that support what a rolling change needs.
+ * Units are files in `units`, a timer is a sleeping process, and `log` has a line for each call that changes
+ * something. SIGUSR1 expires a timer immediately, and `log.seconds` holds the timer's duration.
  */
 export const stubSystemd = (folder: string): { path: string; units: string; log: string } => {
   const bin = join(folder, 'stub')

@@ -6,7 +6,7 @@ import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
 describe.each(SHELLS)('syncDatabase under $name', ({ argv }) => {
-  it('syncs the folder of the database, and says why if that is missing or no folder', async () => {
+  it('syncs the database directory, and returns the reason if it is missing or not a directory', async () => {
     const data = ownFolder('data ')
     onTestFinished(() => rmSync(data, { recursive: true, force: true }))
     const sync = () => syncDatabase(localSession(argv), data)

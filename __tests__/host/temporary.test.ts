@@ -55,20 +55,20 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
     return work().finally(() => holder.stdin.end())
   }
 
-  it('are deleted, also under a service name that only a dead run has given, and nothing else is', async () => {
+  it('are deleted, even for a service name that only an aborted run used, and other files are kept', async () => {
     expect(await whileLocked('etcd', leftAfterRemoval)).toEqual(LASTING)
   })
 
-  it('stay while a run works on another cluster of the host', async () => {
+  it('are kept while a run works on another cluster on the host', async () => {
     expect(await whileLocked('events', leftAfterRemoval)).toEqual([...TEMPORARY, ...LASTING])
   })
 
-  it('stay in a directory that others can write to', async () => {
+  it('are kept in a directory that other users can write to', async () => {
     chmodSync(`${root}/snapshots`, 0o777)
     expect(await leftAfterRemoval()).toEqual([TEMPORARY.at(-1), ...LASTING])
   })
 
-  it('stay while a plan uses them, whereas an empty one that nobody uses goes at once', async () => {
+  it('are kept while a plan uses them, but an unused empty directory is deleted immediately', async () => {
     const unused = `${root}/var/.etcd-deploy-scratch-3`
     const left = async (folder: string) => {
       mkdirSync(unused)

@@ -17,7 +17,7 @@ describe.each(SHELLS)('timeWriteOnHost under $name', ({ argv }) => {
     return { binDir, timed: timeWriteOnHost(site, { endpoint: 'http://127.0.0.1:1' }, 'key', 'ab') }
   }
 
-  it('passes the password and the request, and leaves out the start', async () => {
+  it("passes the password and the request, and excludes etcdctl's startup time", async () => {
     const began = performance.now()
     const { binDir, timed } = withEtcdctl(
       `sleep 0.3; ${PROMPTS}; echo "$ETCDCTL_PASSWORD: $request" >"$0.log"; sleep 0.2; echo SUCCESS`,

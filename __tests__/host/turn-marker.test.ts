@@ -36,7 +36,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(root, { recursive: true }))
 
-/** Runs a command with the member's own directory in place of the host's. */
+/** Runs a command with the host's system directories redirected to the member's test directory. */
 const runOn = (member: string, command: Command) => {
   const moved = (text: string): string =>
     text.replaceAll(/\/(?:run\/etcd-deploy|var\/lib\/etcd-deploy|etc\/systemd\/system)/g, `${root}/${member}`)
@@ -71,7 +71,7 @@ const markerFiles = (leaves?: string, first: Partial<HostObserved> = {}) => {
   return sshTurnMarkers({ desired: w.desired, observed, sites })({ task, members: w.members })
 }
 
-it("a turn is among the facts of its member's host until it is deleted", async () => {
+it("host facts include a member's unfinished turn until its marker file is deleted", async () => {
   const turns = markerFiles()
   await turns.save(TURN)
   expect(await markersOn(one)).toEqual([TURN])
@@ -82,7 +82,7 @@ it("a turn is among the facts of its member's host until it is deleted", async (
   expect([readdirSync(`${root}/${one}/etcd`), turns.unfinished.size]).toEqual([[], 0])
 })
 
-it('the turn of a removal is recorded on a host that stays', async () => {
+it('the unfinished turn of a removed member is recorded on a remaining host', async () => {
   await markerFiles('a1').save({ ...TURN, act: 'remove' })
   expect(await markersOn(one)).toEqual([])
   expect(await markersOn(two)).toEqual([
@@ -96,7 +96,7 @@ it('a turn that renames the service is recorded under both names', async () => {
   expect([await markersOn(one, 'former'), await markersOn(one)]).toEqual([[TURN], [TURN]])
 })
 
-it('a damaged marker file counts as a whole turn, and a half-written one is ignored', async () => {
+it('a damaged turn marker counts as a turn with all steps pending, and a half-written one is ignored', async () => {
   mkdirSync(`${root}/${one}/etcd`)
   for (const file of ['turn', 'turn-a1.part']) writeFileSync(`${root}/${one}/etcd/${file}`, '{"mem')
   expect(await markersOn(one)).toEqual([{ ...TURN, act: 'roll', mayBeDrained: true }])
@@ -118,7 +118,7 @@ it.each([
       '',
     ],
   ],
-])('%s deletes the marker file', async (_, command) => {
+])('%s deletes the marker file of an unfinished turn', async (_, command) => {
   await markerFiles().save(TURN)
   writeFileSync(`${root}/${one}/etcd/restore`, '')
   const [script, ...args] = command()

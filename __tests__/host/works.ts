@@ -13,10 +13,11 @@ import { siteOf } from './site.js'
 
 export type Host = ReturnType<typeof oneMember>
 
-/** Something of ours that changes a host. */
+/** An operation that changes a host. */
 export interface Work {
   /**
-   * The directory of ours that is exchanged, of a member as a deploy leaves it and with a change under way.
+   * The directory that the operation works in and that a test may replace. The host has a deployed member
+   * with a change in progress.
    */
   readonly where: (host: Host) => string
   readonly go: (host: Host) => Promise<unknown>
@@ -32,10 +33,7 @@ export const saved = (host: Host): string => join(snapshots(host), '.etcd-deploy
 const file = (path: string) => ({ path, mode: '600', owner: 'root', group: 'root', content: 'new' })
 const release = ({ layout }: Host) => ({ binDir: layout.binDir, version: '3.5.30', sha256: 'b'.repeat(64) })
 
-/**
- * Everything that scripts of ours change on the host of a member, each thing with the directory that it is
- * done in.
- */
+/** Every operation of the host scripts that changes a member's host, with the directory that it works in. */
 export const WORKS: Readonly<Record<string, Work>> = {
   ...Object.fromEntries(
     LAYOUT_DIRECTORIES.map((name): [string, Work] => [
@@ -46,7 +44,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
       },
     ]),
   ),
-  'putting files': {
+  'writing files': {
     where: ({ layout }) => layout.caDir,
     go: ({ session, layout }) => putFiles(session, [file(join(layout.caDir, 'ca.pem'))]),
   },
@@ -54,11 +52,11 @@ export const WORKS: Readonly<Record<string, Work>> = {
     where: ({ layout }) => layout.caDir,
     go: ({ session, layout }) => correctKeyAndEnableService(siteOf(session, layout)),
   },
-  'putting the unit': {
+  'writing the unit': {
     where: ({ roots }) => roots.unitDir,
     go: ({ session, roots }) => putUnit(siteOf(session, { serviceName: 'etcd' }), 'new', roots.unitDir),
   },
-  'sending a release': {
+  'uploading a release': {
     where: ({ layout }) => join(layout.binDir, '.etcd'),
     go: (host) =>
       uploadArchive(host.session, {
@@ -73,7 +71,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
     where: ({ layout }) => layout.binDir,
     go: (host) => activateRelease(host.session, release(host)),
   },
-  'switching to a store of others': {
+  'switching to a release in the release directory': {
     where: ({ layout }) => join(layout.binDir, '.etcd'),
     go: (host) => activateRelease(host.session, release(host)),
   },
@@ -107,7 +105,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
         size: 9,
       }),
   },
-  'judging a pair with the key that is there': {
+  'verifying a certificate with the existing key': {
     where: ({ layout }) => layout.caDir,
     go: async ({ session, layout, folder }) => {
       const pair = { etcd: '/bin/false', caPem: '', certificatePem: '' }
@@ -115,7 +113,7 @@ export const WORKS: Readonly<Record<string, Work>> = {
       throw new Error(judged.kind === 'untried' ? judged.why : judged.kind)
     },
   },
-  'judging a pair': {
+  'verifying a certificate and key': {
     where: ({ folder }) => join(folder, 'scratches'),
     go: async ({ session, layout, folder }) => {
       const pair = { etcd: '/bin/false', caPem: '', certificatePem: '', privateKeyPem: () => '' }
@@ -181,8 +179,8 @@ export const WORKS: Readonly<Record<string, Work>> = {
 }
 
 /**
- * A member as a deploy leaves it, with the folders that the work of that name needs and, where it is about
- * one, a change under way.
+ * Creates a deployed member with the directories that the named operation needs, and with a change in
+ * progress if the operation requires one.
  */
 export const hostFor = async (shell: readonly string[], work: string): Promise<Host> => {
   const host = oneMember(shell)
