@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-/** Whoever runs the tests, a login here finds itself root, as on the hosts: where we are not, by an `id` that says so. */
+/** Makes a test login appear to be root, as on real hosts. For other users, a stub `id` reports UID 0. */
 const asRoot = (): string => {
   if (process.getuid?.() === 0) return ''
   const folder = mkdtempSync('/tmp/etcd-deploy-id-')
@@ -10,5 +10,5 @@ const asRoot = (): string => {
   writeFileSync(join(folder, 'id'), `#!/bin/sh\n[ "$*" = -u ] && echo 0 && exit\n${real}\n`, { mode: 0o755 })
   return `${folder}:`
 }
-/** To be put before a PATH; empty where we are root. */
+/** A prefix for PATH. It is empty if the tests run as root. */
 export const ROOT_PATH = asRoot()

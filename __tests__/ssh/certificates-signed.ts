@@ -12,11 +12,14 @@ export interface SignedKey {
   readonly certificate: string
 }
 
-/** A certificate authority for SSH, made and used with ssh-keygen itself. */
+/** An SSH certificate authority that uses the real ssh-keygen. */
 export interface SshAuthority {
-  /** Line for the file that TrustedUserCAKeys names. */
+  /** The line for the TrustedUserCAKeys file. */
   readonly publicKey: string
-  /** `more`: arguments of `ssh-keygen -s`; without any, a user certificate for root, without end. */
+  /**
+   * `more` holds arguments for `ssh-keygen -s`. The default is a user certificate for root that never
+   * expires.
+   */
   sign(kind: SshKeyKind, more?: readonly string[]): SignedKey
 }
 

@@ -11,7 +11,7 @@ interface Identity {
 /** PEM texts for TLS between a client and a server on 127.0.0.1. */
 export interface TestCertificates {
   readonly ca: string
-  /** An authority that signed none of them. */
+  /** A CA that signed none of these certificates. */
   readonly otherCa: string
   /** For 127.0.0.1. */
   readonly server: Identity
@@ -20,7 +20,7 @@ export interface TestCertificates {
   readonly client: Identity
 }
 
-/** Made with the openssl command line, in a folder that is gone afterwards. */
+/** Creates the certificates with the openssl CLI in a temporary directory. */
 export const testCertificates = (): TestCertificates => {
   const folder = mkdtempSync(join(tmpdir(), 'test-certificates-'))
   const file = (name: string): string => join(folder, name)

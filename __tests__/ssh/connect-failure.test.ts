@@ -40,69 +40,89 @@ const forward = (kind: OpenFailure['kind'], message = ''): ConnectTrouble => ({
 
 describe('connectFailure', () => {
   it.each<[string, ConnectTrouble, RegExp]>([
-    ['DNS', socket('ENOTFOUND'), /name fd00::7 cannot be resolved on this machine.*spelling/],
-    ['DNS server down', socket('EAI_AGAIN'), /cannot be resolved.*EAI_AGAIN/],
     [
-      'refused',
+      'an unknown host name',
+      socket('ENOTFOUND'),
+      /name fd00::7 cannot be resolved on this machine.*spelling/,
+    ],
+    ['an unavailable DNS server', socket('EAI_AGAIN'), /cannot be resolved.*EAI_AGAIN/],
+    [
+      'a refused connection',
       socket('ECONNREFUSED'),
       /refused by \[fd00::7\]:2222; check that sshd runs there and listens on port 2222/,
     ],
-    ['no route', socket('EHOSTUNREACH'), /no route to \[fd00::7\]:2222 \(EHOSTUNREACH\).*ssh-jump/],
-    ['kernel gave up', socket('ETIMEDOUT'), /did not answer; check that the host is up/],
-    ['other socket error', socket('EPERM'), /connect EPERM; check that \[fd00::7\]:2222 can be reached/],
+    ['a missing route', socket('EHOSTUNREACH'), /no route to \[fd00::7\]:2222 \(EHOSTUNREACH\).*ssh-jump/],
+    ['a TCP timeout in the kernel', socket('ETIMEDOUT'), /did not answer; check that the host is up/],
+    ['any other socket error', socket('EPERM'), /connect EPERM; check that \[fd00::7\]:2222 can be reached/],
     [
-      'no answer',
+      'a connection timeout',
       { kind: 'timeout', stage: 'tcp', afterMs: 15_000 },
       /did not answer within 15\.0 s; .*firewall/,
     ],
-    ['no handshake', { kind: 'timeout', stage: 'handshake', afterMs: 900 }, /no SSH handshake within 900 ms/],
-    ['slow login', { kind: 'timeout', stage: 'login', afterMs: 900 }, /did not finish the login.*UseDNS/],
     [
-      'jump forbids',
+      'a handshake timeout',
+      { kind: 'timeout', stage: 'handshake', afterMs: 900 },
+      /no SSH handshake within 900 ms/,
+    ],
+    [
+      'a login timeout',
+      { kind: 'timeout', stage: 'login', afterMs: 900 },
+      /did not finish the login.*UseDNS/,
+    ],
+    [
+      'a jump host that forbids forwarding',
       forward('prohibited'),
       /jump host ops@bastion:22 does not allow forwarding.*AllowTcpForwarding/,
     ],
     [
-      'refused behind jump',
+      'a refused connection behind a jump host',
       forward('refused'),
       /refused by \[fd00::7\]:2222, when connecting from jump host ops@bastion:22/,
     ],
-    ['silent behind jump', forward('timeout'), /ops@bastion:22 could not reach \[fd00::7\]:2222 in time/],
     [
-      'unreachable behind jump',
+      'a timeout behind a jump host',
+      forward('timeout'),
+      /ops@bastion:22 could not reach \[fd00::7\]:2222 in time/,
+    ],
+    [
+      'an unreachable host behind a jump host',
       forward('failed', 'No route to host'),
       /cannot reach .* \(No route to host\)/,
     ],
     [
-      'key not taken',
+      'a rejected key',
       login({}),
       /as ops was refused: the server did not accept the key \(ssh-ed25519 SHA256:abc\); the server accepts publickey; .*~ops\//,
     ],
     [
-      'Ed25519 on a server that has none',
+      'a rejected Ed25519 key on a server without an Ed25519 host key',
       login({ lacksEd25519: true }),
       /has no Ed25519 host key, so it may forbid that type, as under FIPS; use an ECDSA key .*; otherwise check that this key/,
     ],
     [
-      'another type on that server',
+      'a rejected RSA key on a server without an Ed25519 host key',
       login({ lacksEd25519: true, keys: [{ ...key, type: 'ssh-rsa' }] }),
       /accepts publickey; check that this key .*PubkeyAcceptedAlgorithms/,
     ],
-    ['keys of the agent', login({ source: 'agent' }), /the server accepted none of the agent's keys/],
-    ['empty agent', login({ source: 'agent', keys: [] }), /agent has no key.*ssh-add/],
+    ['rejected agent keys', login({ source: 'agent' }), /the server accepted none of the agent's keys/],
+    ['an empty agent', login({ source: 'agent', keys: [] }), /agent has no key.*ssh-add/],
     [
-      'no key at all',
+      'a missing key',
       login({ source: 'nothing', keys: [] }),
       /neither a private key nor an agent.*its secret is empty/,
     ],
-    ['passwords only', login({ offered: ['password'] }), /does not accept public keys.*PubkeyAuthentication/],
     [
-      'PAM while it boots',
+      'a server that accepts only passwords',
+      login({ offered: ['password'] }),
+      /does not accept public keys.*PubkeyAuthentication/,
+    ],
+    [
+      'a PAM denial during boot',
       login({}, 'System is booting up. Unprivileged users are not permitted to log in yet.', 'closed'),
       /as ops was refused: the account may not log in now; the host printed: System is booting up\..*yet\.; wait until/,
     ],
     [
-      'a maintenance',
+      'a PAM denial during maintenance',
       login({}, 'Sorry, maintenance tonight', 'closed'),
       /printed: Sorry, maintenance tonight; .*\/run\/nologin/,
     ],
@@ -122,12 +142,12 @@ describe('connectFailure', () => {
       /faillock --user ops/,
     ],
     [
-      'other words of PAM',
+      'an unknown PAM message',
       login({}, 'Nur für Betreuer', 'closed'),
       /printed: Nur für Betreuer; check the log/,
     ],
     [
-      'a second factor',
+      'a required second factor',
       login({ partial: true, offered: ['keyboard-interactive', 'password'] }),
       /the server accepted the key \(ssh-ed25519 SHA256:abc\), and the server also requires keyboard-interactive or password; .*AuthenticationMethods publickey/,
     ],
@@ -136,19 +156,19 @@ describe('connectFailure', () => {
       login({ source: 'agent', keys: Array.from({ length: 9 }, () => key) }, '', 'too-many'),
       /too many wrong keys: the ssh-agent has 9 \(.*, 5 more\); set ssh-private-key to the one key/,
     ],
-    ['root', login({ user: 'root' }), /PermitRootLogin/],
+    ['a rejected root login', login({ user: 'root' }), /PermitRootLogin/],
     [
-      'agent down',
+      'an unavailable agent',
       { kind: 'agent', message: 'Failed to connect to agent' },
       /did not answer \(Failed.*SSH_AUTH_SOCK/,
     ],
     [
-      'algorithms',
+      'a cipher mismatch',
       { kind: 'algorithms', message: 'no matching C->S cipher', exchanges: ['mlkem768x25519-sha256'] },
       /no algorithm in common \(no matching C->S cipher\)/,
     ],
     [
-      'old key exchanges',
+      'a server with only obsolete key exchanges',
       {
         kind: 'algorithms',
         message: 'no matching key exchange algorithm',
@@ -157,29 +177,29 @@ describe('connectFailure', () => {
       /no algorithm in common \(no matching key.*update OpenSSH/,
     ],
     [
-      'not SSH',
+      'a server that does not speak SSH',
       { kind: 'closed', stage: 'handshake', message: 'it hung up', said: '' },
       /did not answer as an SSH server.*MaxStartups/,
     ],
     [
-      'cut in login',
+      'a disconnect during login',
       { kind: 'closed', stage: 'login', message: 'it hung up', said: '' },
       /during the login.*journalctl/,
     ],
-  ])('%s', (_name, trouble, words) => {
+  ])('explains %s', (_name, trouble, words) => {
     expect(sentence(trouble)).toMatch(/^etcd-7 \(ops@\[fd00::7\]:2222\): cannot connect over SSH: /)
     expect(sentence(trouble)).toMatch(words)
     expect(sentence(trouble)).toMatch(/[^.]\.$|: chage [-\w ]+ ops$/)
   })
 
-  it('leaves the state to the caller, and passes failures through', () => {
+  it('leaves the state for the caller to fill in, and returns an existing Failure unchanged', () => {
     const failure = connectFailure(new TroubleError(socket('ECONNREFUSED')), place)
     expect(failure.facts.state).toBeUndefined()
     expect(connectFailure(failure, place)).toBe(failure)
   })
 })
 
-/** Why a server that does this with a connection cannot be logged in to, and what to do. */
+/** Returns the cause and advice for a failed login to a server that handles connections this way. */
 const factsOf = async (onConnection: (socket: Socket) => void) => {
   const server = createServer((socket) => {
     socket.on('error', () => {})
@@ -228,7 +248,7 @@ it.each([
     /\(it printed: HTTP\/1\.1 400 Bad{U\+001B} Request\)/,
     /this port is sshd/,
   ],
-])('a connection that is hung up is explained by the words that came: %s', async (said, why, next) => {
+])("a closed connection is explained by the server's last message: %s", async (said, why, next) => {
   const facts = await factsOf((socket) => socket.end(`${said}\r\n`))
   expect(facts.why).toMatch(why)
   expect(facts.next).toMatch(next)
@@ -238,10 +258,10 @@ it.each([
   ['mlkem768x25519-sha256,sntrup761x25519-sha512', 'mlkem768x25519-sha256, sntrup761x25519-sha512'],
   ['mlkem768nistp256-sha256,ext-info-s,kex-strict-s-v00@openssh.com', 'mlkem768nistp256-sha256'],
 ])(
-  'a server that allows only exchanges safe from quantum computers is told apart from an old one: %s',
+  'a server that allows only post-quantum key exchanges is not reported as outdated: %s',
   async (exchanges, named) => {
     const facts = await factsOf((socket) => {
-      // In pieces, as a network may bring it.
+      // Sends the data in fragments, as a network may.
       socket.write('Authorized use only\r\nSSH-2.0-OpenSSH_10.3\r')
       setImmediate(() => socket.write(Buffer.concat([Buffer.from('\n'), kexInit(exchanges)])))
     })

@@ -34,13 +34,13 @@ describe('host keys', () => {
     expect((await opened(server)).target).toBe(`root@127.0.0.1:${server.port}`)
   })
 
-  it.each([0, 1])('asks for the one listed key of a host with several (%i)', async (index) => {
+  it.each([0, 1])('negotiates the only listed key of a host that has several (%i)', async (index) => {
     const hostKeys = [openSshKey('ed25519'), openSshKey('ecdsa')]
     const server = await serve({ hostKeys })
     await opened(server, { knownHosts: lineFor(`[127.0.0.1]:${server.port}`, hostKeys[index] ?? '') })
   })
 
-  it('refuses an unknown host before it logs in, with the line to add', async () => {
+  it('rejects an unknown host before login, and prints the known_hosts line to add', async () => {
     const server = await serve()
     const key = server.hostKeys[0] ?? ''
     const elsewhere = lineFor('[127.0.0.1]:1', key)
@@ -53,7 +53,7 @@ describe('host keys', () => {
     await opened(server, { knownHosts: line })
   })
 
-  it('refuses a changed key in both modes, with both fingerprints', async () => {
+  it('rejects a changed key in both modes, and prints both fingerprints', async () => {
     const server = await serve()
     const before = openSshKey('ed25519')
     const knownHosts = lineFor(`[127.0.0.1]:${server.port}`, before)
@@ -78,7 +78,7 @@ describe('host keys', () => {
     expect((await failureOf(open(server, { knownHosts }))).facts.why).toMatch(/@revoked/)
   })
 
-  it('accept-new takes an unknown key and reports a line that then works', async () => {
+  it('accept-new accepts an unknown key and reports a working known_hosts line', async () => {
     const server = await serve()
     const accepted: string[][] = []
     const onAcceptedKey = (...facts: string[]): void => void accepted.push(facts)
@@ -88,7 +88,7 @@ describe('host keys', () => {
     expect(accepted).toHaveLength(1)
   })
 
-  it('sends nothing of the login to a host it refuses', async () => {
+  it('sends no authentication request to a rejected host', async () => {
     const server = await serve()
     let attempts = 0
     const debug = (line: string): void => void (attempts += line.includes('USERAUTH_REQUEST') ? 1 : 0)
@@ -100,7 +100,7 @@ describe('host keys', () => {
 })
 
 describe('login', () => {
-  it('opens an encrypted key', async () => {
+  it('decrypts a key with its passphrase, and reports a wrong passphrase', async () => {
     const locked = openSshKey('ecdsa', 'pw')
     const server = await serve({ users: { root: parsed(locked, 'pw') } })
     await opened(server, { auth: { privateKey: locked, passphrase: 'pw' } })
@@ -110,7 +110,7 @@ describe('login', () => {
     )
   })
 
-  it('names the user, the key and what the server takes when the key is wrong', async () => {
+  it("reports the user, the key and the server's authentication methods if the key is rejected", async () => {
     const server = await serve()
     const wrong = openSshKey('ed25519')
     const failure = await failureOf(open(server, { auth: { privateKey: wrong } }))
@@ -118,26 +118,26 @@ describe('login', () => {
       `login as root was refused: the server did not accept the key (ssh-ed25519 ${fingerprint(wrong)}); the server accepts publickey`,
     )
     expect(failure.facts.next).toContain('~root/.ssh/authorized_keys')
-    // However deep a log prints the error, no part of the key is in it.
+    // No part of the key appears in the error, however deeply a logger prints it.
     const printed = inspect(failure, { depth: Infinity, showHidden: true })
     expect(printed).toContain('TroubleError')
     expect(printed).not.toContain('PRIVATE KEY')
     expect(printed).not.toContain(wrong.split('\n').slice(1, -2).join(''))
   })
 
-  it('says when there is nothing to log in with', async () => {
+  it('reports that neither a key nor an agent is available', async () => {
     const server = await serve()
     const failure = await failureOf(open(server, { auth: { privateKey: '', agentSocket: '' } }))
     expect(failure.facts.why).toContain('neither a private key nor an agent')
   })
 
-  it('says when the agent does not answer', async () => {
+  it('reports an agent that does not respond', async () => {
     const server = await serve()
     const failure = await failureOf(open(server, { auth: { agentSocket: '/nonexistent/agent' } }))
     expect(failure.facts.why).toMatch(/ssh-agent did not answer/)
   })
 
-  it('says when the agent lists a key that is cut off', async () => {
+  it('reports a truncated key list from the agent', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'agent-'))
     const agentSocket = join(folder, 'socket')
     const cutOff = Buffer.from([0, 0, 0, 9, 12, 0, 0, 0, 1, 0, 0, 1, 0])
@@ -151,7 +151,7 @@ describe('login', () => {
     expect(failure.facts.why).toContain('its list of keys is malformed')
   })
 
-  it('logs in with the keys of an agent, or names them', async () => {
+  it("logs in with an agent's keys, and lists them if they are rejected", async () => {
     const said = execFileSync('ssh-agent', ['-s']).toString()
     const agentSocket = /SSH_AUTH_SOCK=([^;]+)/.exec(said)?.[1] ?? ''
     const pid = Number(/SSH_AGENT_PID=(\d+)/.exec(said)?.[1])
@@ -176,7 +176,7 @@ describe('login', () => {
   })
 })
 
-describe('the way there', () => {
+describe('connection errors', () => {
   const listening = async (onConnection: Parameters<typeof createServer>[1]): Promise<number> => {
     const plain: Server = createServer(onConnection as never)
     await new Promise<void>((resolve) => plain.listen(0, '127.0.0.1', () => resolve()))
@@ -194,32 +194,32 @@ describe('the way there', () => {
       connectTimeoutMs,
     })
 
-  it('refused', async () => {
+  it('reports a refused connection', async () => {
     const server = await startServer()
     await server.close()
     const failure = await failureOf(openAt('127.0.0.1', server.port))
     expect(failure.facts.why).toBe(`connection refused by 127.0.0.1:${server.port}`)
   })
 
-  it('name not known', async () => {
-    // No name has a part of more than 63 characters, so no name server is asked, or waited for.
+  it('reports a name that cannot be resolved', async () => {
+    // A DNS label has at most 63 characters, so this lookup fails without querying a name server.
     const name = `${'x'.repeat(64)}.invalid`
     const failure = await failureOf(openAt(name, 22))
     expect(failure.facts.why).toContain(`the name ${name} cannot be resolved`)
   })
 
-  it('silent port', async () => {
+  it('reports a port that sends no handshake', async () => {
     const port = await listening((socket) => cleanups.push(async () => socket.destroy()))
     const failure = await failureOf(openAt('127.0.0.1', port, 2000))
     expect(failure.facts.why).toMatch(/accepted the connection but sent no SSH handshake within/)
   })
 
-  it('hangs up at once', async () => {
+  it('reports a server that closes the connection immediately', async () => {
     const port = await listening((socket) => socket.resume().end())
     expect((await failureOf(openAt('127.0.0.1', port))).facts.why).toMatch(/did not answer as an SSH server/)
   })
 
-  it('speaks something else', async () => {
+  it('reports a server that speaks another protocol', async () => {
     const port = await listening((socket) => {
       socket.on('error', () => {})
       socket.write('HTTP/1.1 400 Bad Request\r\n\r\n')

@@ -17,13 +17,13 @@ const serve = async (): Promise<TestServer> => {
   return server
 }
 
-/** Connects its stdin and stdout with a port, as nc does. */
+/** Connects stdin and stdout to a port, like nc. */
 const RELAY = `'${process.execPath}' -e '
   const socket = require("net").connect(%p, "%h")
   process.stdin.pipe(socket).pipe(process.stdout)
   socket.on("close", () => process.exit())'`
 
-/** Says which process groups were started. */
+/** Returns options for this proxy command, and records the started process groups in `pids`. */
 const by = (command: string, pids: number[] = []): Partial<OpenOptions> => ({
   proxy: {
     command,
@@ -46,7 +46,7 @@ const members = (...all: TestServer[]) =>
   all.map((server, index) => ({ name: `etcd-${index + 1}`, ssh: targetOf(server) }))
 
 describe('ssh-proxy-command', () => {
-  it('is the connection to each host, whose key is checked, and ends with it', async () => {
+  it('carries the connection to each host, still verifies host keys, and exits with the session', async () => {
     const [a, b] = [await serve(), await serve()]
     const pids: number[] = []
     const knownHosts = `${a.knownHosts}\n${b.knownHosts}`
@@ -62,7 +62,7 @@ describe('ssh-proxy-command', () => {
     expect(stranger.message).toContain('the host is not in ssh-known-hosts')
   })
 
-  it('reaches the first bastion where there are some', async () => {
+  it('connects to the first jump host if there is one', async () => {
     const [bastion, a] = [await serve(), await serve()]
     const options = optionsFor(a, {
       knownHosts: `${bastion.knownHosts}\n${a.knownHosts}`,
@@ -76,18 +76,18 @@ describe('ssh-proxy-command', () => {
 
   it.each<[string, string, RegExp]>([
     [
-      'ends with an error',
+      'exits with an error',
       'echo "no credentials" >&2; printf "\\033[2J" >&2; exit 3',
       /: ssh-proxy-command failed: it ended with exit status 3; it printed: .*no credentials.*\{U\+001B\}/,
     ],
-    ['ends well and is none', 'true', /failed: it ended before an SSH server answered/],
-    ['is not there', 'no-such-tool %h', /exit status 127; it printed: .*no-such-tool/],
-    ['is silent', 'sleep 60', /failed: no SSH server answered through it within 2\.0 s/],
-    ['speaks of something else', 'echo hello; sleep 60', /did not answer as an SSH server|no SSH handshake/],
-  ])('that %s is told with its own words, and left', async (_, command, says) => {
+    ['exits successfully without connecting', 'true', /failed: it ended before an SSH server answered/],
+    ['does not exist', 'no-such-tool %h', /exit status 127; it printed: .*no-such-tool/],
+    ['never responds', 'sleep 60', /failed: no SSH server answered through it within 2\.0 s/],
+    ['speaks another protocol', 'echo hello; sleep 60', /did not answer as an SSH server|no SSH handshake/],
+  ])('is reported and terminated if it %s', async (_, command, says) => {
     const a = await serve()
     const pids: number[] = []
-    // Only a command that never ends has to be waited out.
+    // Only a command that never exits needs the timeout to expire.
     const connectTimeoutMs = command.endsWith('sleep 60') ? 2000 : 30_000
     const failure = await failureOf(
       openAll(members(a), optionsFor(a, { connectTimeoutMs, ...by(command, pids) })),
@@ -96,7 +96,7 @@ describe('ssh-proxy-command', () => {
     await vi.waitFor(() => expect(pids.map(alive)).toEqual([false]), 10_000)
   })
 
-  it('that breaks off later is told to the command under way', async () => {
+  it('fails the running command with its output if it exits later', async () => {
     const a = await serve()
     const pids: number[] = []
     const command = `trap 'echo "session expired" >&2; exit 9' USR1; ${RELAY} <&0 & wait`
@@ -119,12 +119,12 @@ describe('proxyCommandFor', () => {
     ['date +%%s; nc %h %p', 'date +%s; nc fd00::7 2222'],
     ['echo %%h %%%h', 'echo %h %fd00::7'],
     ['fixed', 'fixed'],
-  ])('%s', (command, line) => expect(proxyCommandFor(command, target)).toBe(line))
+  ])('expands the tokens in: %s', (command, line) => expect(proxyCommandFor(command, target)).toBe(line))
 
-  it('names what means nothing, a percent sign at the end too', () =>
+  it('lists unknown tokens, including a trailing percent sign', () =>
     expect(unknownTokens('%h %n %d %%x %d 100%')).toEqual(['%d', '%']))
 
-  it('puts no word into a command that a shell reads as anything but itself', () => {
+  it('never substitutes a value that a shell would interpret', () => {
     const nasty = fc.oneof(
       fc.string({ maxLength: 12, unit: fc.constantFrom(...'a1.-_:@$`"\'\\;&|<>(){}[]*?!~#= \n%') }),
       fc.constantFrom('$(id)', '`id`', '-oProxyCommand=id', 'a b', '~root', '{a,b}', ''),

@@ -21,7 +21,7 @@ describe('hold', () => {
   const hold = (script: string, more: object = {}) =>
     session.hold({ label: 'take the lock', script, timeoutMs: 20_000, ...more })
 
-  it('stays until it is released', async () => {
+  it('keeps the command running until it is released', async () => {
     const held = await hold('echo waiting; echo ready; cat > /dev/null; echo bye', { stdin: 'owner\n' })
     let over = false
     void held.ended.then(() => (over = true))
@@ -33,7 +33,7 @@ describe('hold', () => {
     await held.release()
   })
 
-  it('counts as a session', async () => {
+  it('counts toward the limit of concurrent sessions', async () => {
     const held = await Promise.all(Array.from({ length: 8 }, () => hold('echo ready; cat')))
     const failure = await failureOf(run('true', { timeoutMs: 200 }))
     expect(failure.facts).toMatchObject({ state: 'it was not started' })
@@ -41,17 +41,17 @@ describe('hold', () => {
     expect((await run('echo ok')).stdout).toBe('ok\n')
   })
 
-  it('passes on what it said when it ends before it is ready', async () => {
+  it("reports the command's output if it exits before it is ready", async () => {
     const failure = await failureOf(hold('echo "held by run 17"; echo "since noon" >&2; exit 1'))
     expect(failure.facts.why).toBe('held by run 17; since noon')
   })
 
-  it('is not ready by a line that only begins like it', async () => {
+  it('does not accept a line that only starts with "ready"', async () => {
     const failure = await failureOf(hold('echo "ready or not"; sleep 60', { timeoutMs: 300 }))
     expect(failure.facts.why).toContain('was not ready within')
   })
 
-  it('tells when the connection is lost', async () => {
+  it('ends when the connection is lost', async () => {
     const held = await hold('echo ready; cat')
     server.cut()
     await held.ended

@@ -52,7 +52,7 @@ const openFailureOf = async (work: Promise<unknown>): Promise<OpenFailure> => {
 }
 
 describe('openTcp', () => {
-  it('carries bytes both ways, and the end too', async () => {
+  it('forwards data and end-of-stream in both directions', async () => {
     const port = await listen(createTcpServer((socket) => socket.pipe(socket)))
     const stream = await session.openTcp('127.0.0.1', port, 5000)
     const sent = Buffer.alloc(3_000_000, 'abcdefg')
@@ -63,12 +63,12 @@ describe('openTcp', () => {
     expect(stream.destroyed).toBe(true)
   })
 
-  it('refused', async () => {
+  it('reports a refused connection', async () => {
     const failure = await openFailureOf(session.openTcp('127.0.0.1', await freePort(), 5000))
     expect(failure.kind).toBe('refused')
   })
 
-  it('prohibited', async () => {
+  it('reports that the server prohibits forwarding', async () => {
     const closed = await startServer({ forwarding: 'prohibited' })
     const other = await open(closed)
     expect((await openFailureOf(other.openTcp('127.0.0.1', 1, 5000))).kind).toBe('prohibited')
@@ -76,7 +76,7 @@ describe('openTcp', () => {
     await closed.close()
   })
 
-  it('destroyed by us ends at the other side', async () => {
+  it('closes the remote end when the stream is destroyed', async () => {
     let ended = false
     const port = await listen(createTcpServer((socket) => socket.on('close', () => (ended = true)).resume()))
     const stream = await session.openTcp('127.0.0.1', port, 5000)
@@ -84,7 +84,7 @@ describe('openTcp', () => {
     while (!ended) await sleep(10)
   })
 
-  it('breaks with an error when the connection is lost', async () => {
+  it('emits an error when the SSH connection is lost', async () => {
     const fragile = await startServer()
     const other = await open(fragile)
     const port = await listen(createTcpServer(() => {}))
@@ -125,7 +125,7 @@ describe('forwardedAgent', () => {
       },
     )
 
-  it('speaks plain HTTP over one kept connection', async () => {
+  it('sends plain HTTP requests over one persistent connection', async () => {
     let connections = 0
     const web = createHttpServer((request, response) => response.end(`you asked ${request.url}`))
     web.on('connection', () => (connections += 1))
@@ -135,7 +135,7 @@ describe('forwardedAgent', () => {
     expect(connections).toBe(1)
   })
 
-  it('speaks HTTPS with a client certificate over one kept connection', async () => {
+  it('sends HTTPS requests with a client certificate over one persistent connection', async () => {
     let connections = 0
     const web = secured(certificates.server).on('secureConnection', () => (connections += 1))
     const port = await listen(web)
@@ -156,18 +156,18 @@ describe('forwardedAgent', () => {
     expect(await get(named, port, true)).toBe('hello client')
   })
 
-  it('trusts no other authority', async () => {
+  it('rejects a certificate from another CA', async () => {
     const port = await listen(secured(certificates.server))
     const agent = agentFor(port, { ca: certificates.otherCa, ...certificates.client })
     await expect(get(agent, port, true)).rejects.toThrow(/certificate/)
   })
 
-  it('passes on that nothing listens', async () => {
+  it('reports a refused connection', async () => {
     const port = await freePort()
     expect((await openFailureOf(get(agentFor(port), port, false))).kind).toBe('refused')
   })
 
-  it('times out on a server that says nothing', async () => {
+  it('times out if the server never responds', async () => {
     const port = await listen(createTcpServer((socket) => void cleanups.push(() => socket.destroy())))
     const request = httpRequest({ agent: agentFor(port), host: '127.0.0.1', port, timeout: 200 })
     request.on('timeout', () => request.destroy(new Error('too slow')))

@@ -9,7 +9,10 @@ import {
 } from '../../src/ssh/frame.js'
 import { IS_LONG_RUN } from '../long.js'
 
-/** One whose end is no beginning of it: the noise below knows parts of it, which would make a mark with the one that follows. */
+/**
+ * Returns a delimiter whose suffix is never also its prefix. Otherwise the generated noise, which contains
+ * parts of the delimiter, could combine with the next one into a false match.
+ */
 const unlikeItself = (): Mark => {
   const made = newOutputDelimiter()
   const repeats = [...made.text].some((_, at) => at > 0 && made.text.startsWith(made.text.slice(at)))
@@ -26,7 +29,7 @@ interface Read {
   readonly noise: string
 }
 
-/** Reads bytes as they come in pieces of these lengths, over and over. */
+/** Reads the bytes in chunks, cycling through these lengths. */
 const read = (bytes: Buffer, lengths: readonly number[] = [bytes.length], most = 1 << 20): Read => {
   const texts: string[] = []
   const reader = frameReader(mark, most, (text) => void texts.push(text.toString('utf8')))
@@ -39,7 +42,7 @@ const read = (bytes: Buffer, lengths: readonly number[] = [bytes.length], most =
 }
 
 const lengths = fc.array(fc.integer({ min: 1, max: 80 }), { minLength: 1, maxLength: 6 })
-/** What logins print, and what could be taken for a part of a frame. */
+/** Generates login noise, including text that resembles parts of a frame. */
 const noise = fc
   .array(
     fc.oneof(
@@ -65,8 +68,8 @@ const answer = fc.oneof(
   fc.constantFrom('', '\n', 'reverted\n:0', 'confirmed\n:0'),
 )
 
-describe('a frame', () => {
-  it('is read whatever stands before and behind it, however it comes', () => {
+describe('frameReader', () => {
+  it('reads a frame despite surrounding noise and arbitrary chunking', () => {
     fc.assert(
       fc.property(noise, answer, noise, lengths, (before, text, behind, pieces) => {
         const bytes = Buffer.from(`${before}${framed(text)}${behind}`)
@@ -77,7 +80,7 @@ describe('a frame', () => {
     )
   })
 
-  it('is never another one for what is printed into it', () => {
+  it('never returns altered text if noise is inserted into a frame', () => {
     fc.assert(
       fc.property(answer, noise, fc.nat(), lengths, (text, strange, seed, pieces) => {
         const bytes = Buffer.from(framed(text))
@@ -86,14 +89,14 @@ describe('a frame', () => {
         const { state, texts } = read(mixed, pieces)
         const own = [Buffer.from(text).toString('utf8')]
         if (state === 'whole') expect(texts).toEqual(own)
-        // With what the noise knows of the mark it may end a frame rightly and begin another one.
+        // Noise that contains parts of the delimiter may end the frame correctly and start another.
         else expect([[], own]).toContainEqual(texts)
       }),
       { numRuns: IS_LONG_RUN ? 2000 : 500 },
     )
   })
 
-  it('is never another one where its end is missing', () => {
+  it('returns no text from a truncated frame', () => {
     const bytes = Buffer.from(framed('reverted\n:0'))
     for (let length = 0; length < bytes.length; length += 1) {
       expect(read(bytes.subarray(0, length), [7])).toMatchObject({ texts: [] })
@@ -102,32 +105,36 @@ describe('a frame', () => {
 
   it.each<[string, string, Partial<Read>]>([
     [
-      'several, one after the other',
+      'several consecutive frames',
       `x${framed('one')}y${framed('two')}`,
       { state: 'whole', texts: ['one', 'two'], noise: 'xy' },
     ],
     [
-      'none',
+      'output without a frame',
       'Please login as another user\n',
       { state: 'before', texts: [], noise: 'Please login as another user\n' },
     ],
     [
-      'a line in its midst',
+      'an extra line in the body',
       framed('reverted\n').replace('reverted', 'x\nreverted'),
       { state: 'mangled', texts: [] },
     ],
-    ['a line in its head', framed('a').replace(' 1 ', ' x\n1 '), { state: 'mangled', texts: [] }],
-    ['half of its mark alone', `${mark.halves[0]} 1 a`, { state: 'before', texts: [] }],
-    ['an endless length', `${mark.text} 99999999999999 ${mark.text}`, { state: 'mangled', texts: [] }],
-    ['more than it may have', framed('x'.repeat(101)), { state: 'too-much', texts: [] }],
-    ['as much as it may have', framed('x'.repeat(100)), { state: 'whole', texts: ['x'.repeat(100)] }],
-  ])('%s', (_name, text, expected) => {
+    ['an extra line in the header', framed('a').replace(' 1 ', ' x\n1 '), { state: 'mangled', texts: [] }],
+    ['half a delimiter', `${mark.halves[0]} 1 a`, { state: 'before', texts: [] }],
+    ['an absurdly large length', `${mark.text} 99999999999999 ${mark.text}`, { state: 'mangled', texts: [] }],
+    ['a frame over the size limit', framed('x'.repeat(101)), { state: 'too-much', texts: [] }],
+    [
+      'a frame exactly at the size limit',
+      framed('x'.repeat(100)),
+      { state: 'whole', texts: ['x'.repeat(100)] },
+    ],
+  ])('handles %s', (_name, text, expected) => {
     for (const pieces of [[1], [5, 60], [10_000]]) {
       expect(read(Buffer.from(text), pieces, 100)).toMatchObject(expected)
     }
   })
 
-  it('keeps the beginning of what was printed before it, and bears only so much', () => {
+  it('keeps the start of the noise before a frame, and limits the amount of noise', () => {
     const { noise: kept } = read(Buffer.from(`first${'x'.repeat(100_000)}${framed('a')}`), [999])
     expect(kept).toHaveLength(4096)
     expect(kept).toMatch(/^firstx/)
@@ -138,8 +145,8 @@ describe('a frame', () => {
   })
 })
 
-describe('a frame that is handed on as it comes', () => {
-  /** What of these bytes was the text, and what its status, as they come in pieces of these lengths. */
+describe('streamReader', () => {
+  /** Reads the bytes in chunks of these lengths, and returns the frame's text and status. */
   const stream = (bytes: Buffer, lengths: readonly number[]) => {
     const texts: Buffer[] = []
     let status = ''
@@ -156,7 +163,7 @@ describe('a frame that is handed on as it comes', () => {
     return { state: reader.state(), text: Buffer.concat(texts), status, noise: reader.noise(), texts }
   }
 
-  it('is the text and its status, whatever stands before and behind it, however it comes', () => {
+  it('returns the text and status despite surrounding noise and arbitrary chunking', () => {
     fc.assert(
       fc.property(noise, answer, noise, lengths, (before, text, behind, pieces) => {
         const { state, text: seen, status } = stream(Buffer.from(`${before}${open(text)}${behind}`), pieces)
@@ -166,13 +173,13 @@ describe('a frame that is handed on as it comes', () => {
     )
   })
 
-  it('keeps nothing back but what may be its end, and is not whole without that', () => {
+  it('buffers only a possible trailer, and does not report a truncated frame as complete', () => {
     const { state, text, status } = stream(Buffer.from(open('x'.repeat(5000)).slice(0, 4000)), [999])
     expect([state, status]).toEqual(['within', ''])
     expect(text.length).toBeGreaterThan(4000 - 150)
   })
 
-  it('bears only so much before it, and keeps the beginning', () => {
+  it('limits the amount of noise before a frame, and keeps its start', () => {
     const line = Buffer.alloc(1 << 20, 'y\n')
     const { state, noise: kept } = stream(Buffer.concat(Array.from({ length: 20 }, () => line)), [1 << 20])
     expect(state).toBe('too-much')

@@ -6,7 +6,7 @@ const first = parsed(openSshKey('ed25519')).getPublicSSH()
 const second = parsed(openSshKey('ed25519')).getPublicSSH()
 
 describe('hostKeyPolicy', () => {
-  it('accept-new takes one key for a host and refuses another one in the same run', () => {
+  it('accept-new accepts one key for a host and rejects a different one in the same run', () => {
     const policy = hostKeyPolicy('', 'accept-new')
     expect(policy.check('node1', 22, first)).toMatchObject({
       verdict: { kind: 'known' },
@@ -17,13 +17,13 @@ describe('hostKeyPolicy', () => {
     expect(policy.check('node1', 2222, second).verdict.kind).toBe('known')
   })
 
-  it('a host whose name looks like a pattern vouches for no other', () => {
+  it('does not apply the accepted key of a host named like a wildcard to other hosts', () => {
     const policy = hostKeyPolicy('', 'accept-new')
     policy.check('*', 22, first)
     expect(policy.check('node1', 22, second).verdict.kind).toBe('known')
   })
 
-  it('strict takes nothing', () => {
+  it('strict never accepts an unknown key', () => {
     const policy = hostKeyPolicy('', 'strict')
     expect(policy.check('node1', 22, first)).toEqual({ verdict: { kind: 'unknown' } })
     expect(policy.check('node1', 22, first).verdict.kind).toBe('unknown')

@@ -20,7 +20,7 @@ it('logs in without a key, also to a jump host and after a reconnect', async () 
   expect(server.attempts).toEqual(['none', 'none', 'none'])
 })
 
-it('verifies the host key first', async () => {
+it('verifies the host key before a login without a key', async () => {
   const server = await serve({ keyless: true })
   const knownHosts = lineFor(`[127.0.0.1]:${server.port}`, openSshKey('ed25519'))
   expect((await failureOf(open(server, { auth: {}, knownHosts }))).facts.why).toContain(

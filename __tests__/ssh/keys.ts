@@ -1,7 +1,10 @@
 import { createHash, createHmac, generateKeyPairSync } from 'node:crypto'
 import ssh2, { type ParsedKey } from 'ssh2'
 
-/** A fresh private key in OpenSSH's format. ssh2 makes one in some hundred that it cannot read itself: another one then. */
+/**
+ * Generates a private key in OpenSSH format. It retries because ssh2 cannot parse about one in a few hundred
+ * of its own keys.
+ */
 export const openSshKey = (type: KeyType, passphrase?: string): string => {
   const key = generated(type, passphrase)
   return ssh2.utils.parseKey(key, passphrase) instanceof Error ? openSshKey(type, passphrase) : key
@@ -27,7 +30,7 @@ export const parsed = (privateKey: string, passphrase?: string): ParsedKey => {
   return key
 }
 
-/** `SHA256:...` worked out independently of the code under test. */
+/** Computes the `SHA256:...` fingerprint independently of the code under test. */
 export const fingerprint = (privateKey: string): string =>
   `SHA256:${createHash('sha256').update(parsed(privateKey).getPublicSSH()).digest('base64').replaceAll('=', '')}`
 
@@ -79,7 +82,7 @@ const field = (data: Buffer | string): Buffer => {
   return Buffer.concat([length, bytes])
 }
 
-/** A number as SSH writes it: a leading zero byte keeps it positive. */
+/** Encodes an SSH integer, where a leading zero byte keeps the number positive. */
 const integer = (base64url: string | undefined): Buffer => {
   const bytes = Buffer.from(base64url ?? '', 'base64url')
   return field((bytes[0] ?? 0) >= 0x80 ? Buffer.concat([Buffer.from([0]), bytes]) : bytes)

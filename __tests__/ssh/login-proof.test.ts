@@ -19,64 +19,64 @@ afterEach(async () => {
 const serve = async (options: TestServerOptions, user = 'root'): Promise<TestServer> =>
   (server = await startServer({ users: { [user]: parsed(userKey) }, ...options }))
 
-/** A login shell, or a forced command, that does this and nothing else. */
+/** Returns options for a login shell or forced command that runs only this script. */
 const runs = (script: string): TestServerOptions => {
   const path = join(folder, 'shell')
   writeFileSync(path, `#!/bin/sh\n${script}\n`, { mode: 0o755 })
   return { loginShell: [path] }
 }
 
-describe('a login that runs no commands', () => {
+describe('a login that cannot run commands', () => {
   it.each<[string, string, RegExp, RegExp]>([
     [
-      'of a cloud image',
+      'a cloud image that redirects to another user',
       `echo 'Please login as the user "ubuntu" rather than the user "root".'; echo; exit 142`,
       /^its session ended with exit status 142 and no result; the host printed: Please login as the user "ubuntu" rather than the user "root"$/,
       /^set ssh-user to ubuntu, .*~root\/\.ssh\/authorized_keys$/,
     ],
     [
-      'that is switched off',
+      'a disabled account',
       'echo "This account is currently not available."; exit 1',
       /printed: This account is/,
       /usermod -s \/bin\/sh root/,
     ],
     [
-      'whose password has expired',
+      'an expired password',
       'echo "WARNING: Your password has expired." >&2; echo "Password change required but no TTY available." >&2; exit 1',
       /Your password has expired\. \/ Password change required/,
       /chage -M -1 -d 1 root/,
     ],
     [
-      'for files',
+      'an SFTP-only account',
       'echo "This service allows sftp connections only."; exit 1',
       /sftp connections only/,
       /internal-sftp/,
     ],
     [
-      'without a shell',
+      'a missing shell',
       'echo "sh: not found" >&2; exit 127',
       /exit status 127 and no result; .* sh: not found/,
       /ChrootDirectory/,
     ],
     [
-      'that says nothing',
+      'a shell that exits silently',
       'exit 0',
       /exit status 0 and no result, and the host printed nothing/,
       /startup files/,
     ],
     [
-      'with a menu',
+      'an interactive menu',
       'echo "1) reboot"; echo "2) quit"; read choice; echo "no such choice"; exit 0',
       /printed: 1\) reboot \/ 2\) quit \/ no such choice/,
       /ForceCommand/,
     ],
     [
-      'that shows the command',
+      'a shell that only echoes the command',
       'printf "%s\\n" "$2"',
       /no result; the host printed: timeout -k 5 17 env -i/,
       /ForceCommand/,
     ],
-  ])('%s is told with its words', async (_name, script, why, next) => {
+  ])("is explained with the host's output for %s", async (_name, script, why, next) => {
     const failure = await failureOf(open(await serve(runs(script))))
     expect(failure.facts).toMatchObject({
       what: 'the login works, but runs no commands',
@@ -87,14 +87,14 @@ describe('a login that runs no commands', () => {
     expect(server?.commands).toHaveLength(1)
   })
 
-  it('is told from a sudo that refuses', async () => {
+  it('is not mistaken for a sudo failure', async () => {
     const script = 'echo "Please login as the user "ops" rather than the user "admin"."; exit 142'
     const failure = await failureOf(open(await serve(runs(script), 'admin'), {}, 'admin'))
     expect(failure.facts.what).toBe('the login works, but runs no commands')
     expect(failure.facts.why).toContain('Please login as the user')
   })
 
-  it('is told where the server refuses the request', async () => {
+  it('is reported if the server refuses the exec request', async () => {
     const failure = await failureOf(open(await serve({ refuseExec: true })))
     expect(failure.facts).toMatchObject({
       why: 'its SSH server refuses to run commands',
@@ -103,15 +103,15 @@ describe('a login that runs no commands', () => {
   })
 })
 
-describe('sudo among the noise of a login', () => {
+describe('a sudo failure after a login banner', () => {
   it.each([
     [
-      'a password is required',
+      'sudo asks for a password',
       'echo "sudo: a password is required" >&2; exit 1',
       /^sudo asks for a password \(sudo: a password is required\)$/,
     ],
-    ['nothing of its own', 'exit 1', /^sudo failed \(Welcome to this host/],
-  ])('%s', async (_name, sudo, why) => {
+    ['sudo prints nothing', 'exit 1', /^sudo failed \(Welcome to this host/],
+  ])('is explained if %s', async (_name, sudo, why) => {
     writeFileSync(join(folder, 'sudo'), `#!/bin/sh\n${sudo}\n`, { mode: 0o755 })
     writeFileSync(join(folder, 'id'), '#!/bin/sh\necho 0\n', { mode: 0o755 })
     const options = { path: folder, ...runs('echo "Welcome to this host"; shift; exec sh -c "$1"') }
@@ -121,8 +121,8 @@ describe('sudo among the noise of a login', () => {
   })
 })
 
-describe('a login that is refused', () => {
-  it.each(['ed25519', 'rsa'] as const)('for a second factor, with an %s key', async (type) => {
+describe('a rejected login', () => {
+  it.each(['ed25519', 'rsa'] as const)('reports a required second factor, with an %s key', async (type) => {
     const privateKey = openSshKey(type)
     const options = { users: { root: parsed(privateKey) }, secondFactor: ['keyboard-interactive'] as const }
     const failure = await failureOf(open(await serve(options), { auth: { privateKey } }))
@@ -136,19 +136,19 @@ describe('a login that is refused', () => {
     ['System is booting up. Unprivileged users are not permitted to log in yet.\n', /wait until/],
     ['Your account has expired; please contact your system administrator.\n', /chage -E -1 ops/],
     ['Kaputt\r\u001b[2J::error::\n', /check the log of sshd/],
-  ])('by PAM with %j', async (farewell, next) => {
+  ])('reports the PAM message %j', async (farewell, next) => {
     const failure = await failureOf(
       open(await serve({ banner: 'Authorised use only. Passwords expire.', farewell }, 'ops'), {}, 'ops'),
     )
     expect(failure.facts.why).toMatch(
       /^login as ops was refused: the account may not log in now; the host printed: /,
     )
-    // eslint-disable-next-line no-control-regex -- that there is none
+    // eslint-disable-next-line no-control-regex -- asserts that no control characters remain
     expect(failure.message).not.toMatch(/Authorised|[\r\u001b]/)
     expect(failure.facts.next).toMatch(next)
   })
 
-  it('keeps a banner for everybody out of it', async () => {
+  it("does not quote the server's general banner", async () => {
     const running = await serve({ banner: 'Accounts of leavers are locked and expired.' })
     const failure = await failureOf(open(running, { auth: { privateKey: openSshKey('ed25519') } }))
     expect(failure.message).not.toContain('leavers')

@@ -18,7 +18,7 @@ afterEach(async () => {
   rmSync(home, { recursive: true })
 })
 
-/** A file of the login's home. */
+/** Writes a file in the login user's home directory. */
 const homeFile = (name: string, text: string, mode = 0o644): string => {
   const path = join(home, name)
   writeFileSync(path, text, { mode })
@@ -33,7 +33,7 @@ const session = async (options: TestServerOptions, user = 'root'): Promise<HostS
   return opened
 }
 
-/** A login shell that does something of its own around each command. */
+/** Returns a login shell that runs its own code before and after each command. */
 const shellThat = (before: string, behind = ':'): readonly string[] => [
   homeFile(
     'shell',
@@ -47,22 +47,22 @@ const RIGHT = { code: 3, stdout: 'reverted\n', stderr: 'word\n' }
 
 const has = (shell: string): boolean => spawnSync(shell, ['-c', ':']).error === undefined
 
-describe('an answer', () => {
+describe('command results on a noisy login', () => {
   const noises: readonly [name: string, options: () => TestServerOptions][] = [
-    ['a line of a startup file', () => ({ loginShell: shellThat('echo Welcome') })],
+    ['a line from a startup file', () => ({ loginShell: shellThat('echo Welcome') })],
     [
-      'lines on both streams, before and behind',
+      'lines on both streams, before and after the command',
       () => ({ loginShell: shellThat('echo a; echo b >&2', 'echo c; echo d >&2') }),
     ],
-    ['a line without its end', () => ({ loginShell: shellThat('printf "confirmed\\n0"', 'printf ready') })],
-    ['binary', () => ({ loginShell: shellThat('head -c 5000 /dev/urandom') })],
+    ['an unterminated line', () => ({ loginShell: shellThat('printf "confirmed\\n0"', 'printf ready') })],
+    ['binary output', () => ({ loginShell: shellThat('head -c 5000 /dev/urandom') })],
     ['200 kB', () => ({ loginShell: shellThat('head -c 200000 /dev/zero | tr "\\0" "\\n"') })],
-    ['a shell that shows what it runs', () => ({ loginShell: shellThat('set -xv') })],
+    ['a shell with tracing enabled', () => ({ loginShell: shellThat('set -xv') })],
     [
-      'a shell that shows the command line',
+      'a shell that echoes the command line',
       () => ({ loginShell: shellThat('printf "%s\\n" "$1"; printf "%s\\n" "$1" >&2') }),
     ],
-    ['another exit status', () => ({ loginShell: shellThat(':', 'exit 0') })],
+    ['a shell that changes the exit status', () => ({ loginShell: shellThat(':', 'exit 0') })],
     [
       'BASH_ENV',
       () => ({ loginShell: ['/bin/bash'], env: { BASH_ENV: homeFile('env', 'echo noise; echo noise >&2') } }),
@@ -71,9 +71,9 @@ describe('an answer', () => {
       'exported functions',
       () => ({ env: { 'BASH_FUNC_echo%%': '() { printf hijacked; }', 'BASH_FUNC_head%%': '() { :; }' } }),
     ],
-    ['a loader that cannot preload', () => ({ env: { LD_PRELOAD: '/nonexistent.so' } })],
+    ['a broken LD_PRELOAD', () => ({ env: { LD_PRELOAD: '/nonexistent.so' } })],
     [
-      'odd variables',
+      'unusual shell variables',
       () => ({
         env: {
           IFS: 'e',
@@ -100,7 +100,7 @@ describe('an answer', () => {
         }),
       ]),
   ]
-  it.each(noises)('is the right one under %s', async (_name, options) => {
+  it.each(noises)('are correct despite %s', async (_name, options) => {
     const host = await session(options())
     expect(await host.run({ label: 'x', script: SCRIPT, timeoutMs: 20_000 })).toEqual(RIGHT)
     expect(await streamed(host, { label: 'x', script: SCRIPT, timeoutMs: 20_000 })).toEqual(RIGHT)
@@ -112,7 +112,7 @@ describe('an answer', () => {
     expect(failure.facts.why).toBe('locked-by me')
   })
 
-  it('is the right one through sudo, and the same noise is no word of sudo', async () => {
+  it('are correct through sudo, and the noise is not treated as a sudo error', async () => {
     const sudo = homeFile('sudo', '#!/bin/sh\necho lecture; echo lecture >&2; shift 2; exec "$@"\n', 0o755)
     homeFile('id', '#!/bin/sh\necho 0\n', 0o755)
     const options = { path: home, loginShell: shellThat('echo noise; echo noise >&2') }
@@ -121,7 +121,7 @@ describe('an answer', () => {
     expect(await host.run({ label: 'x', script: SCRIPT, timeoutMs: 20_000 })).toEqual(RIGHT)
   })
 
-  it('is never another one for a process that prints all the time', async () => {
+  it('are either correct or rejected if a background process prints continuously', async () => {
     const host = await session({
       loginShell: shellThat('( for i in $(seq 300); do printf "x\\n0"; printf y >&2; sleep 0.002; done ) &'),
     })
@@ -140,18 +140,18 @@ describe('an answer', () => {
     }
   })
 
-  it('does not wait for what the login has left running', async () => {
+  it('do not wait for a background process that the login started', async () => {
     const host = await session({ loginShell: shellThat('sleep 90 &') })
     expect(await host.run({ label: 'x', script: SCRIPT, timeoutMs: 20_000 })).toEqual(RIGHT)
   })
 
-  it('that a startup file says is none: a held command is not ready by it', async () => {
+  it('do not mark a held command as ready because a startup file prints "ready"', async () => {
     const host = await session({ loginShell: shellThat('printf "ready\\nready\\n"') })
     const failure = await failureOf(host.hold({ label: 'x', script: 'sleep 60', timeoutMs: 3000 }))
     expect(failure.facts.why).toBe('it was not ready within 3.0 s; the host printed: ready / ready')
   })
 
-  it('that does not come is a failure that quotes the host, with nothing in it that steers', async () => {
+  it('cause a failure that quotes the host, with control characters escaped, if they never arrive', async () => {
     const flag = join(home, 'flag')
     const host = await session({
       loginShell: shellThat(`if [ -e ${flag} ]; then printf 'Disk\\r::error::\\033[2Jfull\\n'; exit 9; fi`),

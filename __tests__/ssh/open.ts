@@ -7,7 +7,7 @@ import type { Command, CommandResult, HostSession } from '../../src/ssh/port.js'
 import { type OpenOptions, openSession } from '../../src/ssh/session.js'
 import { type TestServer, userKey } from './server.js'
 
-/** Options that fit a test server. */
+/** Returns options for connecting to a test server. */
 export const optionsFor = (server: TestServer, more: Partial<OpenOptions> = {}): OpenOptions => ({
   auth: { privateKey: userKey },
   knownHosts: server.knownHosts,
@@ -29,7 +29,7 @@ export const open = (
 ): Promise<HostSession> =>
   openSession({ ...optionsFor(server, more), member: 'etcd-a', target: targetOf(server, user) })
 
-/** The result of a command whose stdout is taken as it is printed. */
+/** Runs a command with streamed stdout, and returns the collected result. */
 export const streamed = async (session: HostSession, command: Command): Promise<CommandResult> => {
   const stdout = new PassThrough()
   const printed = text(stdout)
@@ -39,7 +39,7 @@ export const streamed = async (session: HostSession, command: Command): Promise<
   return { ...result, stdout: await printed }
 }
 
-/** What `work` failed with; anything else than a Failure fails the test. */
+/** Returns the Failure that `work` rejects with. Any other outcome fails the test. */
 export const failureOf = async (work: Promise<unknown>): Promise<Failure> => {
   const error: unknown = await work.then(
     () => new Error('it succeeded'),

@@ -20,7 +20,7 @@ const hold = (session: HostSession) =>
 const echo = async (session: HostSession, text: string, timeoutMs = 20_000): Promise<string> =>
   (await session.run({ label: 'echo', script: `printf ${text}`, timeoutMs })).stdout
 
-/** A port on loopback that passes its n-th connection on to the server that `choose` gives. */
+/** Opens a loopback port that forwards its n-th connection to the server that `choose` returns. */
 const relay = async (choose: (turn: number) => TestServer) => {
   const sockets: Socket[] = []
   const listener = createServer((socket) => {
@@ -40,7 +40,7 @@ const relay = async (choose: (turn: number) => TestServer) => {
   return { sockets, listing }
 }
 
-it('logs in once where sshd allows the usual ten sessions', async () => {
+it('logs in only once if sshd allows the default of ten sessions', async () => {
   const server = await serve({})
   const session = await logIn(server)
   await Promise.all([hold(session), hold(session), hold(session)])
@@ -48,7 +48,7 @@ it('logs in once where sshd allows the usual ten sessions', async () => {
   expect(server.attempts).toEqual(['signature'])
 })
 
-it.each([1, 2, 3])('runs commands beside three held ones with MaxSessions %i', async (maxSessions) => {
+it.each([1, 2, 3])('runs commands alongside three held commands with MaxSessions %i', async (maxSessions) => {
   const server = await serve({ maxSessions })
   const session = await logIn(server)
   await Promise.all([hold(session), hold(session), hold(session)])
@@ -59,7 +59,7 @@ it.each([1, 2, 3])('runs commands beside three held ones with MaxSessions %i', a
   await vi.waitFor(() => expect(server.connections()).toBe(0), { timeout: 15_000 })
 })
 
-it('opens a further connection through the jump host, without a second login there', async () => {
+it('opens an additional connection through the jump host without logging in to the jump host again', async () => {
   const [jump, server] = [await serve({ maxSessions: 0 }), await serve({ maxSessions: 1 })]
   const knownHosts = `${jump.knownHosts}\n${server.knownHosts}`
   const session = await logIn(server, { jumps: [targetOf(jump)], knownHosts })
@@ -69,7 +69,7 @@ it('opens a further connection through the jump host, without a second login the
   expect(jump.forwarded().length).toBe(server.attempts.length)
 })
 
-it('opens no further connection to a server that allows no session at all', async () => {
+it('opens no additional connection to a server that allows no sessions', async () => {
   const limits = { maxSessions: 1 }
   const server = await serve(limits)
   const session = await logIn(server)
@@ -82,7 +82,7 @@ it('opens no further connection to a server that allows no session at all', asyn
   expect(server.attempts).toEqual(['signature'])
 })
 
-it('says why a further login failed, does not repeat it, and still takes a session that becomes free', async () => {
+it('reports a failed additional login, does not retry it, and uses the next free session', async () => {
   const users = { root: parsed(userKey) }
   const server = await serve({ maxSessions: 1, users })
   const session = await logIn(server)
@@ -109,7 +109,7 @@ it('does not log in to another machine behind the same address, even if its key 
   expect(other.attempts).toEqual([])
 })
 
-it('replaces a further connection that is lost, and never the first', async () => {
+it('replaces a lost additional connection, but never the first connection', async () => {
   const server = await serve({ maxSessions: 1 })
   const { sockets, listing } = await relay(() => server)
   const session = await logIn(listing(server))

@@ -9,13 +9,13 @@ const lines = plain.trim().split('\n')
 
 describe('checkPrivateKey', () => {
   it.each([
-    ['as written', plain, ''],
-    ['no final line end', plain.trimEnd(), ''],
-    ['blanks around', `\n\n  ${plain}\n\n`, ''],
-    ['its public half before it', `${publicLine}\n${plain}`, ''],
-    ['a certificate behind it', `${plain}-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n`, ''],
-    ['a passphrase it does not need', plain, 'unused'],
-  ])('takes a key with %s', (_name, text, passphrase) => {
+    ['its original formatting', plain, ''],
+    ['no trailing newline', plain.trimEnd(), ''],
+    ['surrounding whitespace', `\n\n  ${plain}\n\n`, ''],
+    ['its public key before it', `${publicLine}\n${plain}`, ''],
+    ['a certificate after it', `${plain}-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n`, ''],
+    ['an unnecessary passphrase', plain, 'unused'],
+  ])('accepts a key with %s', (_name, text, passphrase) => {
     const check = checkPrivateKey(text, passphrase)
     expect(check).toMatchObject({ ok: true, key: { type: 'ssh-ed25519', fingerprint: fingerprint(plain) } })
   })
@@ -27,8 +27,8 @@ describe('checkPrivateKey', () => {
     ['Ed25519 in PKCS#8', pkcs8Key('ed25519'), '', 'ssh-ed25519'],
     ['encrypted PKCS#8', pkcs8Key('ed25519', 'pw'), 'pw', 'ssh-ed25519'],
     ['PuTTY', puttyKey(), '', 'ssh-rsa'],
-    ['encrypted PEM of old', oldPem('pw'), 'pw', 'ssh-rsa'],
-  ])('takes %s, and it signs', (_name, text, passphrase, type) => {
+    ['a legacy encrypted PEM', oldPem('pw'), 'pw', 'ssh-rsa'],
+  ])('accepts %s, and can sign with it', (_name, text, passphrase, type) => {
     const check = checkPrivateKey(text, passphrase)
     if (!check.ok) throw new Error(check.problem)
     expect(check.key.type).toBe(type)
@@ -37,8 +37,8 @@ describe('checkPrivateKey', () => {
   })
 
   it.each([
-    ['empty', '  \n', '', 'empty', /is empty/],
-    ['a word', 'hunter2', '', 'no-key', /no line "-----BEGIN/],
+    ['empty input', '  \n', '', 'empty', /is empty/],
+    ['arbitrary text', 'hunter2', '', 'no-key', /no line "-----BEGIN/],
     [
       'a certificate',
       '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----',
@@ -47,8 +47,14 @@ describe('checkPrivateKey', () => {
       /CERTIFICATE/,
     ],
     ['two keys', `${plain}${locked}`, '', 'several', /2 private keys/],
-    ['half a key', lines.slice(0, 3).join('\n'), '', 'no-key', /end is missing/],
-    ['a hole', [...lines.slice(0, 2), ...lines.slice(3)].join('\n'), '', 'no-key', /damaged/],
+    ['a truncated key', lines.slice(0, 3).join('\n'), '', 'no-key', /end is missing/],
+    [
+      'a key with a missing line',
+      [...lines.slice(0, 2), ...lines.slice(3)].join('\n'),
+      '',
+      'no-key',
+      /damaged/,
+    ],
     ['a public key', publicLine, '', 'public', /public key/],
     [
       'a public PEM',
@@ -57,9 +63,15 @@ describe('checkPrivateKey', () => {
       'public',
       /public key/,
     ],
-    ['no passphrase', locked, '', 'needs-passphrase', /no passphrase/],
+    ['an encrypted key without a passphrase', locked, '', 'needs-passphrase', /no passphrase/],
     ['a wrong passphrase', locked, 'open barley', 'wrong-passphrase', /does not decrypt/],
-    ['no passphrase (PKCS#8)', pkcs8Key('ed25519', 'pw'), '', 'needs-passphrase', /no passphrase/],
+    [
+      'an encrypted key without a passphrase (PKCS#8)',
+      pkcs8Key('ed25519', 'pw'),
+      '',
+      'needs-passphrase',
+      /no passphrase/,
+    ],
     ['a wrong passphrase (PKCS#8)', pkcs8Key('ed25519', 'pw'), 'no', 'wrong-passphrase', /does not decrypt/],
     ['a wrong passphrase (old PEM)', oldPem('pw'), 'no', 'wrong-passphrase', /does not decrypt/],
     ['PuTTY 3', 'PuTTY-User-Key-File-3: ssh-ed25519\nEncryption: none\n', '', 'unsupported', /version 3/],
@@ -70,10 +82,10 @@ describe('checkPrivateKey', () => {
       'unsupported',
       /\.ppk.* lost its line breaks/,
     ],
-  ])('refuses %s', (_name, text, passphrase, kind, problem) => {
+  ])('rejects %s', (_name, text, passphrase, kind, problem) => {
     const check = checkPrivateKey(text, passphrase)
     expect(check).toMatchObject({ ok: false, kind, problem: expect.stringMatching(problem) as string })
-    // Nothing of what was given comes back.
+    // The message never repeats the key or the passphrase.
     const said = check.ok ? '' : `${check.problem} ${check.next}`
     for (const secret of [...lines.slice(1, -1), 'hunter2', 'open barley', 'open sesame']) {
       expect(said).not.toContain(secret)

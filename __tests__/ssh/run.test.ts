@@ -39,15 +39,15 @@ const isAlive = (pid: number): boolean => {
   }
 }
 
-/** Waits until the server has been asked to run `count` commands, and the client knows that they run. */
+/** Waits until the server has received `count` commands, and the client knows that they have started. */
 const started = async (count: number): Promise<void> => {
   while (server.commands.length < count) await sleep(10)
-  // The server's answers keep their order.
+  // The server replies in order.
   await run('true')
 }
 
-describe('run', () => {
-  it('sees an exit status that comes together with the word that the command was started', async () => {
+describe('session.run', () => {
+  it('reads an exit status that arrives together with the reply to the exec request', async () => {
     const quick = await startServer({ instantExit: { label: 'try something', code: 6 } })
     const session = await open(quick)
     const work = { label: 'try something', script: ':', timeoutMs: 20_000 }
@@ -57,7 +57,7 @@ describe('run', () => {
     await quick.close()
   })
 
-  it('waits for an exit status that comes well after the end of the output', async () => {
+  it('waits for an exit status that arrives long after the end of the output', async () => {
     const busy = await startServer({ exitDelayMs: 100 })
     const patient = await open(busy)
     const work = { label: 'try something', script: 'echo done; exit 3', timeoutMs: 20_000 }
@@ -66,7 +66,7 @@ describe('run', () => {
     await busy.close()
   })
 
-  it('gives exit code, stdout and stderr apart', async () => {
+  it('returns the exit code, stdout and stderr separately', async () => {
     expect(await run('echo "out $1 $2"; echo err >&2; exit 7', { args: ["it's", '$HOME'] })).toEqual({
       code: 7,
       stdout: "out it's $HOME\n",
@@ -74,7 +74,7 @@ describe('run', () => {
     })
   })
 
-  it('ends a script that reads stdin where none is given', async () => {
+  it('closes stdin if no input is given', async () => {
     expect(await run('cat; echo end')).toMatchObject({ code: 0, stdout: 'end\n' })
   })
 
@@ -83,33 +83,33 @@ describe('run', () => {
     ['text', () => 'grüße\n', 'grüße\n'.length + 2],
     ['bytes', () => new Uint8Array([0, 255, 10]), 3],
     ['a stream', () => Readable.from([Buffer.from('ab'), Buffer.from('c')]), 3],
-    ['more than a window', () => big, big.length],
+    ['more than one SSH window', () => big, big.length],
     [
       'a large stream',
       () => Readable.from([big.subarray(0, 1_500_000), big.subarray(1_500_000)]),
       big.length,
     ],
-  ])('hands over stdin: %s', async (_name, stdin, bytes) => {
+  ])('passes %s to stdin', async (_name, stdin, bytes) => {
     expect(await run('wc -c', { stdin: stdin() })).toMatchObject({ code: 0, stdout: `${bytes}\n` })
   })
 
-  it('does not mind a command that leaves its input unread', async () => {
+  it('succeeds if the command does not read its input', async () => {
     expect(await run('exit 3', { stdin: Readable.from([big]) })).toMatchObject({ code: 3 })
   })
 
-  it('keeps characters whole, however they come', async () => {
+  it('decodes multi-byte characters that are split across chunks', async () => {
     const script = String.raw`printf 'a\303'; sleep 0.1; printf '\274b\n'; printf 'e\303' >&2; sleep 0.1; printf '\274' >&2`
     for (const way of [run, stream])
       expect(await way(script)).toEqual({ code: 0, stdout: 'aüb\n', stderr: 'eü' })
   })
 
-  it.each(['', '\n', 'a', 'a\n\n\n', ':7', 'x:0\n', '.'])('gives %j as it was printed', async (text) => {
+  it.each(['', '\n', 'a', 'a\n\n\n', ':7', 'x:0\n', '.'])('returns the output %j unchanged', async (text) => {
     const script = `printf %s "$1"; printf %s "$1" >&2; exit 9`
     for (const way of [run, stream])
       expect(await way(script, { args: [text] })).toEqual({ code: 9, stdout: text, stderr: text })
   })
 
-  it('gives up at the deadline, calls the outcome unknown, and leaves nothing running for long', async () => {
+  it('times out, reports the outcome as unknown, and lets the host terminate the command', async () => {
     const file = join(folder, 'pid')
     const failure = await failureOf(run('echo $$ >"$1"; sleep 60', { timeoutMs: 3000, args: [file] }))
     const pid = Number(readFileSync(file, 'utf8'))
@@ -139,16 +139,16 @@ describe('run', () => {
     },
   )
 
-  it('survives a reset while nothing runs', async () => {
+  it('survives a connection reset while idle', async () => {
     server.reset()
     while (server.connections() > 0) await sleep(10)
-    // The first command may be on its way before the client has noticed.
+    // The first command may be sent before the client notices the reset.
     await failureOf(run('true'))
     expect((await failureOf(run('true'))).facts.why).toContain('connection is lost')
     await session.close()
   })
 
-  it('never takes a killed command for a success', async () => {
+  it('never reports a killed command as successful', async () => {
     const failure = await failureOf(run('echo doing it >&2; kill -9 $$'))
     expect(failure.facts.why).toBe('it was killed by SIGKILL')
     const inner = await failureOf(run(`echo doing it >&2; exec sh -c 'kill -9 $$'`))
@@ -156,10 +156,10 @@ describe('run', () => {
   })
 
   it.each([
-    ['a megabyte and more', 'head -c 1048581 /dev/zero | tr "\\0" x', {}, /^it printed more than 1 MiB/],
-    ['what it may not', 'echo 0123456789abcdef', { mostBytes: 9 }, /^it printed more than 9 bytes/],
-    ['without end', 'yes', {}, /^it printed more than 1 MiB/],
-    ['complaints without end', 'yes >&2', {}, /^it printed more than 1 MiB/],
+    ['more than 1 MiB', 'head -c 1048581 /dev/zero | tr "\\0" x', {}, /^it printed more than 1 MiB/],
+    ['more than its own limit', 'echo 0123456789abcdef', { mostBytes: 9 }, /^it printed more than 9 bytes/],
+    ['endless output', 'yes', {}, /^it printed more than 1 MiB/],
+    ['endless error output', 'yes >&2', {}, /^it printed more than 1 MiB/],
   ] as const)('stops a command that prints %s', async (_name, script, more, why) => {
     const failure = await failureOf(run(script, more))
     expect(failure.facts.why).toMatch(why)
@@ -167,16 +167,16 @@ describe('run', () => {
     expect(await run('echo on')).toMatchObject({ stdout: 'on\n' })
   })
 
-  it('takes what just fits', async () => {
+  it('accepts output exactly at the limit', async () => {
     const { stdout } = await run('head -c 1048576 /dev/zero | tr "\\0" x')
     expect(stdout).toHaveLength(1 << 20)
   })
 
-  it('lifts the limit of the shell that collects for the script', async () => {
+  it("does not pass the wrapper shell's memory limit on to the script", async () => {
     expect((await run('ulimit -S -v')).stdout).toBe('unlimited\n')
   })
 
-  it('fails when its input breaks off', async () => {
+  it('fails if the input stream fails', async () => {
     const stdin = new Readable({ read() {} })
     const failing = failureOf(run('cat > /dev/null', { stdin }))
     stdin.push('half')
@@ -185,10 +185,10 @@ describe('run', () => {
     expect((await failing).facts.why).toBe('reading its input failed (disk on fire)')
   })
 
-  it('queues what is more than eight sessions', async () => {
+  it('queues commands beyond eight concurrent sessions', async () => {
     const results = await Promise.all(Array.from({ length: 12 }, () => run('sleep 0.3; echo ok')))
     expect(results.map(({ stdout }) => stdout)).toEqual(Array.from({ length: 12 }, () => 'ok\n'))
-    // One more is opened ahead.
+    // One more session is opened in advance.
     expect(server.mostSessions()).toBe(9)
   })
 })

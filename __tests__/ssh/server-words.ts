@@ -2,10 +2,10 @@ import type { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Connection, ServerChannel } from 'ssh2'
 
-/** As sshd does for an account that PAM refuses: PAM's words as a banner, and the end. */
+/** Sends the PAM message as a banner and disconnects, as sshd does for an account that PAM rejects. */
 export const sayAndClose = (client: Connection, words: string): void => {
   const { _protocol } = client as unknown as { _protocol: Banners }
-  // ssh2 sends a banner by itself only before the login.
+  // ssh2 sends banners only before the login, so this builds the packet directly.
   const bytes = Buffer.from(words)
   const packet = _protocol._packetRW.write.alloc(1 + 4 + bytes.length + 4)
   let at = _protocol._packetRW.write.allocStart
@@ -27,13 +27,13 @@ interface Banners {
   readonly _cipher: { encrypt(packet: Buffer): void }
 }
 
-/** As sshd does to a session that lies idle (ChannelTimeout); what ssh2 has no word for. */
+/** Closes an idle session, like sshd's ChannelTimeout. ssh2 has no API for this. */
 export const closeSession = (client: Connection, session: object): void => {
   const { _protocol } = client as unknown as { _protocol: { channelClose(recipient: number): void } }
   _protocol.channelClose((session as { _chanInfo: { outgoing: { id: number } } })._chanInfo.outgoing.id)
 }
 
-/** ssh2's `reject` always gives the same reason; sshd tells two apart. */
+/** Rejects a channel with a specific reason. sshd uses two reasons, but ssh2's `reject` has only one. */
 export const refuse = (client: Connection, reject: () => void, reason: number, description: string): void => {
   const { _protocol } = client as unknown as { _protocol: { channelOpenFail: ChannelOpenFail } }
   const real = _protocol.channelOpenFail
@@ -43,7 +43,10 @@ export const refuse = (client: Connection, reject: () => void, reason: number, d
 }
 type ChannelOpenFail = (recipient: number, reason: number, description: string, language: string) => void
 
-/** ssh2's server loses what waits on stderr for the client to take more (lib/server.js, CHANNEL_WINDOW_ADJUST), so it waits here. */
+/**
+ * Forwards stderr only when the channel has room, because ssh2's server drops stderr data that waits for a
+ * window adjustment (lib/server.js, CHANNEL_WINDOW_ADJUST).
+ */
 export const passComplaints = async (stderr: Readable, channel: ServerChannel): Promise<void> => {
   const { outgoing } = channel as unknown as { outgoing: { state: string; window: number } }
   for await (const chunk of stderr as AsyncIterable<Buffer>) {

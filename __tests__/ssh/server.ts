@@ -7,31 +7,33 @@ import { closeSession, passComplaints, refuse, sayAndClose } from './server-word
 
 export interface TestServerOptions {
   readonly hostKeys?: readonly string[]
-  /** Users and the private keys that let them in; root and the server's own `userKey` where not given. */
+  /** Users and their authorized keys. The default is root with `userKey`. */
   readonly users?: Readonly<Record<string, ParsedKey>>
   readonly port?: number
-  /** Sessions at once on each connection, as sshd's MaxSessions. */
+  /** Concurrent sessions per connection, like sshd's MaxSessions. */
   readonly maxSessions?: number
   readonly forwarding?: 'allowed' | 'prohibited'
   /** Prepended to PATH of the commands. */
   readonly path?: string
-  /** How long after the end of its output a command's exit status is sent, as a busy sshd does; milliseconds. */
+  /** The delay between the end of a command's output and its exit status, as on a busy sshd. */
   readonly exitDelayMs?: number
-  /** Commands of this label are not run: the word that it was started, this exit status and the end come in one piece. */
+  /** Commands with this label are not run. The exec reply, this exit status and the close arrive together. */
   readonly instantExit?: { readonly label: string; readonly code: number }
-  /** The login shell, which is given `-c` and the command line; sh where not given. */
+  /** The login shell, which receives `-c` and the command line. The default is sh. */
   readonly loginShell?: readonly string[]
-  /** What the login sets in the environment. */
+  /** Environment variables that the login sets. */
   readonly env?: Readonly<Record<string, string>>
-  /** No command is run at all: the request is refused. */
+  /** Refuses every exec request. */
   readonly refuseExec?: true
-  /** No key is taken, and who comes without one is let in: a network knows them, as Tailscale does. */
+  /**
+   * Rejects keys and accepts logins without one, as Tailscale does for clients that its network identifies.
+   */
   readonly keyless?: true
   /** Answers every login with a partial success and no further method, as Tailscale SSH denies access. */
   readonly deniesAll?: true
-  /** What the server asks for once the key was taken; it lets nobody in. */
+  /** The methods that the server requires after accepting the key. No login succeeds. */
   readonly secondFactor?: readonly AuthenticationType[]
-  /** Said before the login, and what is said once the key was shown, before the connection is closed. */
+  /** `banner` is sent before the login. `farewell` is sent after the key, just before disconnecting. */
   readonly banner?: string
   readonly farewell?: string
 }
@@ -40,24 +42,26 @@ export interface TestServerOptions {
 export interface TestServer {
   readonly port: number
   readonly hostKeys: readonly string[]
-  /** known_hosts lines of all its keys. */
+  /** The known_hosts lines for all host keys. */
   readonly knownHosts: string
   readonly userKey: string
-  /** Methods by which somebody tried to log in, in order; `signature` stands for a key that was shown with one. */
+  /**
+   * The attempted authentication methods, in order. `signature` means a key that was sent with a signature.
+   */
   readonly attempts: readonly string[]
-  /** Command lines it was asked to run. */
+  /** The command lines that the server received. */
   readonly commands: string[]
   connections(): number
   mostSessions(): number
   /** How many sessions were refused. */
   refusedSessions(): number
-  /** How many sessions are open, and in how many of them nothing was run yet. */
+  /** The number of open sessions, and the number that have not run a command yet. */
   sessions(): number
   idleSessions(): number
-  /** Closes every session in which nothing was run yet, as sshd's ChannelTimeout does. */
+  /** Closes every session that has not run a command yet, like sshd's ChannelTimeout. */
   closeIdle(): void
   forwarded(): readonly string[]
-  /** Cuts every connection as a crash does. */
+  /** Drops every connection, as a crash would. */
   cut(): void
   /** Resets every connection (ECONNRESET at the client). */
   reset(): void
@@ -137,7 +141,7 @@ export const startServer = async (options: TestServerOptions = {}): Promise<Test
         upstream.on('error', () => channel.close())
         channel.on('error', () => upstream.destroy())
         channel.on('close', () => upstream.destroy())
-        // After an orderly end the pipe still has to write what has come.
+        // After a clean close, the pipe still has to flush the data that it received.
         upstream.on('close', (hadError: boolean) => hadError && channel.close())
         channel.pipe(upstream).pipe(channel)
       })
@@ -198,9 +202,10 @@ const runShell = (
   channel: ServerChannel,
   { path = '', exitDelayMs = 0, loginShell, env = {} }: TestServerOptions,
 ): ChildProcess => {
-  // `exec`: as bash does for the last command, so that a signal ends the session and not only the inner shell.
+  // `exec` matches what bash does for the last command, so a signal ends the session and not only the inner
+  // shell.
   const [shell = '', ...flags] = loginShell ?? ['/bin/sh']
-  // The action gives its scripts a PATH of its own.
+  // The action sets its own PATH for scripts, so the stub `id` must be added there.
   const command = asked.replaceAll('PATH=/usr/', `PATH=${ROOT_PATH}/usr/`)
   const child = spawn(shell, [...flags, '-c', loginShell ? command : `exec ${command}`], {
     detached: true,
@@ -230,7 +235,10 @@ const exitAtOnce = (accept: () => ServerChannel, code: number, sockets: Readonly
   for (const socket of sockets) process.nextTick(() => socket.uncork())
 }
 
-/** End of output first, exit status and close later; a client that closes in between gets no status, as with sshd. */
+/**
+ * Sends EOF first, and the exit status and close later. As with sshd, a client that closes in between gets no
+ * status.
+ */
 const exitLate = (channel: ServerChannel, code: number, delayMs: number): void => {
   const { outgoing, _client } = channel as unknown as {
     outgoing: { id: number; state: string }
@@ -248,6 +256,6 @@ const killGroup = (pid: number): void => {
   try {
     process.kill(-pid, 'SIGKILL')
   } catch {
-    // It has ended by itself.
+    // The process has already exited.
   }
 }

@@ -6,7 +6,7 @@ import { openSshKey, parsed } from './keys.js'
 import { failureOf, open } from './open.js'
 import { startServer, type TestServer, type TestServerOptions } from './server.js'
 
-/** The sessions that are opened in advance. */
+/** The number of sessions that are opened in advance. */
 const SPARES = 5
 
 let server: TestServer
@@ -15,7 +15,7 @@ afterEach(() => server.close())
 const serve = async (options: TestServerOptions): Promise<TestServer> => (server = await startServer(options))
 
 it.each(['ed25519', 'ecdsa', 'rsa'] as const)(
-  'logs in with an %s key in one question to the server',
+  'logs in with an %s key in a single authentication request',
   async (type) => {
     const privateKey = openSshKey(type)
     const session = await open(await serve({ users: { root: parsed(privateKey) } }), { auth: { privateKey } })
@@ -24,14 +24,14 @@ it.each(['ed25519', 'ecdsa', 'rsa'] as const)(
   },
 )
 
-it('asks a server that refuses the key what it takes, on a second connection', async () => {
+it('queries the accepted methods on a second connection if the key is rejected', async () => {
   const other = parsed(openSshKey('ed25519'))
   const failure = await failureOf(open(await serve({ users: { root: other } })))
   expect(failure.facts.why).toMatch(/login as root was refused: .*; the server accepts publickey/)
   expect(server.attempts).toEqual(['signature', 'none', 'publickey'])
 })
 
-it('is let in without a key where the server knows it otherwise', async () => {
+it('falls back to a login without a key if the server allows it', async () => {
   const session = await open(await serve({ keyless: true }))
   await session.close()
   expect(server.attempts).toEqual(['signature', 'none'])
@@ -42,15 +42,18 @@ afterEach(async () => {
   for (const clean of cleanups.splice(0).reverse()) await clean()
 })
 
-/** What the server has sent before has come by then: its answers keep their order. */
+/** Waits until everything that the server has sent so far has arrived. The server replies in order. */
 const roundTrip = (session: HostSession): Promise<unknown> =>
   session.openTcp('127.0.0.1', 1, 5000).catch(() => undefined)
 
-/** Waits until no command runs any more. */
+/** Waits until no command is running. */
 const quiet = (server: TestServer): Promise<void> =>
   vi.waitFor(() => expect(server.sessions()).toBe(server.idleSessions()), { timeout: 15_000 })
 
-/** Waits until as many spare ones are open, on both sides, and nothing else is: that of a command is closed after its answer. */
+/**
+ * Waits until both sides have exactly `count` spare sessions and no others. A command's session closes only
+ * after its result.
+ */
 const spare = async (server: TestServer, session: HostSession, count: number): Promise<void> => {
   await vi.waitFor(() => expect([server.idleSessions(), server.sessions()]).toEqual([count, count]), {
     timeout: 15_000,
@@ -58,7 +61,7 @@ const spare = async (server: TestServer, session: HostSession, count: number): P
   await roundTrip(session)
 }
 
-/** A server whose limit can be changed, and a session to it whose spare ones are open. */
+/** Returns a server with an adjustable session limit, and a connection whose spare sessions are open. */
 const logged = async (
   limit: number,
 ): Promise<{ server: TestServer; session: HostSession; limits: { maxSessions: number } }> => {
@@ -77,7 +80,7 @@ const echo = (text: string, more: object = {}) => ({
   ...more,
 })
 
-it('runs commands in sessions that were opened ahead', async () => {
+it('runs commands in sessions that were opened in advance', async () => {
   const { session, limits } = await logged(10)
   limits.maxSessions = 0
   const texts = Array.from({ length: SPARES }, (_, index) => String(index))
@@ -87,7 +90,7 @@ it('runs commands in sessions that were opened ahead', async () => {
   expect(failure.facts.why).toMatch(/^sshd kept refusing a new session/)
 })
 
-it('sends a short input with its command, so that neither waits for the other side', async () => {
+it('sends short input together with its command, in one round trip', async () => {
   const server = await startServer({})
   const trips = { count: 0 }
   const proxy = await delayProxy({ host: '127.0.0.1', port: server.port }, 100, trips)
@@ -101,7 +104,7 @@ it('sends a short input with its command, so that neither waits for the other si
   }
 })
 
-it('opens others in the place of those that it has used', async () => {
+it('replaces spare sessions after using them', async () => {
   const { server, session, limits } = await logged(10)
   await session.run(echo('1'))
   await spare(server, session, SPARES)
@@ -110,25 +113,28 @@ it('opens others in the place of those that it has used', async () => {
   expect(server.mostSessions()).toBe(SPARES + 1)
 })
 
-it.each([1, 2])('says nothing where a server takes %i sessions, and stops asking for more', async (limit) => {
-  const { server, session } = await logged(limit)
-  for (const text of ['1', '2', '3', '4']) {
-    expect((await session.run(echo(text))).stdout).toBe(`${text}\n`)
-    await quiet(server)
-    await roundTrip(session)
-  }
-  expect(server.mostSessions()).toBe(limit)
-  expect(server.refusedSessions()).toBeLessThanOrEqual(SPARES)
-})
+it.each([1, 2])(
+  'runs commands if the server allows only %i sessions, and stops requesting spare ones',
+  async (limit) => {
+    const { server, session } = await logged(limit)
+    for (const text of ['1', '2', '3', '4']) {
+      expect((await session.run(echo(text))).stdout).toBe(`${text}\n`)
+      await quiet(server)
+      await roundTrip(session)
+    }
+    expect(server.mostSessions()).toBe(limit)
+    expect(server.refusedSessions()).toBeLessThanOrEqual(SPARES)
+  },
+)
 
-it('opens a session for a command whose spare one was closed as it lay idle', async () => {
+it('opens a new session if the server has closed the idle spare sessions', async () => {
   const { server, session } = await logged(10)
   server.closeIdle()
   await roundTrip(session)
   expect((await session.run(echo('1'))).stdout).toBe('1\n')
 })
 
-it('does not know what became of a command whose spare session was closed as it was on its way, and never sends it twice', async () => {
+it('reports an unknown outcome, and does not resend, if a spare session closes while a command is in flight', async () => {
   const { server, session } = await logged(10)
   const before = server.commands.length
   server.closeIdle()
@@ -141,7 +147,7 @@ it('does not know what became of a command whose spare session was closed as it 
   expect(server.commands.length).toBeLessThanOrEqual(before + 1)
 })
 
-it('takes a lost connection for nothing else', async () => {
+it('reports a lost connection as such when spare sessions are open', async () => {
   const { server, session } = await logged(10)
   server.cut()
   expect((await failureOf(session.run(echo('1')))).facts.why).toMatch(/connection/)

@@ -27,7 +27,7 @@ const none = async (server: TestServer): Promise<void> => {
 }
 
 describe('jump hosts', () => {
-  it('are passed in order, connected once for all hosts, and left with the last session', async () => {
+  it('are traversed in order, shared by all hosts, and disconnected with the last session', async () => {
     const [first, second, a, b] = [await serve(bastions), await serve(bastions), await serve(), await serve()]
     const jumps = [targetOf(first, 'ops'), targetOf(second, 'ops')]
     const knownHosts = together(first, second, a, b)
@@ -48,7 +48,7 @@ describe('jump hosts', () => {
     await Promise.all(servers.map(none))
   })
 
-  it('are verified like any host, and named when they fail', async () => {
+  it('have their host keys verified, and are identified in errors', async () => {
     const [first, second, a] = [await serve(bastions), await serve(bastions), await serve()]
     const jumps = [targetOf(first, 'ops'), targetOf(second, 'ops')]
     const failure = await failureOf(
@@ -63,7 +63,7 @@ describe('jump hosts', () => {
     await none(first)
   })
 
-  it('that may not forward are told apart from hosts that are down', async () => {
+  it('that forbid forwarding are distinguished from targets that are down', async () => {
     const [jump, a] = [await serve({ ...bastions, forwarding: 'prohibited' }), await serve()]
     const options = optionsFor(a, { jumps: [targetOf(jump, 'ops')], knownHosts: together(jump, a) })
     expect((await failureOf(openAll(members(a), options))).facts.why).toMatch(/does not allow forwarding/)
@@ -81,7 +81,7 @@ describe('jump hosts', () => {
     await none(open)
   })
 
-  it('that are lost take the commands behind them with them, as unknown outcomes', async () => {
+  it('fail the running commands if their connection is lost', async () => {
     const [jump, a] = [await serve(bastions), await serve()]
     const options = optionsFor(a, { jumps: [targetOf(jump, 'ops')], knownHosts: together(jump, a) })
     const [session] = await openAll(members(a), options)
@@ -98,7 +98,7 @@ describe('jump hosts', () => {
 })
 
 describe('openAll', () => {
-  it('names every host that fails, in one failure, and closes the others', async () => {
+  it('lists all failed hosts in one error, and closes the other connections', async () => {
     const [good, wrongKey, unknown] = [await serve(), await serve(bastions), await serve()]
     const options = optionsFor(good, { knownHosts: together(good, wrongKey) })
     const failure = await failureOf(openAll(members(good, wrongKey, unknown), options))
@@ -116,7 +116,7 @@ describe('openAll', () => {
   })
 })
 
-describe('a first command', () => {
+describe('a first command that is sent with the login', () => {
   const open = async (script: string) => {
     const folder = await mkdtemp(join(tmpdir(), 'first-command-'))
     onTestFinished(() => rm(folder, { recursive: true }))
@@ -130,12 +130,12 @@ describe('a first command', () => {
     return async (changed = {}) => (await session!.run({ ...firstCommand, ...changed })).stdout
   }
 
-  it('is answered from the login, once', async () => {
+  it('returns the result from login time, but only once', async () => {
     const run = await open('cat "$1"')
     expect([await run(), await run()]).toEqual(['at login', 'later'])
   })
 
-  it('answers no other command, and is dropped after one', async () => {
+  it('does not share its result with another command, and is discarded after one', async () => {
     const run = await open('cat "$1"')
     expect([await run({ args: ['/dev/null'] }), await run()]).toEqual(['', 'later'])
   })

@@ -46,7 +46,7 @@ const any = fc.oneof(
 
 const installed = (shell: string): boolean => spawnSync(shell, ['-c', ':']).error === undefined
 
-/** Login shells, all that this machine has, and what a host may have as `sh`. */
+/** The login shells on this machine, followed by the shells that a host may use as `sh`. */
 const LOGIN_SHELLS = ['dash', 'bash', 'rbash', 'zsh', 'ksh', 'fish', 'tcsh', 'bsd-csh', 'busybox'].filter(
   installed,
 )
@@ -54,7 +54,7 @@ const HOST_SHELLS = ['dash', 'bash --posix', 'busybox sh', 'ksh'].filter((shell)
   installed(shell.split(' ')[0] ?? ''),
 )
 
-/** What a command prints on stdout through a login shell, taken out of its frame; `sh` on the host is another shell where given. */
+/** Runs a command through a login shell and returns its unframed stdout. `sh` replaces the host's shell. */
 const through = (
   login: string,
   command: Pick<Command, 'script' | 'args'>,
@@ -67,7 +67,8 @@ const through = (
     ` ${sh} -c `,
   )
   const flags = login === 'busybox' ? ['sh', '-c', line] : ['-c', line]
-  // The startup files of whoever runs the tests may take long. Bash reads them where its stdin is a socket, as Node's pipes are.
+  // Avoids the user's startup files, which may be slow. Bash reads them if stdin is a socket, as Node's pipes
+  // are.
   const { stdout, stderr } = spawnSync(login, flags, {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, BASH_ENV: '' },
@@ -84,7 +85,7 @@ const through = (
 const PRINT = String.raw`for arg; do printf '%s\001' "$arg"; done`
 
 describe('commandLine', () => {
-  it.each(LOGIN_SHELLS)('hands arguments through %s byte for byte', (shell) => {
+  it.each(LOGIN_SHELLS)('passes arguments through %s byte for byte', (shell) => {
     fc.assert(
       fc.property(fc.array(any, { maxLength: 4 }), (args) => {
         const whole = args.map((arg) => arg.replaceAll('\x01', ''))
@@ -102,7 +103,7 @@ describe('commandLine', () => {
     expect(spawnSync(shell, flags, options).stdout.toString()).toContain(' a\\b\nc\n\nd:0')
   })
 
-  it.each(HOST_SHELLS)('hands arguments on where sh is %s, byte for byte', (sh) => {
+  it.each(HOST_SHELLS)('passes arguments byte for byte if sh is %s', (sh) => {
     fc.assert(
       fc.property(fc.array(any, { maxLength: 4 }), (args) => {
         const whole = args.map((arg) => arg.replaceAll('\x01', ''))
@@ -114,7 +115,7 @@ describe('commandLine', () => {
     )
   })
 
-  it.each(LOGIN_SHELLS)('hands the script through %s byte for byte', (shell) => {
+  it.each(LOGIN_SHELLS)('passes the script through %s byte for byte', (shell) => {
     fc.assert(
       fc.property(any, (text) => {
         const script = `cat <<'END-OF-TEXT'\n${text}\nEND-OF-TEXT\n`
@@ -124,19 +125,19 @@ describe('commandLine', () => {
     )
   })
 
-  it.each(LOGIN_SHELLS)('hands long words through %s', (shell) => {
+  it.each(LOGIN_SHELLS)('passes long arguments through %s', (shell) => {
     const args = [`${'\\'.repeat(901)}'${'x'.repeat(20_000)}`, '\n'.repeat(2000)]
     expect(through(shell, { script: PRINT, args })).toBe(`${args.join('\x01')}\x01`)
   })
 
-  it.each(HOST_SHELLS)('frames every kind of answer where sh is %s', (sh) => {
+  it.each(HOST_SHELLS)('frames every kind of output if sh is %s', (sh) => {
     const script = 'printf "%s\\n" one two; printf %s three'
     expect(through('dash', { script }, 'answer', sh)).toBe('one\ntwo\nthree')
     expect(through('dash', { script }, 'stream', sh)).toBe('one\ntwo\nthree')
     expect(through('dash', { script }, 'lines', sh)).toMatch(/^one\ntwo\nthree[0-9a-f]{32}=0\n$/)
   })
 
-  it('gives the script an environment of its own', () => {
+  it('runs the script in a clean environment', () => {
     const seen = through('bash', { script: 'env' })
       .split('\n')
       .filter((line) => !/^(_|PWD|SHLVL|OLDPWD)=/.test(line))
@@ -153,7 +154,7 @@ describe('commandLine', () => {
     ])
   })
 
-  it('has a bash that a script starts read nothing of the login', () => {
+  it('keeps a bash that the script starts from reading .bashrc', () => {
     const home = mkdtempSync(join(tmpdir(), 'home-'))
     writeFileSync(join(home, '.bashrc'), 'echo noise\n')
     try {
@@ -164,7 +165,7 @@ describe('commandLine', () => {
     }
   })
 
-  it('names itself and what it is for in $0, in words that no shell takes for more', () => {
+  it("puts the tool's name and the command's label in $0, without shell metacharacters", () => {
     const mark = newOutputDelimiter()
     const line = commandLine(
       { label: "look at what's\nthere!", script: 'id' },
@@ -175,7 +176,7 @@ describe('commandLine', () => {
     )
   })
 
-  it('shows its mark nowhere in one piece', () => {
+  it('uses a new delimiter each time, which never appears whole in the command line', () => {
     const mark = newOutputDelimiter()
     expect(mark.text).toHaveLength(32)
     const line = commandLine({ label: 'x', script: 'id' }, { sudo: false, mark, kind: 'answer' })
@@ -183,7 +184,7 @@ describe('commandLine', () => {
     expect(newOutputDelimiter().text).not.toBe(mark.text)
   })
 
-  it('lets the host end what outlives its limit, on either side of sudo', () => {
+  it('has the host terminate a command that exceeds its time limit, with or without sudo', () => {
     const mark = newOutputDelimiter()
     expect(
       commandLine({ label: 'x', script: 'id' }, { sudo: true, mark, kind: 'answer', limitMs: 1500 }),
@@ -195,7 +196,7 @@ describe('commandLine', () => {
     expect(spawnSync('/bin/sh', ['-c', line]).status).toBe(124)
   })
 
-  it('refuses what no argument can hold', () => {
+  it('rejects NUL bytes and oversized arguments', () => {
     expect(() => quote('a\0b')).toThrow(Failure)
     expect(() =>
       commandLine(
@@ -206,7 +207,7 @@ describe('commandLine', () => {
   })
 })
 
-describe('the words of a command line', () => {
+describe('the encoded arguments of a command line', () => {
   it('are safe inside single quotes in any shell, and short enough for csh', () => {
     for (const word of Object.values(BOOT)) {
       expect(word).toMatch(/^[\x20-\x7e]+$/)
@@ -233,7 +234,7 @@ describe('the words of a command line', () => {
     }
   })
 
-  it.each(HOST_SHELLS)('keep a dash at the start of a piece where sh is %s', (sh) => {
+  it.each(HOST_SHELLS)('keep a leading dash if sh is %s', (sh) => {
     const text = '-1-'.repeat(1500)
     expect(through('dash', { script: PRINT, args: [text] }, 'answer', sh)).toBe(`${text}\x01`)
   })

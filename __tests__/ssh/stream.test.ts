@@ -27,7 +27,7 @@ const asked = (script: string, stdout: Writable): Command => ({
   stdout,
 })
 
-/** Takes a chunk, then rests for a moment. */
+/** Returns a sink that pauses briefly after each chunk. */
 const slow = () => {
   const [hash, seen] = [createHash('sha256'), { bytes: 0 }]
   const sink = new Writable({
@@ -41,9 +41,9 @@ const slow = () => {
   return { sink, seen, sha256: () => hash.digest('hex') }
 }
 
-describe('a stdout that is handed on as it comes', () => {
-  it('arrives byte for byte where it is taken slowly, with the status behind it', async () => {
-    // Every byte there is, and more than both ends hold.
+describe('streamed stdout', () => {
+  it('reaches a slow consumer byte for byte, followed by the exit status', async () => {
+    // Prints every byte value, and more data than both ends can buffer.
     const script = String.raw`bytes=$(awk 'BEGIN { while (i < 256) printf "\\%03o", i++ }')
       for n in $(seq 32768); do printf "$bytes"; done; echo said >&2; exit 5`
     const { sink, seen, sha256 } = slow()
@@ -56,11 +56,11 @@ describe('a stdout that is handed on as it comes', () => {
     expect(sha256()).toBe(createHash('sha256').update(whole).digest('hex'))
   })
 
-  it('comes no faster than it is taken, and ends its command where nobody takes it any more', async () => {
+  it('applies backpressure, and ends the command when the consumer is destroyed', async () => {
     const stdout = new PassThrough()
     const failure = failureOf(session.run(asked('yes', stdout)))
     await sleep(500)
-    // What both sides hold for somebody who does not read.
+    // Only a bounded amount is buffered for a consumer that does not read.
     expect(stdout.readableLength + stdout.writableLength).toBeLessThan(8 * MIB)
     stdout.destroy()
     expect((await failure).facts.state).toBe('it is not known whether it took effect')
@@ -69,16 +69,16 @@ describe('a stdout that is handed on as it comes', () => {
     })
   })
 
-  it('is not waited for where nobody took it from the beginning', async () => {
+  it('fails without waiting for the timeout if the consumer is already destroyed', async () => {
     const stdout = new PassThrough()
     stdout.destroy()
     expect((await failureOf(session.run(asked('yes', stdout)))).facts.why).not.toMatch(/within/)
   })
 
   it.each([
-    ['taken', true],
-    ['held up', false],
-  ])('is known to be cut off when the connection is lost while it is %s', async (_name, read) => {
+    ['flowing', true],
+    ['paused', false],
+  ])('is reported as incomplete if the connection is lost while it is %s', async (_name, read) => {
     const stdout = new PassThrough()
     if (read) stdout.resume()
     const failure = failureOf(session.run(asked('yes', stdout)))
@@ -88,7 +88,7 @@ describe('a stdout that is handed on as it comes', () => {
     expect(stdout.writableEnded).toBe(false)
   })
 
-  it('is not taken for whole where its command was killed in the midst', async () => {
+  it('is not reported as complete if the command is killed', async () => {
     const stdout = new PassThrough()
     stdout.resume()
     const failure = await failureOf(session.run(asked('head -c 3000000 /dev/zero; kill -9 $$', stdout)))
@@ -96,7 +96,7 @@ describe('a stdout that is handed on as it comes', () => {
   })
 })
 
-describe('a command whose stdout and stderr are both handed on', () => {
+describe('a command with streamed stdout and stderr', () => {
   const attached = (script: string, ...args: string[]) => {
     const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()]
     const ended = session.run({ ...asked(script, stdout), args, stdin, stderr, timeoutMs: 20_000 })
@@ -104,7 +104,7 @@ describe('a command whose stdout and stderr are both handed on', () => {
     return { stdin, stdout, stderr, ended, next }
   }
 
-  it('gives each line at once, on its own stream, and nothing else however long it runs', async () => {
+  it('delivers each line immediately on the right stream, and adds no output of its own', async () => {
     const script = 'echo "$1"; read -r line; echo "$line" >&2; sleep 2; printf :1 >&2; exit 3'
     const { stdin, stdout, stderr, ended, next } = attached(script, "it's $(here)")
     const errors: Buffer[] = []
@@ -115,7 +115,7 @@ describe('a command whose stdout and stderr are both handed on', () => {
     expect(Buffer.concat(errors).toString()).toBe('typed\n:1')
   })
 
-  it('passes every byte both ways', async () => {
+  it('passes every byte value in both directions', async () => {
     const bytes = Buffer.alloc(MIB, Buffer.from(Array.from({ length: 256 }, (_, byte) => byte)))
     const { stdin, stdout, ended } = attached('exec cat')
     const back = stdout.toArray()

@@ -15,7 +15,7 @@ import { startServer, type TestServerOptions, userKey } from './server.js'
 const PASSWORD = `-n pä$s\\n 'w"%s*`
 const CAT = { label: 'copy the input', script: 'exec cat', timeoutMs: 20_000 }
 
-/** Like sudo-rs 0.2.5, this takes the end of its input for an empty password. */
+/** A stub sudo that prompts for a password. Like sudo-rs 0.2.5, it treats EOF as an empty password. */
 const asking = (tries = '1 2 3', then = 'exec "$@"'): string => `for _ in ${tries}; do
   printf "[sudo: $prompt] Password: " >&2
   IFS= read -r given
@@ -63,7 +63,7 @@ const isRunning = (pid: string): boolean => {
   }
 }
 
-describe('the password', () => {
+describe('sudo-password', () => {
   it.each([
     ['sudo asks for it', asking(), 'ops'],
     ['sudo does not ask', 'exec "$@"', 'ops'],
@@ -109,7 +109,7 @@ describe('the password', () => {
   })
 
   it.each(['sudo: a password is required', 'sudo-rs: interactive authentication is required'])(
-    'is named in the advice after "%s"',
+    'is suggested in the advice after "%s"',
     async (message) => {
       const host = await hostWith(`echo "${message}" >&2; exit 1`)
       const { why, next } = (await failureOf(host.logIn({ sudoLogins: createSudoLogins('') }))).facts
@@ -120,18 +120,21 @@ describe('the password', () => {
   )
 })
 
-describe('a wrong password', () => {
-  it.each(['1 2 3', '1'])('is tried once in two logins, if sudo offers the tries %s', async (tries) => {
-    const host = await hostWith(asking(tries))
-    const options = { sudoLogins: createSudoLogins('wrong'), mayLackRoot: true }
-    const failure = await failureOf(host.logIn(options))
-    expect(failure.facts).toMatchObject({
-      what: 'ops cannot become root with sudo',
-      why: 'sudo rejected sudo-password, which was tried only once to avoid locking the account',
-    })
-    expect((await failureOf(host.logIn(options))).message).toBe(failure.message)
-    expect(await host.failedAttempts()).toBe(1)
-  })
+describe('a wrong sudo-password', () => {
+  it.each(['1 2 3', '1'])(
+    'is tried only once across two logins, if sudo offers the attempts %s',
+    async (tries) => {
+      const host = await hostWith(asking(tries))
+      const options = { sudoLogins: createSudoLogins('wrong'), mayLackRoot: true }
+      const failure = await failureOf(host.logIn(options))
+      expect(failure.facts).toMatchObject({
+        what: 'ops cannot become root with sudo',
+        why: 'sudo rejected sudo-password, which was tried only once to avoid locking the account',
+      })
+      expect((await failureOf(host.logIn(options))).message).toBe(failure.message)
+      expect(await host.failedAttempts()).toBe(1)
+    },
+  )
 
   it('is tried once by parallel commands and after a reconnect, if it changes during the run', async () => {
     const host = await hostWith(asking())

@@ -26,12 +26,20 @@ const opened = async (server: TestServer, more: Partial<OpenOptions> = {}, user?
 
 describe('sudo', () => {
   it.each([
-    ['a password is required', 'echo "sudo: a password is required" >&2; exit 1', /asks for a password/],
-    ['not in sudoers', 'echo "ops is not in the sudoers file." >&2; exit 1', /does not allow it/],
-    ['a terminal', 'echo "sudo: sorry, you must have a tty to run sudo" >&2; exit 1', /requires a terminal/],
-    ['other words', 'echo "sudo: Ein Fehler" >&2; exit 1', /sudo failed \(sudo: Ein Fehler\)/],
-    ['another user than root', 'echo 1000', /sudo failed \(1000\)/],
-  ])('refusing with %s is told at once', async (_name, script, why) => {
+    ['requires a password', 'echo "sudo: a password is required" >&2; exit 1', /asks for a password/],
+    [
+      'does not list the user in sudoers',
+      'echo "ops is not in the sudoers file." >&2; exit 1',
+      /does not allow it/,
+    ],
+    [
+      'requires a terminal',
+      'echo "sudo: sorry, you must have a tty to run sudo" >&2; exit 1',
+      /requires a terminal/,
+    ],
+    ['prints an unknown error', 'echo "sudo: Ein Fehler" >&2; exit 1', /sudo failed \(sudo: Ein Fehler\)/],
+    ['switches to a user other than root', 'echo 1000', /sudo failed \(1000\)/],
+  ])('fails the login with an explanation if it %s', async (_name, script, why) => {
     const server = await serve({ users: { ops: parsed(userKey) }, path: fakeSudo(script) })
     const failure = await failureOf(open(server, {}, 'ops'))
     expect(failure.message).toContain('ops cannot become root with sudo')
@@ -49,11 +57,11 @@ describe('sudo', () => {
   })
 
   it.each([
-    ['nothing', '"$@"', undefined],
-    ['the input', 'cat | "$@"', ['input']],
-    ['the output', '"$@" | cat', ['output']],
-    ['both', 'cat | "$@" | cat', ['input', 'output']],
-  ])('is seen to record %s, by the pipes that it puts in between', async (_name, line, records) => {
+    ['none', '"$@"', undefined],
+    ['input', 'cat | "$@"', ['input']],
+    ['output', '"$@" | cat', ['output']],
+    ['input and output', 'cat | "$@" | cat', ['input', 'output']],
+  ])('I/O logging is detected from the pipes that sudo inserts: %s', async (_name, line, records) => {
     const server = await serve({ users: { ops: parsed(userKey) }, path: fakeSudo(`shift 2; ${line}; exit`) })
     const firstCommand = { label: 'x', script: 'echo 0 input', timeoutMs: 20_000 }
     const session = await opened(server, { firstCommand }, 'ops')
@@ -62,7 +70,7 @@ describe('sudo', () => {
     expect(server.commands).toHaveLength(1)
   })
 
-  it('may refuse where root is not needed: the session then only forwards', async () => {
+  it('may fail if root is optional, in which case the session runs no commands', async () => {
     const path = fakeSudo('echo "sudo: a password is required" >&2; exit 1')
     const server = await serve({ users: { ops: parsed(userKey) }, path })
     const session = await opened(server, { mayLackRoot: true }, 'ops')
@@ -82,7 +90,7 @@ describe('sudo', () => {
   })
 })
 
-/** A folder for PATH with a sudo that does as `script` says, and an id that says root. */
+/** Returns a directory for PATH with a stub sudo that runs `script`, and a stub `id` that reports root. */
 const fakeSudo = (script: string): string => {
   const folder = mkdtempSync(join(tmpdir(), 'fake-sudo-'))
   cleanups.unshift(async () => rmSync(folder, { recursive: true }))

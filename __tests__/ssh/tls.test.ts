@@ -9,7 +9,7 @@ import { testCertificates, type TestCertificates } from './certificates.js'
 let certificates: TestCertificates
 let server: Server
 let port: number
-/** Certificates of clients that came, in order. */
+/** The addresses of the clients that sent requests, in order. */
 const came: string[] = []
 
 beforeAll(async () => {
@@ -31,20 +31,20 @@ afterAll(() => server.close())
 const ask = (as: Partial<TlsClient> = {}, path = '/version', address = '127.0.0.1'): Promise<number> =>
   httpsStatus(localSession(), { address, port, path }, { ...certificates.client, ca: certificates.ca, ...as })
 
-describe('a new connection with a certificate', () => {
-  it('gives the status of the answer, and is another one each time', async () => {
+describe('httpsStatus with a client certificate', () => {
+  it('returns the HTTP status, and sends a new request each time', async () => {
     const before = came.length
     expect(await ask()).toBe(200)
     expect(await ask({}, '/else')).toBe(404)
     expect(came.length).toBe(before + 2)
   })
 
-  it('fails where the server does not take it, though TLS 1.3 says so after the handshake only', async () => {
+  it('fails if the server rejects the certificate, which TLS 1.3 reports only after the handshake', async () => {
     const stranger = testCertificates().client
     await expect(ask(stranger)).rejects.toThrow(/alert|closed the connection|hang up|ECONNRESET|EPIPE/)
   })
 
-  it('fails where the server is of another CA, unless nobody asks', async () => {
+  it("fails if the server's certificate is from another CA, unless no CA is given", async () => {
     await expect(ask({ ca: certificates.otherCa })).rejects.toThrow(/certificate/)
     const { cert, key } = certificates.client
     expect(
@@ -52,7 +52,7 @@ describe('a new connection with a certificate', () => {
     ).toBe(200)
   })
 
-  it('fails where the server is somebody else', async () => {
+  it("fails if the server's certificate is for another name", async () => {
     await expect(ask({}, '/version', 'localhost')).rejects.toThrow(/altnames|ECONNREFUSED/)
   })
 })

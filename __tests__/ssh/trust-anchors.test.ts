@@ -49,7 +49,7 @@ const REJECTED = [
     /subtree/,
   ],
   [
-    'an issuer that is no CA',
+    'an issuer that is not a CA',
     ...servedBy(intermediate({ extensions: ['basicConstraints=CA:FALSE'] })),
     /issuer|purpose|invalid CA/,
   ],
@@ -67,8 +67,8 @@ describe.each<[string, (port: number, ca: string) => Promise<unknown>]>([
       return once(response.resume(), 'end')
     },
   ],
-])('%s with an intermediate CA alone', (_, ask) => {
-  it('accepts its certificates', async () => {
+])('%s, trusting only an intermediate CA,', (_, ask) => {
+  it('accepts a certificate from that CA', async () => {
     await expect(ask(await serve(pair), ours.certPem).then(() => 'accepted')).resolves.toBe('accepted')
   })
 

@@ -13,7 +13,7 @@ beforeAll(() => {
 })
 afterEach(() => servers.splice(0).forEach((server) => server.close()))
 
-/** Asks for a certificate and takes none that is not of the other CA. */
+/** Starts a server that requires a client certificate from the other CA. */
 const serving = async (options: TlsOptions = {}): Promise<number> => {
   const server = createServer({
     ...certificates.server,
@@ -30,23 +30,23 @@ const serving = async (options: TlsOptions = {}): Promise<number> => {
 const ask = (port: number, ca = certificates.ca, address = '127.0.0.1'): Promise<void> =>
   verifyServer(localSession(), { address, port }, ca)
 
-describe('a server that is to be trusted', () => {
+describe('verifyServer', () => {
   it.each<TlsOptions>([{}, { maxVersion: 'TLSv1.2' }])(
-    'is, whom ever it takes itself (%j)',
+    'accepts a trusted server, whichever clients that server accepts (%j)',
     async (options) => {
       await expect(ask(await serving(options))).resolves.toBeUndefined()
     },
   )
 
-  it('is not with a certificate of another CA', async () => {
+  it('rejects a certificate from another CA', async () => {
     await expect(ask(await serving(), certificates.otherCa)).rejects.toThrow(/certificate/)
   })
 
-  it('is not with a certificate for somebody else', async () => {
+  it('rejects a certificate for another name', async () => {
     await expect(ask(await serving({ ...certificates.elsewhere }))).rejects.toThrow(/altnames/)
   })
 
-  it('is not where nobody listens', async () => {
+  it('fails if nothing listens on the port', async () => {
     const port = await serving()
     for (const server of servers.splice(0)) await new Promise((done) => server.close(done))
     await expect(ask(port)).rejects.toThrow(/refused/i)

@@ -17,7 +17,7 @@ const RANGE = ['-n', 'root,ops', '-V', '20300101000000Z:20310101000000Z', '-O', 
 
 describe('an SSH certificate', () => {
   it.each(['ed25519', 'ecdsa', 'rsa'] as const)(
-    'for a key of type %s says what ssh-keygen put into it',
+    'for a key of type %s is parsed into the fields that ssh-keygen wrote',
     (kind) => {
       const { certificate, privateKey } = ca.sign(kind, RANGE)
       const read = readSshCertificate(certificate)
@@ -41,12 +41,12 @@ describe('an SSH certificate', () => {
     ['2029-12-31T23:59:59Z', 'is not valid before 2030-01-01T00:00:00Z'],
     ['2030-06-01T00:00:00Z', undefined],
     ['2031-01-01T00:00:00Z', 'expired at 2031-01-01T00:00:00Z'],
-  ])('is at %s: %s', (at, why) => {
+  ])('has its validity checked at %s: %s', (at, why) => {
     const read = readSshCertificate(ca.sign('ed25519', RANGE).certificate)
     expect(read && whySshCertificateUnusable(read, new Date(at))).toBe(why)
   })
 
-  it('without end is good for ever, and one of a host for no login', () => {
+  it('without an expiry is always valid, and a host certificate cannot be used to log in', () => {
     const [user, host] = [ca.sign('ed25519'), ca.sign('ed25519', ['-h', '-n', 'a.example.com'])]
     const [ours, theirs] = [user, host].map(({ certificate }) => readSshCertificate(certificate))
     expect(ours?.validBefore).toBeUndefined()
@@ -54,7 +54,7 @@ describe('an SSH certificate', () => {
     expect(theirs && whySshCertificateUnusable(theirs, new Date())).toContain('is a host certificate')
   })
 
-  it('that was cut off or altered is none, or another one, and never an error', () => {
+  it('that is truncated is rejected, and one that is altered never makes the parser throw', () => {
     const blob = Buffer.from(ca.sign('rsa').certificate.split(' ')[1] ?? '', 'base64')
     for (let length = 0; length < blob.length; length++) {
       expect(parseSshCertificate(blob.subarray(0, length))).toBeUndefined()
@@ -69,7 +69,7 @@ describe('an SSH certificate', () => {
   })
 })
 
-describe('what is said of a certificate that was refused', () => {
+describe('explainCertificateLogin', () => {
   const words = (more: readonly string[], user = 'root') => {
     const read = readSshCertificate(ca.sign('ed25519', more).certificate)
     return explainCertificateLogin({ user, certificates: read ? [read] : [] })
@@ -81,16 +81,16 @@ describe('what is said of a certificate that was refused', () => {
       /^check that TrustedUserCAKeys .* points to a file with the CA SHA256:/,
     ],
     [
-      'it is for others',
+      'the certificate is for other users',
       ['-n', 'ops'],
       /^have the certificate signed for root, or let AuthorizedPrincipalsFile/,
     ],
     [
-      'it is for nobody by name',
+      'the certificate has no principals',
       [],
       /^have the certificate signed for root, because sshd accepts none without/,
     ],
-  ])('%s', (_, more, next) => {
+  ])('gives advice if %s', (_, more, next) => {
     expect(words(more)?.tried).toMatch(
       /^the certificate was not accepted \("a test" for .*, by the CA SHA256:/,
     )

@@ -9,7 +9,7 @@ const reason = new Failure({ what: 'the run was cancelled' })
 const command: Command = { label: 'send etcd', script: 'true', timeoutMs: 1000 }
 const done: CommandResult = { code: 0, stdout: '', stderr: '' }
 
-/** A session whose commands end when told to. */
+/** Returns a session whose commands end only when the test ends them. */
 const hosted = () => {
   const controller = new AbortController()
   const started: { end: (result: CommandResult) => void; fail: (error: Error) => void }[] = []
@@ -43,8 +43,8 @@ const WAYS: readonly (readonly [string, (session: HostSession) => Promise<unknow
   ['openTcp', (session) => session.openTcp('10.0.0.1', 2379, 1000)],
 ]
 
-describe.each(WAYS)('%s', (_, way) => {
-  it('works as ever while nothing is cancelled', async () => {
+describe.each(WAYS)('withCancellation: %s', (_, way) => {
+  it('passes results and errors through until the run is cancelled', async () => {
     const { session, started } = hosted()
     const result = way(session)
     started[0]?.end(done)
@@ -61,7 +61,7 @@ describe.each(WAYS)('%s', (_, way) => {
     expect(started).toHaveLength(0)
   })
 
-  it('lets what runs end within its time', async () => {
+  it('lets running work finish within the grace period', async () => {
     const { session, started, controller } = hosted()
     const result = way(session)
     controller.abort(reason)
@@ -69,7 +69,7 @@ describe.each(WAYS)('%s', (_, way) => {
     expect(await result).toBe(done)
   })
 
-  it('gives up what does not end, and says that its outcome is unknown', async () => {
+  it('abandons work that exceeds the grace period, and reports its outcome as unknown', async () => {
     const { session, controller } = hosted()
     const result = way(session)
     controller.abort(reason)
@@ -79,7 +79,7 @@ describe.each(WAYS)('%s', (_, way) => {
   })
 })
 
-it('can still be closed', async () => {
+it('a cancelled session can still be closed', async () => {
   const { session, controller, closed } = hosted()
   controller.abort(reason)
   await session.close()
@@ -101,8 +101,8 @@ const told = async (
 const result = (more: Partial<CommandResult> = {}): Promise<CommandResult> =>
   Promise.resolve({ code: 0, stdout: '', stderr: '', ...more })
 
-describe('a transcript', () => {
-  it('tells what a command was for, with what, how it ended and what it printed', async () => {
+describe('the command transcript', () => {
+  it('logs the label, arguments, exit status and output of a command', async () => {
     expect(
       await told({ args: ['/opt/kube', 'a b'] }, () =>
         result({ code: 3, stdout: 'one\n\ntwo\n', stderr: 'bad\n' }),
@@ -115,18 +115,18 @@ describe('a transcript', () => {
     ])
   })
 
-  it('never tells what came on stdin', async () => {
+  it('never logs stdin', async () => {
     expect(await told({ stdin: 'PRIVATE' }, () => result())).toEqual([
       'etcd-1: read facts and stdin: exit 0 after N ms',
     ])
   })
 
   it.each([
-    ['pages of the log and the database', sh.remains],
+    ['pages of the WAL and the database', sh.remains],
     ['rows of the database', sh['member-rows']],
     ['a raft snapshot, which has the keys of the v2 API', sh['raft-snapshot']],
     ['the journal', sh['service-journal']],
-    ['what a script prints that nobody has judged', 'cat "$1"'],
+    ['the output of a script that is not known to be safe', 'cat "$1"'],
   ])('does not show %s', async (_, script) => {
     const lines = await told({ script }, () => result({ stdout: 'c2VjcmV0', stderr: 'bad row' }))
     expect(lines.slice(1)).toEqual([
@@ -135,7 +135,7 @@ describe('a transcript', () => {
     ])
   })
 
-  it('cuts long lines and long output', async () => {
+  it('truncates long lines and long output', async () => {
     const stdout = `${'x'.repeat(1000)}\n`.repeat(100)
     const lines = await told({}, () => result({ stdout }))
     expect(lines).toHaveLength(1 + 30 + 1)
@@ -143,13 +143,13 @@ describe('a transcript', () => {
     expect(lines.at(-1)).toBe('etcd-1:   > (70 more lines)')
   })
 
-  it('tells of a command whose outcome nobody knows', async () => {
+  it('logs a command whose outcome is unknown', async () => {
     expect(await told({}, () => Promise.reject(new Error('the connection is lost')))).toEqual([
       'etcd-1: read facts: the connection is lost (after N ms)',
     ])
   })
 
-  it('lets nothing that a host prints end the line', async () => {
+  it('replaces control characters in host output, so that it cannot start a new line', async () => {
     const lines = await told({}, () => result({ stdout: 'a\r::error::b\u001b[2J' }))
     expect(lines[1]).toBe('etcd-1:   > a ::error::b [2J')
   })
