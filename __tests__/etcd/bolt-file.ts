@@ -1,7 +1,7 @@
 /** Writes etcd databases for tests, with their pages in any order and stale ones between them. */
 
 export interface Revision {
-  /** latin1. */
+  /** Encoded as latin1. */
   readonly key: string
   /** Undefined for a deletion. */
   readonly valueBytes: number | undefined

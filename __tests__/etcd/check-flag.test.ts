@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { EtcdFlag } from '../../src/cluster/desired.js'
 import { judgeUpgrade } from '../../src/etcd/releases/upgrade.js'
 
-describe('flags that a release does not take', () => {
+describe('judgeUpgrade checks flags against the target release', () => {
   const flag = (text: string): EtcdFlag => {
     const [name = '', value = ''] = text.split('=')
     return { name, value }

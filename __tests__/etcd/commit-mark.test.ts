@@ -5,7 +5,7 @@ import { pagesIn } from './database-pages.js'
 import { GROWN } from './database.fixture.js'
 import { RECORDED } from './wal.fixture.js'
 
-describe('the mark that a crash has kept from the log', () => {
+describe('missingCommitMark, for a WAL whose commit record was lost in a crash,', () => {
   const ends = recordsInWalTail(RECORDED).map(({ next }) => next)
   const cutAt = (offset: number): Buffer => Buffer.concat([RECORDED.subarray(0, offset), Buffer.alloc(64)])
 
@@ -13,26 +13,26 @@ describe('the mark that a crash has kept from the log', () => {
     [6n, -2],
     [5n, -4],
     [4n, -6],
-  ])('is the very record that etcd wrote for entry %d', (applied, last) => {
+  ])('rebuilds the exact record that etcd wrote for entry %d', (applied, last) => {
     const offset = ends.at(last)!
     const record = RECORDED.subarray(offset, ends.at(last + 1))
     expect(missingCommitMark(cutAt(offset), applied)).toEqual({ offset, record })
   })
 
   it.each([
-    ['the log has it', RECORDED, 6n],
-    ['the database is behind', RECORDED, 5n],
-    ['the log lacks the entry', cutAt(ends.at(-2)!), 7n],
-    ['there is no log', Buffer.alloc(64), 6n],
-  ])('is not missing if %s', (_, end, applied) => expect(missingCommitMark(end, applied)).toBeUndefined())
+    ['the WAL has the record', RECORDED, 6n],
+    ['the database is behind the WAL', RECORDED, 5n],
+    ['the WAL lacks the entry', cutAt(ends.at(-2)!), 7n],
+    ['the WAL is empty', Buffer.alloc(64), 6n],
+  ])('returns nothing if %s', (_, end, applied) => expect(missingCommitMark(end, applied)).toBeUndefined())
 })
 
-it('reads how far a database has applied its log', () => {
+it('reads the applied index from a database', () => {
   expect(appliedIndex(pagesIn(GROWN))).toBeGreaterThan(4n)
   expect(appliedIndex([])).toBe(0n)
 })
 
-it('knows the releases that drop applied entries', () => {
+it('identifies the releases that drop applied entries', () => {
   const releases = ['3.4.37', '3.5.21', '3.5.22', '3.6.0', '3.6.1', '3.7.0', '']
   expect(releases.filter(dropsAppliedEntries)).toEqual(['3.4.37', '3.5.21', '3.6.0'])
 })

@@ -25,7 +25,7 @@ describe('showsDamagedData', () => {
     'adjusted commit index 12 exceeds the last WAL entry index 9',
     'failed to unmarshal raft entry',
     'panic: freepages: failed to get all reachable pages (page 12: multiple references)',
-  ])('knows it by "%s"', (said) => expect(showsDamagedData(said)).toBe(true))
+  ])('detects damaged data from "%s"', (said) => expect(showsDamagedData(said)).toBe(true))
 
   it.each([
     'failed to open WAL: open /var/lib/etcd/member/wal/0.wal: permission denied',
@@ -34,18 +34,18 @@ describe('showsDamagedData', () => {
     'wal: write 0.wal: no space left on device',
     'listen tcp 10.0.0.1:2380: bind: address already in use',
     '',
-  ])('takes no data for damaged at "%s"', (said) => expect(showsDamagedData(said)).toBe(false))
+  ])('does not infer damaged data from "%s"', (said) => expect(showsDamagedData(said)).toBe(false))
 })
 
 it.each([
-  // What etcd without any flag is called everywhere.
+  // The well-known member ID of an etcd that was started without flags.
   [['http://localhost:2380'], 'etcd-cluster', '8e9e05c52164694d'],
   [['http://localhost:2380'], 'another', expect.not.stringMatching('8e9e05c52164694d')],
-])('the founder at %j with token %s is %s', (urls, token, id) => {
+])('the ID of a bootstrap member at %j with token %s is %s', (urls, token, id) => {
   expect(bootstrapMemberId(urls, token)).toEqual(id)
 })
 
-it('does not depend on the order of URLs, and has no leading zeros', () => {
+it('a bootstrap member ID does not depend on the order of URLs, and has no leading zeros', () => {
   expect(bootstrapMemberId(['https://b:1', 'https://a:1'], 't')).toBe(
     bootstrapMemberId(['https://a:1', 'https://b:1'], 't'),
   )
@@ -55,11 +55,11 @@ it('does not depend on the order of URLs, and has no leading zeros', () => {
 })
 
 it.each([
-  // The one of a single member at that URL, as every etcd has it that was started without flags.
+  // The well-known cluster ID of a single etcd that was started without flags.
   [['8e9e05c52164694d'], 'cdf818194e3a8c32'],
-  // Of a cluster of three on real hosts, etcd 3.6.14.
+  // Recorded from a three-member cluster of etcd 3.6.14 on real hosts.
   [['5a6ff40bff4a8256', 'ad2c7e56f17ba58c', '1d5f136eafd60b16'], '34ee2bbfb0397450'],
-])('a cluster founded with %j is %s', (ids, id) => {
+])('the ID of a cluster bootstrapped with %j is %s', (ids, id) => {
   expect(computeClusterId(ids)).toBe(id)
   expect(computeClusterId([...ids].reverse())).toBe(id)
 })
@@ -80,7 +80,7 @@ describe('snapshot status', () => {
     ['3.5.0', 'etcdutl'],
     ['3.6.14', 'etcdutl'],
     ['4.0.0', 'etcdutl'],
-  ])('is asked of the tool that %s has for it', (version, tool) => {
+  ])('uses the right tool for etcd %s', (version, tool) => {
     expect(snapshotStatus(version, '/s.db').argv).toEqual([
       tool,
       '--write-out=json',
@@ -90,7 +90,7 @@ describe('snapshot status', () => {
     ])
   })
 
-  it('reads what etcdutl 3.6 writes', () => {
+  it('parses the output of etcdutl 3.6', () => {
     expect(
       parseSnapshotStatus(
         '{"hash":3478065163,"revision":9,"totalKey":14,"totalSize":24576,"version":"3.6.0"}\n',
@@ -98,7 +98,7 @@ describe('snapshot status', () => {
     ).toEqual({ hash: 'cf4f100b', revision: '9', totalKeys: 14, totalSize: 24576 })
   })
 
-  it('loses no digit', () => {
+  it('parses 64-bit numbers without losing precision', () => {
     fc.assert(
       fc.property(fc.nat({ max: 0xffffffff }), i64, (hash, revision) => {
         const text = `{"hash":${hash},"revision":${revision},"totalKey":1,"totalSize":20480}`
@@ -113,13 +113,13 @@ describe('snapshot status', () => {
   })
 })
 
-describe('names of snapshots', () => {
-  it('tell cluster, time and revision', () => {
+describe('snapshot names', () => {
+  it('contain the cluster ID, time and revision', () => {
     const at = new Date(Date.UTC(2026, 10, 23, 9, 15, 1, 999))
     expect(snapshotName('cdf818194e3a8c32', at, '42')).toBe('etcd-cdf818194e3a8c32-20261123T091501Z-rev42.db')
   })
 
-  it('sort as their times do', () => {
+  it('sort chronologically', () => {
     const time = fc.date({ min: new Date('2020-01-01'), max: new Date('2099-01-01'), noInvalidDate: true })
     fc.assert(
       fc.property(time, time, i64, i64, (a, b, revisionA, revisionB) => {
@@ -135,12 +135,12 @@ describe('names of snapshots', () => {
   })
 })
 
-describe('calls of a roll', () => {
+describe('etcdctl commands of a rolling change', () => {
   it.each([
     ['endpoint hashkv', endpointHashKv(access, '12'), ['endpoint', 'hashkv', '--rev=12']],
     ['move-leader', moveLeader(access, '8e9e05c52164694d'), ['move-leader', '8e9e05c52164694d']],
     ['snapshot save', snapshotSave(access, '/s.db'), ['snapshot', 'save', '/s.db']],
-  ])('%s names one endpoint and its words', (_name, { argv, timeoutMs }, words) => {
+  ])('%s has one endpoint and the expected arguments', (_name, { argv, timeoutMs }, words) => {
     expect(argv.slice(-words.length)).toEqual(words)
     expect(argv.filter((word) => word.startsWith('--endpoints='))).toEqual(['--endpoints=https://a:2379'])
     expect(timeoutMs).toBeGreaterThan(Number(/--command-timeout=(\d+)ms/.exec(argv.join(' '))?.[1]))
@@ -148,7 +148,7 @@ describe('calls of a roll', () => {
 })
 
 describe('endpoint hashkv', () => {
-  it('reads 3.4 and 3.6, to the last digit', () => {
+  it('parses the output of 3.4 and 3.6 without losing precision', () => {
     fc.assert(
       fc.property(u64, i64, i64, fc.option(i64), (member, revision, compact, hashed) => {
         const hashRevision = hashed === null ? '' : `,"hash_revision":${hashed}`
@@ -167,7 +167,7 @@ describe('endpoint hashkv', () => {
     )
   })
 
-  it('tells why there is none', () => {
+  it('reports why no hash is available', () => {
     const stderr =
       'Failed to get the hash of endpoint https://a:2379 (etcdserver: mvcc: required revision is a future revision)\n'
     expect(hashKvAnswer({ code: 1, stdout: '[]\n', stderr }, 'https://a:2379')).toEqual({
@@ -180,13 +180,13 @@ describe('endpoint hashkv', () => {
 const ended = (code: number, stdout: string, stderr = '') => ({ code, stdout, stderr })
 
 describe('etcdutl check v2store', () => {
-  it('is told where the log is, where it is elsewhere', () => {
+  it('gets --wal-dir only if a WAL directory is configured', () => {
     const places = { dataDir: '/var/lib/etcd', walDir: '' }
     expect(checkV2Store(places).argv.join(' ')).toBe('etcdutl check v2store --data-dir=/var/lib/etcd')
     expect(checkV2Store({ ...places, walDir: '/wal/wal' }).argv).toContain('--wal-dir=/wal/wal')
   })
 
-  // What etcdutl 3.5.16, 3.5.30 and 3.5.33 wrote.
+  // Recorded from etcdutl 3.5.16, 3.5.30 and 3.5.33.
   it.each([
     [ended(0, 'No custom content found in both v2store and WAL records.\n'), { kind: 'none', reason: '' }],
     [
@@ -210,24 +210,24 @@ describe('etcdutl check v2store', () => {
       { kind: 'unknown', reason: 'open /var/lib/etcd/member/wal: no such file or directory' },
     ],
     [ended(0, ''), { kind: 'unknown', reason: 'its etcdutl printed nothing' }],
-  ])('%j', (result, fact) => {
+  ])('has its result parsed: %j', (result, fact) => {
     expect(parseV2Check(result)).toEqual(fact)
   })
 })
 
-describe('whether authentication is switched on', () => {
-  it('is asked in the name of nobody', () => {
+describe('detecting whether authentication is enabled', () => {
+  it('queries the status as a nonexistent user', () => {
     const { argv } = statusAsStranger({ endpoint: 'https://h:2379' })
     expect(argv.slice(-3)).toEqual(['--user=etcd-deploy-nobody:nothing', 'endpoint', 'status'])
   })
 
-  // What etcdctl 3.4.23 wrote.
+  // Recorded from etcdctl 3.4.23.
   it.each([
     [ended(0, '[{}]'), false],
     [ended(2, '', 'Error: etcdserver: authentication failed, invalid user ID or password\n'), true],
     [ended(1, '', 'Error: context deadline exceeded\n'), undefined],
     [ended(127, '', 'not found'), undefined],
-  ])('%j', (result, on) => {
+  ])('interprets the result %j', (result, on) => {
     expect(parseAuthenticationStatus(result)).toBe(on)
   })
 })

@@ -6,7 +6,7 @@ import { shellScript } from '../../script/generators/shell-json.js'
 
 const SCRIPT = shellScript('. lib/database-pages.sh\ndatabase_pages "$1"\n')
 
-/** What a host prints of a database. */
+/** Returns the database pages as the host script prints them. */
 export const pagesIn = (database: Buffer, shell = 'sh'): readonly string[] => {
   const folder = mkdtempSync(join(tmpdir(), 'database-'))
   try {

@@ -1,6 +1,9 @@
 import { gunzipSync } from 'node:zlib'
 
-/** The database of a member of etcd 3.5.16, to which two others were added as learners that vote since; with free pages, and without the room behind. */
+/**
+ * The database of an etcd 3.5.16 member, after two learners were added and promoted. It includes free pages,
+ * but not the preallocated space at the end.
+ */
 export const GROWN = gunzipSync(
   Buffer.from(
     'H4sIAAAAAAACA+3aPW/TQBgH8LgpUNqqdGJhAN3cpHd+OSeZkEBi6UJRkRCqqot9UQNOUtlOVFRl6MLAwMKEWFj5AHwNFpj6BbrQzwBn/BDSKs' +

@@ -13,15 +13,15 @@ const at = (id: string, name: string, port: number, isLearner = false) => ({
 })
 const byId = (one: { id: string }, other: { id: string }): number => (one.id < other.id ? -1 : 1)
 
-describe('members that a database knows', () => {
-  it('vote as raft has it, where etcd 3.5.16 left them as learners without a name', () => {
+describe('the members read from a database', () => {
+  it('count as voters if etcd 3.5.16 left promoted members stored as unnamed learners', () => {
     const { rows, members, perhaps } = knownMembers(pagesIn(GROWN), FIRST)
     expect([...rows].sort(byId)).toEqual([
       at(SECOND, '', 29102, true),
       at(THIRD, '', 29103, true),
       at(FIRST, 'etcd-1', 29101),
     ])
-    // They were up, or they would not vote.
+    // They must have started, or they could not have been promoted.
     expect([...members].sort(byId)).toEqual([
       at(SECOND, '127.0.0.1', 29102),
       at(THIRD, '127.0.0.1', 29103),
@@ -30,7 +30,7 @@ describe('members that a database knows', () => {
     expect(perhaps).toEqual([])
   })
 
-  it('are at the peer URLs that the log gave them last, but not at those of another member', () => {
+  it('have the latest peer URLs from the WAL, unless those belong to another member', () => {
     const moves = [at(SECOND, '', 1), at(SECOND, '', 2), at(THIRD, '', 2), at('7', '', 3)]
     expect([...knownMembers(pagesIn(GROWN), FIRST, moves).members].sort(byId)).toEqual([
       at(SECOND, '127.0.0.1', 2),
@@ -39,8 +39,8 @@ describe('members that a database knows', () => {
     ])
   })
 
-  it('are those of the restore, and not of the cluster that the snapshot was taken of', () => {
-    // With the token of before, the member has its old id.
+  it("are those of the restored cluster, not of the snapshot's original cluster", () => {
+    // With the original cluster token, the member keeps its old ID.
     for (const own of ['2ac02c86b9a2a951', FIRST]) {
       const { members, perhaps } = knownMembers(pagesIn(RESTORED), own)
       expect(members.map(({ name }) => name).sort()).toEqual(['etcd-1', 'etcd-2', 'etcd-3'])
@@ -49,7 +49,7 @@ describe('members that a database knows', () => {
     }
   })
 
-  it('are none where the database is damaged', () => {
+  it('are empty if the database is damaged', () => {
     const none = { rows: [], members: [], perhaps: [] }
     expect(knownMembers([], FIRST)).toEqual(none)
     const [header = '', ...pages] = pagesIn(GROWN)
@@ -58,7 +58,7 @@ describe('members that a database knows', () => {
   })
 })
 
-describe('a downgrade in a database', () => {
-  it('is not enabled if there never was one, and unknown without pages', () =>
+describe('isDowngradeEnabledIn', () => {
+  it('returns false if no downgrade was ever enabled, and undefined without pages', () =>
     expect([pagesIn(GROWN), []].map(isDowngradeEnabledIn)).toEqual([false, undefined]))
 })

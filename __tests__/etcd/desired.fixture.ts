@@ -7,7 +7,7 @@ export interface DesiredChanges {
   readonly etcd?: Partial<DesiredEtcd>
 }
 
-/** kubeasz's settings: three members, its paths, its ports; changed where a test says so. */
+/** Returns a desired state with kubeasz's paths and ports and three members, with the given overrides. */
 export const desiredOf = ({ addresses, layout, etcd }: DesiredChanges = {}): Desired => {
   const clientPort = etcd?.clientPort ?? 2379
   const peerPort = etcd?.peerPort ?? 2380

@@ -5,7 +5,7 @@ import { isTooNew, translateBack } from '../../src/etcd/releases/downgrade-flags
 
 const flagOf = (text: string) => ({ name: text.split('=')[0]!, value: text.slice(text.indexOf('=') + 1) })
 
-describe('a flag on the way back', () => {
+describe('translating flags for a downgrade', () => {
   it.each<[version: string, flag: string, older: string | undefined]>([
     ['3.5.33', 'corrupt-check-time=5m', '--experimental-corrupt-check-time=5m'],
     ['3.5.37', 'memory-mlock=true', '--experimental-memory-mlock=true'],
@@ -42,9 +42,9 @@ describe('a flag on the way back', () => {
     ['3.5.33', 'snapshot-count=5'],
     ['3.5.33', 'no-such-flag=5'],
     ['', 'log-format=console'],
-  ])('to %j, --%s stays', (version, text) => expect(isTooNew(version, flagOf(text))).toBe(false))
+  ])('to %j, --%s is unchanged', (version, text) => expect(isTooNew(version, flagOf(text))).toBe(false))
 
-  it('is never translated into one that the older release lacks', () => {
+  it('never produces a flag that the older release lacks', () => {
     const older = TABLED_FLAGS.map((name) => ({ name, value: '7' }))
       .filter((flag) => isTooNew('3.5.33', flag))
       .flatMap((flag) => translateBack('3.5.33', flag) ?? [])

@@ -45,7 +45,7 @@ const expectEmpty = (start: ForeignStart, wish: Wish = {}): void => {
   const { files, findings, changes } = plan(start, wish)
   expect({ files, findings, changes }).toEqual({ findings: [], changes: [] })
 }
-/** Replaces the other tool's files, and keeps ours. */
+/** Replaces the adopted member's original files, and keeps our drop-in and config copy. */
 const below = (start: ForeignStart, { units, configs = [] }: ForeignStart): ForeignStart => ({
   ...start,
   units: [...units, ...start.units.slice(1)],
@@ -54,34 +54,37 @@ const below = (start: ForeignStart, { units, configs = [] }: ForeignStart): Fore
 
 describe.each([
   ['flags', started('/bin/etcd --name a --snapshot-count 5')],
-  ['variables', started('/bin/etcd', { ETCD_NAME: 'a', ETCD_SNAPSHOT_COUNT: '5', ETCD_VERSION: '3' })],
+  [
+    'environment variables',
+    started('/bin/etcd', { ETCD_NAME: 'a', ETCD_SNAPSHOT_COUNT: '5', ETCD_VERSION: '3' }),
+  ],
   ['$ARGS', started('/bin/etcd $ARGS', {}, '/bin/etcd --name=a --snapshot-count=5')],
   [
-    'expanded values',
+    'flags with expanded values',
     started('/bin/etcd --name %H --snapshot-count=${N}', {}, 'etcd --name a --snapshot-count=5'),
   ],
   [
-    'a shell',
+    'a shell wrapper',
     started('/bin/bash -c "GOMAXPROCS=$(nproc) /bin/etcd"', { ETCD_NAME: 'a', ETCD_SNAPSHOT_COUNT: '5' }),
   ],
   [
-    'flags in a shell',
+    'flags in a shell wrapper',
     started(
       String.raw`/bin/sh -c "export A=\"b c\"; exec /bin/etcd --name=\"a\" $ARGS"`,
       {},
       '/bin/etcd --name=a --snapshot-count=5',
     ),
   ],
-  ['env', started('/usr/bin/env GOMAXPROCS=2 /bin/etcd --name a --snapshot-count 5')],
-  ['YAML', configured('name: a\nSnapshot-Count: 5 # few\n')],
-  ['JSON', configured('{"name": "a", "snapshot-count": 5}')],
-])('a member with %s', (_, start) => {
-  it('stays as it is unless something else is asked for', () => {
+  ['an env wrapper', started('/usr/bin/env GOMAXPROCS=2 /bin/etcd --name a --snapshot-count 5')],
+  ['a YAML config file', configured('name: a\nSnapshot-Count: 5 # few\n')],
+  ['a JSON config file', configured('{"name": "a", "snapshot-count": 5}')],
+])('an adopted member that is configured with %s', (_, start) => {
+  it('is unchanged unless a different setting is requested', () => {
     expectEmpty(start)
     expectEmpty(start, args({ 'snapshot-count': '5' }))
   })
 
-  it('gets a setting once, and keeps it and its program if they are left out', () => {
+  it('gets a new setting once, and keeps it and its binary when the inputs omit them', () => {
     expect(plan(start, COUNT).changes).toEqual(['--snapshot-count: 5 -> 7'])
     const after = applied(applied(start, COUNT), { program: '/opt/e%d/etcd' })
     expect(settings(after)).toEqual({ name: 'a', 'snapshot-count': '7' })
@@ -90,19 +93,19 @@ describe.each([
     expect(plan(after)).toMatchObject({ program: '/opt/e%d/etcd', theirProgram: '/bin/etcd' })
   })
 
-  it('returns to its own value if etcd-args no longer has the flag', () => {
+  it('returns to its original value if etcd-args no longer has the flag', () => {
     const after = applied(applied(start, COUNT), args({ 'auth-token': 'simple,a= "$b" %c\\' }))
     expect(settings(after)).toEqual({ name: 'a', 'snapshot-count': '5', 'auth-token': 'simple,a= "$b" %c\\' })
     expectEmpty(after)
   })
 
-  it('does not keep the flag of one step of an upgrade', () => {
+  it('does not keep a temporary flag from an upgrade step', () => {
     const between = applied(applied(start, COUNT), { args: [SNAPSHOT_COUNT] })
     expect(plan(between).changes).toEqual(['--snapshot-count: 10 -> 7'])
   })
 })
 
-it('repeats the line as it is written, and unsets the variable of each flag that it adds', () => {
+it('the drop-in repeats the original ExecStart line, and unsets the variable of each added flag', () => {
   const start = started('-/bin/ionice -c2 /bin/etcd --name "%H" --pre-vote $ARGS --snapshot-count 5')
   expect(plan(start, { ...COUNT, program: '/opt/etcd' }).files?.dropIn).toMatchInlineSnapshot(`
     "# Written by etcd-deploy, which replaces changes made here: change its inputs instead.
@@ -120,7 +123,7 @@ it('repeats the line as it is written, and unsets the variable of each flag that
   `)
 })
 
-it('copies a config file only for a setting, and keeps its secrets out of all else', () => {
+it('copies a config file only to change a setting, and keeps its secrets out of the drop-in and the plan', () => {
   const start = configured('initial-cluster-token: hush\nenable-v2: no\nproxy: "off"\nwal-dir:\n')
   expect(Object.keys(plan(start, TO_36).files!)).toEqual(['dropIn'])
   const wish = args({ 'auto-compaction-retention': '8', 'grpc-keepalive-timeout': '1m30s' })
@@ -142,7 +145,7 @@ it('copies a config file only for a setting, and keeps its secrets out of all el
 
 it.each<[string, ForeignStart, Wish, Texts]>([
   [
-    'flags without effect',
+    'removed flags that had no effect',
     started('/bin/etcd --enable-v2=false --proxy off --proxy-read-timeout 5'),
     TO_36,
     {},
@@ -154,7 +157,7 @@ it.each<[string, ForeignStart, Wish, Texts]>([
     { logger: 'zap', 'log-level': 'debug' },
   ],
   [
-    'variables',
+    'environment variables',
     started('/bin/etcd --feature-gates=CompactHashCheck=true', {
       ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK: 'True',
       ETCD_EXPERIMENTAL_TXN_MODE_WRITE_WITH_SHARED_BUFFER: '0',
@@ -163,7 +166,7 @@ it.each<[string, ForeignStart, Wish, Texts]>([
     { 'feature-gates': 'CompactHashCheck=true,InitialCorruptCheck=true,TxnModeWriteWithSharedBuffer=false' },
   ],
   [
-    'keys',
+    'config file keys',
     configured('experimental-corrupt-check-time: 60000000000\nexperimental-snapshot-catch-up-entries: 9'),
     TO_37,
     { 'corrupt-check-time': '1m', 'snapshot-catchup-entries': '9' },
@@ -175,12 +178,12 @@ it.each<[string, ForeignStart, Wish, Texts]>([
     { 'memory-mlock': 'false' },
   ],
   [
-    'a switch that etcd-args has turned off',
+    'a boolean setting that etcd-args has disabled',
     applied(started('/bin/etcd', { ETCD_ENABLE_V2: 'true' }), args({ 'enable-v2': 'false' })),
     TO_36,
     {},
   ],
-])('translates %s, and keeps that afterwards', (_, start, wish, expected) => {
+])('an upgrade translates %s, and the next plan is empty', (_, start, wish, expected) => {
   const after = applied(start, wish)
   expect(settings(after)).toEqual(expected)
   expectEmpty(after, { runs: wish.version!, version: wish.version! })
@@ -207,14 +210,14 @@ it.each([
   [started('/bin/etcd'), started('/bin/etcd $MORE'), ['ExecStart= in /lib/etcd.service has changed']],
   [configured('max-wals: 2'), configured('max-wals: 3'), ['--max-wals: 2 -> 3']],
   [configured('initial-cluster: a'), configured('# grown\ninitial-cluster: a,b'), []],
-])('notices a change below the drop-in (%#)', (before, after, changes) =>
+])('detects a change to the files that the drop-in overrides (%#)', (before, after, changes) =>
   expect(plan(below(applied(before, COUNT), after)).changes).toEqual(changes),
 )
 
 const [TLS, PLAIN, METRICS] = ['https://10.0.0.1:9', 'http://127.0.0.1:9', 'http://127.0.0.1:2381']
 const CLOSE: Wish = { localHttpListener: false }
 
-/** Returns a member with the drop-in that a release wrote which only appended its flags. */
+/** Returns a member with a drop-in from an older release of the action, which only appended its flags. */
 const withOlderDropIn = (start: ForeignStart, wish: Wish): ForeignStart => {
   const { dropIn, config } = plan(start, wish).files!
   return startAfterDropIn(start, folder, {
@@ -242,19 +245,19 @@ describe.each<[string, string, string, Wish, string, string]>([
     'metrics-urls',
   ],
   [
-    '$ARGS, for origins',
+    '$ARGS, for CORS origins',
     '$ARGS',
     '--cors=http://a:1,http://b:1',
     args({ cors: 'http://a:1' }),
     'http://a:1',
     'etcd-args',
   ],
-])('one URL out of a list from %s', (_, line, running, wish, expected, input) => {
+])('keeping one URL of a list that comes from %s', (_, line, running, wish, expected, input) => {
   const start = started(`/bin/etcd ${line}`, {}, `/bin/etcd ${running}`)
   const name = /[a-z-]+/.exec(running.slice(2))![0]
   const inProcess = ({ argv = [] }: ForeignStart) => resolveSettings({ argv }).get(name).value
 
-  it('replaces the list, although etcd ignores a URL that it has already', () => {
+  it('replaces the list, although etcd ignores a URL that is already in it', () => {
     const after = applied(start, wish)
     expect(after.argv?.slice(-2)).toEqual([`--${name}=http://replaced.invalid:1`, `--${name}=${expected}`])
     expect([inProcess(after), settings(after)[name]]).toEqual([expected, expected])
@@ -262,7 +265,7 @@ describe.each<[string, string, string, Wish, string, string]>([
     expectEmpty(after)
   })
 
-  it('is seen to be ignored under an older drop-in, which is then replaced', () => {
+  it('detects that an older drop-in had no effect, and replaces it', () => {
     const older = withOlderDropIn(start, wish)
     expect(inProcess(older)).toBe(inProcess(start))
     expect(plan(older).unmet).toEqual([input])
@@ -270,7 +273,7 @@ describe.each<[string, string, string, Wish, string, string]>([
   })
 })
 
-it('leaves an older drop-in alone whose list of URLs is in effect', () => {
+it('keeps an older drop-in whose URL list is in effect', () => {
   const start = started(
     '/bin/etcd $ARGS',
     {},
@@ -279,7 +282,7 @@ it('leaves an older drop-in alone whose list of URLs is in effect', () => {
   expectEmpty(withOlderDropIn(start, CLOSE), CLOSE)
 })
 
-it('knows that $ARGS overrides the flags before it, and that feature gates add up', () => {
+it('lets $ARGS override earlier flags, and merges feature gates', () => {
   const running = '/bin/etcd --max-wals 3 --max-wals 4 --feature-gates=CompactHashCheck=true'
   const start = started('/bin/etcd --max-wals 3 $ARGS', {}, running)
   const wish = {
@@ -307,7 +310,7 @@ describe('a setting in a copied config file', () => {
       args({ 'experimental-enable-distributed-tracing': 'true' }),
       { 'experimental-distributed-tracing-address': 'localhost:4317' },
     ],
-  ])('has the defaults that its flag has (%#)', (text, wish, expected) => {
+  ])('gets the same defaults as the equivalent flag (%#)', (text, wish, expected) => {
     const after = applied(configured(text), wish)
     expect(settings(after)).toMatchObject(expected)
     expectEmpty(after, wish)
@@ -319,7 +322,7 @@ describe('a setting in a copied config file', () => {
   })
 })
 
-it('keeps the variables of a shell, and gives it the program and the flags as arguments', () => {
+it('keeps the variables of a shell wrapper, and passes the binary and flags as arguments', () => {
   const { files } = plan(started('-/bin/bash -c "GOMAXPROCS=$(nproc) /bin/etcd ${MORE}"'), TO_36)
   expect(files?.dropIn.split('ExecStart=').at(-1)).toBe(
     '-/bin/bash -c "GOMAXPROCS=$(nproc) exec \\"$$0\\" \\"$$@\\"" /opt/etcd \\\n  $MORE\n',
@@ -380,23 +383,26 @@ it.each(REFUSED)('refuses with %s (%#)', (kind, start, wish) => {
   if (kind !== 'changed-below-drop-in') expectEmpty(start)
 })
 
-it('words each refusal', () =>
+it('every drop-in refusal has the expected wording', () =>
   expectWording(
     'drop-in',
     REFUSED.flatMap(([, start, wish]) => plan(start, wish).findings),
   ))
 
-describe('on the way back', () => {
+describe('the drop-in for a downgrade', () => {
   const [TO_35, ON_35] = [upgrade('3.6.14', '3.5.33'), { runs: '3.5.33', version: '3.5.33' }]
   const OLDER = { 'experimental-initial-corrupt-check': 'true', 'experimental-corrupt-check-time': '5m' }
 
   it.each([
     ['flags', started('/bin/etcd --feature-gates=InitialCorruptCheck=true --corrupt-check-time=5m')],
     [
-      'variables',
+      'environment variables',
       started('/bin/etcd', { ETCD_FEATURE_GATES: 'InitialCorruptCheck=true', ETCD_CORRUPT_CHECK_TIME: '5m' }),
     ],
-    ['keys', configured('feature-gates: InitialCorruptCheck=true\ncorrupt-check-time: 300000000000\n')],
+    [
+      'config file keys',
+      configured('feature-gates: InitialCorruptCheck=true\ncorrupt-check-time: 300000000000\n'),
+    ],
     [
       'recorded etcd-args',
       applied(started('/bin/etcd'), {
@@ -405,32 +411,32 @@ describe('on the way back', () => {
         ...args({ 'feature-gates': 'InitialCorruptCheck=true', 'corrupt-check-time': '5m' }),
       }),
     ],
-  ])('%s are translated, stay so, and are as before on the way up', (_, start) => {
+  ])('translates %s, keeps the translation, and reverses it on the next upgrade', (_, start) => {
     const older = applied(start, TO_35)
     expect(settings(older)).toEqual(OLDER)
     expectEmpty(older, ON_35)
     expect(settings(applied(older, upgrade('3.5.33', '3.6.14')))).toEqual(settings(start))
   })
 
-  it('the gates that 3.6 has stay', () => {
+  it('keeps the feature gates that 3.6 supports', () => {
     const start = started('/bin/etcd', { ETCD_FEATURE_GATES: 'PriorityRequest=false,CompactHashCheck=true' })
     const older = applied(start, upgrade('3.7.1', '3.6.14'))
     expect(settings(older)).toEqual({ 'feature-gates': 'CompactHashCheck=true' })
     expectEmpty(older, { runs: '3.6.14', version: '3.6.14' })
   })
 
-  it('a config file gets the mode of compaction, without which 3.5 exits', () => {
+  it('adds auto-compaction-mode to a config file, because 3.5 exits without it', () => {
     const older = applied(configured('auto-compaction-retention: 1h\n'), TO_35)
     expect(settings(older)).toEqual({ 'auto-compaction-retention': '1h', 'auto-compaction-mode': 'periodic' })
     expectEmpty(older, ON_35)
   })
 
-  it('what 3.5 has always ignored stays ignored', () => {
+  it('does not activate settings that 3.5 has always ignored', () => {
     expectEmpty(started('/bin/etcd', { ETCD_CORRUPT_CHECK_TIME: '5m', ETCD_LOG_FORMAT: 'console' }))
     expectEmpty(configured('auto-compaction-retention: "1"\n'))
   })
 
-  it('a setting that cannot be translated is refused', () =>
+  it('refuses a setting that cannot be translated', () =>
     expect(plan(started('/bin/etcd', { ETCD_LOG_FORMAT: 'console' }), TO_35).findings).toEqual([
       {
         kind: 'setting-dropped',

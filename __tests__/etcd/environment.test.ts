@@ -11,40 +11,40 @@ import {
 const valuesIn = (text: string): Readonly<Record<string, string | undefined>> =>
   Object.fromEntries(environmentFile.read(text, '/f').map(({ name, value }) => [name, value]))
 
-/** What `env` printed in a service of systemd 252 with this EnvironmentFile=. */
+/** The expectations are the output of `env` in a systemd 252 service with this EnvironmentFile=. */
 describe('environmentFile', () => {
   it.each<[string, string, Readonly<Record<string, string>>]>([
-    ['blanks around a value', 'A= a b  \nB=c', { A: 'a b', B: 'c' }],
-    ['blanks around a name', ' A = b \n', { A: 'b' }],
-    ['pieces in quotes', "A='a b' 'c'\nB=\"d\\\"e\" f", { A: 'a bc', B: 'd"ef' }],
-    ['quotes behind a word', 'A=a"b"', { A: 'a"b"' }],
+    ['whitespace around a value', 'A= a b  \nB=c', { A: 'a b', B: 'c' }],
+    ['whitespace around a name', ' A = b \n', { A: 'b' }],
+    ['a value made of several quoted parts', "A='a b' 'c'\nB=\"d\\\"e\" f", { A: 'a bc', B: 'd"ef' }],
+    ['quotes after a word', 'A=a"b"', { A: 'a"b"' }],
     ['quotes before a word', 'A="b"c d ', { A: 'bc d' }],
     ['comments', '# A=1\nA=2\n; A=3', { A: '2' }],
-    ['a comment that goes on', '# A=1 \\\nA=2\nB=3', { B: '3' }],
-    ['no comment behind a value', 'A=a #x\nB=#x', { A: 'a #x', B: '#x' }],
-    ['lines joined', 'A=a\\\nb\nB="a\\\nb"', { A: 'ab', B: 'ab' }],
-    ['a line end in quotes', 'A="a\nb"', { A: 'a\nb' }],
-    ['no escape in single quotes', "A='x\\y'", { A: 'x\\y' }],
-    ['four escapes in double quotes', 'A="\\$x\\n\\`\\\\"', { A: '$x\\n`\\' }],
-    ['any escape in none', 'A=\\$x\\n', { A: '$xn' }],
-    ['a blank that is escaped', 'A=a\\ ', { A: 'a ' }],
-    ['no specifier', 'A=%n%%', { A: '%n%%' }],
+    ['a comment with a line continuation', '# A=1 \\\nA=2\nB=3', { B: '3' }],
+    ['a # after a value as part of the value', 'A=a #x\nB=#x', { A: 'a #x', B: '#x' }],
+    ['line continuations', 'A=a\\\nb\nB="a\\\nb"', { A: 'ab', B: 'ab' }],
+    ['a newline in quotes', 'A="a\nb"', { A: 'a\nb' }],
+    ['a backslash in single quotes literally', "A='x\\y'", { A: 'x\\y' }],
+    ['the escapes that double quotes allow', 'A="\\$x\\n\\`\\\\"', { A: '$x\\n`\\' }],
+    ['any escape outside quotes', 'A=\\$x\\n', { A: '$xn' }],
+    ['an escaped space', 'A=a\\ ', { A: 'a ' }],
+    ['specifiers literally', 'A=%n%%', { A: '%n%%' }],
     ['a byte order mark as a part of the first name', '\ufeffA=1\nB=2', { '\ufeffA': '1', B: '2' }],
-    ['the line ends of Windows', 'A=1\r\nB="2"\r\n', { A: '1', B: '2' }],
-    ['nothing', "A=\nB=''", { A: '', B: '' }],
-    ['quotes that do not end', 'A="a\\', { A: 'a' }],
+    ['Windows line endings', 'A=1\r\nB="2"\r\n', { A: '1', B: '2' }],
+    ['empty values', "A=\nB=''", { A: '', B: '' }],
+    ['an unterminated quote', 'A="a\\', { A: 'a' }],
   ])('reads %s', (_name, text, values) => {
     expect(valuesIn(text)).toEqual(values)
   })
 
-  it('says in which line a value begins, and takes the last one of a name last', () => {
+  it('reports the line where each value starts, and keeps duplicates in order', () => {
     expect(environmentFile.read('# one\nETCD_A="1\n2"\n\nETCD_A=3', '/etc/default/etcd')).toEqual([
       { name: 'ETCD_A', value: '1\n2', source: '/etc/default/etcd, line 2' },
       { name: 'ETCD_A', value: '3', source: '/etc/default/etcd, line 5' },
     ])
   })
 
-  it('reads any value that is written in double quotes, and nothing beside it', () => {
+  it('reads any double-quoted value back exactly', () => {
     const name = fc.stringMatching(/^[A-Z_]{1,6}$/)
     const value = fc.string({ unit: 'binary', maxLength: 12 })
     const quoted = (text: string): string => `"${text.replace(/["\\`$]/g, '\\$&')}"`
@@ -66,23 +66,23 @@ const through = (host: typeof PEER, ...variables: readonly (readonly [string, st
     host,
   )?.name
 
-/** As Go has it: golang.org/x/net/http/httpproxy, config_test. */
+/** Follows Go's behavior: golang.org/x/net/http/httpproxy, config_test. */
 describe('proxyFor', () => {
   it.each<[string, readonly (readonly [string, string])[], string | undefined]>([
-    ['nothing', [], undefined],
-    ['the proxy for https', [['HTTPS_PROXY', 'http://p:1']], 'HTTPS_PROXY'],
-    ['in lower case', [['https_proxy', 'http://p:1']], 'https_proxy'],
+    ['returns no proxy without variables', [], undefined],
+    ['uses HTTPS_PROXY', [['HTTPS_PROXY', 'http://p:1']], 'HTTPS_PROXY'],
+    ['uses lowercase https_proxy', [['https_proxy', 'http://p:1']], 'https_proxy'],
     [
-      'both: upper case first',
+      'prefers the uppercase variable',
       [
         ['https_proxy', 'http://l:1'],
         ['HTTPS_PROXY', 'http://u:1'],
       ],
       'HTTPS_PROXY',
     ],
-    ['one that is empty', [['HTTPS_PROXY', '']], undefined],
-    ['the one for http: peers are https', [['HTTP_PROXY', 'http://p:1']], undefined],
-    ['ALL_PROXY, which Go does not know', [['ALL_PROXY', 'http://p:1']], undefined],
+    ['ignores an empty variable', [['HTTPS_PROXY', '']], undefined],
+    ['ignores HTTP_PROXY, because peers use HTTPS', [['HTTP_PROXY', 'http://p:1']], undefined],
+    ['ignores ALL_PROXY, as Go does', [['ALL_PROXY', 'http://p:1']], undefined],
   ])('%s', (_name, variables, expected) => {
     expect(through(PEER, ...variables)).toBe(expected)
   })
@@ -115,7 +115,7 @@ describe('proxyFor', () => {
     ['fe00::/8', six, false],
     ['fd00::/129', six, false],
     ['fd00:0:0::0002', six, true],
-    // Without a port behind them, brackets are part of a name to Go.
+    // Without a port, Go treats the brackets as part of a host name.
     ['[fd00::2]', six, false],
     ['::ffff:10.0.0.0/104', PEER, true],
     ['::ffff:10.0.0.2', PEER, true],
@@ -128,15 +128,18 @@ describe('proxyFor', () => {
     ['example.com:https', named, false],
     ['', PEER, false],
     [',,', PEER, false],
-  ])('NO_PROXY=%s', (rule, host, spared) => {
+  ])('applies NO_PROXY=%s as Go does', (rule, host, spared) => {
     expect(through(host, ['HTTPS_PROXY', 'http://p:1'], ['NO_PROXY', rule])).toBe(
       spared ? undefined : 'HTTPS_PROXY',
     )
   })
 
-  it.each(['127.0.0.1', '127.1.2.3', '::1', '::ffff:127.0.0.1', 'localhost'])('never for %s', (address) => {
-    expect(through({ address, port: 2380 }, ['HTTPS_PROXY', 'http://p:1'])).toBeUndefined()
-  })
+  it.each(['127.0.0.1', '127.1.2.3', '::1', '::ffff:127.0.0.1', 'localhost'])(
+    'never uses a proxy for %s',
+    (address) => {
+      expect(through({ address, port: 2380 }, ['HTTPS_PROXY', 'http://p:1'])).toBeUndefined()
+    },
+  )
 })
 
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -157,52 +160,64 @@ const given = (...rows: readonly EnvironmentRow[]) =>
 
 describe('nextStartVariables', () => {
   it.each<[string, EnvironmentRow, string]>([
-    ['bare', row('unit', 'ETCD_A=1'), '1'],
-    ['a word in quotes', row('unit', '"ETCD_A=a b"'), 'a b'],
-    ['a value in quotes', row('unit', 'ETCD_A="a b"'), 'a b'],
+    ['unquoted', row('unit', 'ETCD_A=1'), '1'],
+    ['a quoted assignment', row('unit', '"ETCD_A=a b"'), 'a b'],
+    ['a quoted value', row('unit', 'ETCD_A="a b"'), 'a b'],
     ['single quotes', row('unit', "'ETCD_A=a \"b'"), 'a "b'],
     ['an escape', row('unit', '"ETCD_A=a\\"b\\x20c"'), 'a"b c'],
     ['a percent sign', row('unit', 'ETCD_A=5%%'), '5%'],
     ['a percent sign in a file', row('file', 'ETCD_A=5%%'), '5%%'],
-    ['blanks in a file', row('file', 'ETCD_A=a b'), 'a b'],
+    ['spaces in a file', row('file', 'ETCD_A=a b'), 'a b'],
     ['quotes in a file', row('file', 'ETCD_A="a b"'), 'a b'],
-    ['of systemd, quoted as a shell does', row('manager', "ETCD_A=$'a b'"), 'a b'],
-    ['an equals sign in it', row('unit', 'ETCD_A=b=c'), 'b=c'],
-    ['nothing in it', row('unit', 'ETCD_A='), ''],
+    ['shell quoting from the systemd manager', row('manager', "ETCD_A=$'a b'"), 'a b'],
+    ['an equals sign in the value', row('unit', 'ETCD_A=b=c'), 'b=c'],
+    ['an empty value', row('unit', 'ETCD_A='), ''],
   ])('reads a value: %s', (_name, from, value) => {
     expect(given(from)).toEqual([['ETCD_A', value]])
   })
 
   it.each<[string, readonly EnvironmentRow[], string | undefined]>([
-    ['a drop-in after systemd', [row('unit', 'ETCD_A=drop-in'), row('manager', 'ETCD_A=manager')], 'drop-in'],
     [
-      'a file after a drop-in, wherever it is named',
+      "prefers a drop-in to the manager's environment",
+      [row('unit', 'ETCD_A=drop-in'), row('manager', 'ETCD_A=manager')],
+      'drop-in',
+    ],
+    [
+      'prefers an environment file to Environment=, in any order',
       [row('file', 'ETCD_A=file'), row('unit', 'ETCD_A=unit')],
       'file',
     ],
     [
-      'Environment= after PassEnvironment=',
+      'prefers Environment= to PassEnvironment=',
       [row('unit', 'ETCD_A=unit'), row('passed', 'ETCD_A=passed')],
       'unit',
     ],
-    ['the later of two', [row('unit', 'ETCD_A=1'), row('unit', 'ETCD_A=2')], '2'],
+    ['uses the later of two assignments', [row('unit', 'ETCD_A=1'), row('unit', 'ETCD_A=2')], '2'],
     [
-      'what is set after a reset',
+      'uses a value that is set after a reset',
       [row('unit', 'ETCD_A=1'), row('reset', 'Environment'), row('unit', 'ETCD_A=2')],
       '2',
     ],
-    ['nothing after a reset', [row('unit', 'ETCD_A=1'), row('reset', 'Environment')], undefined],
     [
-      'a file that a reset of Environment= leaves',
+      'drops a value that is set before a reset',
+      [row('unit', 'ETCD_A=1'), row('reset', 'Environment')],
+      undefined,
+    ],
+    [
+      "keeps an environment file's value after a reset of Environment=",
       [row('file', 'ETCD_A=1'), row('reset', 'Environment')],
       '1',
     ],
-    ['nothing that is unset, from wherever', [row('file', 'ETCD_A=1'), row('unset', 'ETCD_A')], undefined],
-  ])('takes %s', (_name, rows, value) => {
+    [
+      'drops an unset variable, wherever it was set',
+      [row('file', 'ETCD_A=1'), row('unset', 'ETCD_A')],
+      undefined,
+    ],
+  ])('%s', (_name, rows, value) => {
     expect(given(...rows)[0]?.[1]).toBe(value)
   })
 
-  it('leaves out what goes with a unit that is replaced, and the files it names', () => {
+  it('omits the variables of a unit that will be replaced, including its environment files', () => {
     const rows = [
       row('unit', 'ETCD_A=1', { file: UNIT, by: UNIT }),
       row('file', 'ETCD_B=1', { file: '/etc/default/etcd', by: UNIT }),
@@ -211,7 +226,7 @@ describe('nextStartVariables', () => {
     expect(nextStartVariables({ given: rows }, { without: UNIT }).map(({ name }) => name)).toEqual(['ETCD_C'])
   })
 
-  it('leaves out what the unit takes away', () => {
+  it('omits variables that the unit unsets', () => {
     const rows = [row('manager', 'HTTPS_PROXY=http://p:1'), row('unit', 'ETCD_A=1')]
     expect(nextStartVariables({ given: rows }, { unset: ['HTTPS_PROXY'] }).map(({ name }) => name)).toEqual([
       'ETCD_A',
@@ -219,14 +234,14 @@ describe('nextStartVariables', () => {
   })
 
   it.each([
-    ['as the host sends it', 'HTTPS_PROXY=http://p:3128', 'http://p:3128'],
-    ['that its filter did not see through', '"HTTPS_PROXY=http://u:pw\\x40p:3128"', 'http://p:3128'],
+    ['that the host has already redacted', 'HTTPS_PROXY=http://p:3128', 'http://p:3128'],
+    ["that the host's filter missed", '"HTTPS_PROXY=http://u:pw\\x40p:3128"', 'http://p:3128'],
     ['without a scheme', 'https_proxy=u:pw@p:3128', 'p:3128'],
-  ])('never gives the user and password of a proxy %s', (_name, text, value) => {
+  ])('never returns the credentials of a proxy URL %s', (_name, text, value) => {
     expect(given(row('unit', text))[0]?.[1]).toBe(value)
   })
 
-  it('names file and line, and no value that may be secret', () => {
+  it('reports the file and line of a possible secret, but not its value', () => {
     const [token] = nextStartVariables({
       given: [row('unit', 'ETCD_INITIAL_CLUSTER_TOKEN=', { hidden: true })],
     })
@@ -238,7 +253,7 @@ describe('nextStartVariables', () => {
   })
 })
 
-it('takes what a process has as it is', () => {
+it('processVariables returns the values of a running process without unquoting them', () => {
   const process = [row('process', 'ETCD_A="quoted" 5%%')]
   expect(processVariables({ given: [], process })?.[0]?.value).toBe('"quoted" 5%%')
   expect(processVariables({ given: [] })).toBeUndefined()

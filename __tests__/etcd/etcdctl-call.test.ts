@@ -7,7 +7,9 @@ it.each([
   [['defrag', '--endpoints', 'a,b', '--endpoints=c'], 'a,b,c', ['defrag']],
   [['put', '--', '--user', '--endpoints=a'], undefined, ['put', '--', '--user', '--endpoints=a']],
   [['user', 'add', 'app', '--no-password'], undefined, ['user', 'add', 'app', '--no-password']],
-])('%j', (typed, endpoints, words) => expect(readEtcdctlCall(typed)).toEqual({ endpoints, words }))
+])('readEtcdctlCall separates endpoints from other arguments in %j', (typed, endpoints, words) =>
+  expect(readEtcdctlCall(typed)).toEqual({ endpoints, words }),
+)
 
 it.each([
   [[], 'etcd-deploy etcdctl [CLUSTER] -- member list'],
@@ -15,7 +17,7 @@ it.each([
   [['--password', 'hunter2'], '--etcd-user NAME --etcd-password @FILE'],
   [['defrag', '--endpoints='], '--endpoints has no value'],
   [['defrag', '--endpoints'], '--endpoints has no value'],
-])('refuses %j', (typed, said) => {
+])('readEtcdctlCall rejects %j', (typed, said) => {
   expect(() => readEtcdctlCall(typed)).toThrow(said)
   expect(() => readEtcdctlCall(typed)).not.toThrow('hunter2')
 })

@@ -39,13 +39,13 @@ describe('etcdctl command lines', () => {
     ],
   ])('%s', (_, { argv }, words) => expect(onHost(argv)).toEqual([...COMMON, ...words]))
 
-  it('no file is named for an endpoint without TLS', () => {
+  it('have no certificate flags for an endpoint without TLS', () => {
     const { argv } = endpointHealth({ ...access, endpoint: 'http://127.0.0.1:2379' })
     expect(argv).toContain('--endpoints=http://127.0.0.1:2379')
     expect(onHost(argv).filter((word) => /^--(?:cacert|cert|key)/.test(word))).toEqual([])
   })
 
-  it('the process has longer than etcdctl itself', () => {
+  it("get a process timeout that is longer than etcdctl's own", () => {
     const { argv, timeoutMs } = endpointHealth({ ...access, commandTimeoutMs: 20_000 })
     expect(argv).toContain('--command-timeout=20000ms')
     expect(timeoutMs).toBeGreaterThan(22_000)
@@ -60,14 +60,34 @@ const runs = (...argv: readonly string[]) => ({
 })
 
 it.each([
-  ['by itself', asks(), [runs()], USUAL_REQUEST_MS],
-  ['where no member runs', asks(), [{}], USUAL_REQUEST_MS],
-  ['with the election timeout of its members', asks(), [runs(), runs('--election-timeout=5000')], 15_000],
-  ['with the one that they are to have', asks('5000'), [runs()], 15_000],
-  ['with the longer of both', asks('2000'), [runs('--election-timeout', '50000')], 105_000],
-  ['with the last of those that are given', asks('9000', '3000'), [], 11_000],
-  ['with a short one', asks('500'), [runs('--election-timeout=500')], USUAL_REQUEST_MS],
-  ['where it is no number', asks('soon'), [runs('--election-timeout=')], USUAL_REQUEST_MS],
-])('etcd works on a request %s', (_, desired, hosts, ms) => {
+  ['is the default if no election timeout is set', asks(), [runs()], USUAL_REQUEST_MS],
+  ['is the default if no member is running', asks(), [{}], USUAL_REQUEST_MS],
+  [
+    'follows the election timeout of running members',
+    asks(),
+    [runs(), runs('--election-timeout=5000')],
+    15_000,
+  ],
+  ['follows the requested election timeout', asks('5000'), [runs()], 15_000],
+  [
+    'follows the longer of the running and the requested election timeout',
+    asks('2000'),
+    [runs('--election-timeout', '50000')],
+    105_000,
+  ],
+  ['follows the last of several requested election timeouts', asks('9000', '3000'), [], 11_000],
+  [
+    'is the default for a short election timeout',
+    asks('500'),
+    [runs('--election-timeout=500')],
+    USUAL_REQUEST_MS,
+  ],
+  [
+    'is the default if the election timeout is not a number',
+    asks('soon'),
+    [runs('--election-timeout=')],
+    USUAL_REQUEST_MS,
+  ],
+])('the request timeout %s', (_, desired, hosts, ms) => {
   expect(requestTimeoutMs(desired, hosts)).toBe(ms)
 })

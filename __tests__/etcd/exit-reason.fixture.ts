@@ -1,4 +1,4 @@
-/** What etcd wrote when it could not start, each line as it came out; frames of long traces are left out. */
+/** Verbatim output of etcd when it failed to start. Long stack traces are shortened. */
 export const RECORDED_ENDS = {
   '3.4.23 flag value': [
     "[WARNING] Deprecated '--logger=capnslog' flag is set; use '--logger=zap' flag instead",
@@ -146,7 +146,7 @@ export const RECORDED_ENDS = {
   ],
 } as const
 
-/** The last lines of a member with a certificate of another CA, which goes on trying. */
+/** The last log lines of a member that keeps retrying with a certificate from another CA. */
 export const RECORDED_COMPLAINTS = {
   '3.4.23': [
     '2026-11-24 21:45:15.186073 W | rafthttp: health check for peer c4aca02782447b5b could not connect: remote error: tls: bad certificate',

@@ -16,7 +16,7 @@ const read = (etcd: readonly string[], systemd: readonly string[]) =>
 
 describe('exitReasonInJournal', () => {
   it.each([
-    // As 3.6 writes it for the store, for the log, and once it runs.
+    // The messages of 3.6 for v2 data in the store, in the WAL, and at run time.
     [
       '{"level":"error","msg":"illegal v2store content","error":"detected disallowed custom content in v2store for stage --v2-deprecation=write-only"}',
       '{"level":"fatal","msg":"discovery failed","error":"detected disallowed custom content in v2store for stage --v2-deprecation=write-only"}',
@@ -27,7 +27,7 @@ describe('exitReasonInJournal', () => {
     [
       '{"level":"panic","msg":"illegal v2store content","error":"detected disallowed custom content in v2store for stage --v2-deprecation=write-only"}',
     ],
-  ])('says what data of the v2 API is: %s', (...lines) => {
+  ])('explains an exit caused by v2 API data: %s', (...lines) => {
     expect(read(lines, exited('1/FAILURE')).said).toMatch(
       /^(?:illegal v2store content: )?detected disallowed .*: this is data of the old v2 API, see "Before 3\.6" in docs\/upgrading\.md$/,
     )
@@ -80,7 +80,7 @@ describe('exitReasonInJournal', () => {
       'problem loading JWT options: open /nonexistent/p.pem: no such file or directory / auth: invalid auth options',
     ],
   ]
-  it.each(recorded)('reads what etcd %s died of', (name, said) => {
+  it.each(recorded)('finds the exit reason in the recorded log: %s', (name, said) => {
     expect(read(RECORDED_ENDS[name], exited('1/FAILURE'))).toEqual({ ended: 'exited with status 1', said })
   })
 
@@ -119,7 +119,7 @@ describe('exitReasonInJournal', () => {
       '',
     ],
     [
-      'a program that is not there',
+      'a missing binary',
       [
         'etcd.service: Failed to locate executable /opt/kube/bin/etcd: No such file or directory',
         'etcd.service: Failed at step EXEC spawning /opt/kube/bin/etcd: No such file or directory',
@@ -129,7 +129,7 @@ describe('exitReasonInJournal', () => {
       'Failed to locate executable /opt/kube/bin/etcd: No such file or directory',
     ],
     [
-      'a user that there is not',
+      'a missing user',
       [
         'etcd.service: Failed to determine user credentials: No such process',
         'etcd.service: Failed at step USER spawning /opt/kube/bin/etcd: No such process',
@@ -139,37 +139,37 @@ describe('exitReasonInJournal', () => {
       'Failed to determine user credentials: No such process',
     ],
     [
-      'a command before it that is not there',
+      'a missing ExecStartPre command',
       ['etcd.service: Control process exited, code=exited, status=203/EXEC'],
       'could not be started by systemd (203/EXEC: its binary is missing or may not be executed: is it in bin-dir, on a file system without noexec, allowed by SELinux, and made for this machine)',
       '',
     ],
     [
-      'a good exit that came too early',
+      'a successful exit before readiness',
       ["etcd.service: Failed with result 'protocol'."],
       'exited with status 0 before it was ready',
       '',
     ],
-    ['nothing', [], '', ''],
+    ['no exit', [], '', ''],
   ]
-  it.each(ends)('reads %s in the words of systemd', (_, systemd, ended, said) => {
+  it.each(ends)("reads %s from systemd's messages", (_, systemd, ended, said) => {
     expect(read([], systemd)).toEqual({ ended, said })
   })
 
-  // As it stands in the journal: written by capnslog itself, without time and level.
+  // capnslog writes to the journal directly, without a time or a level.
   const BY_3_4 = [
     'restarting member 7bfeb5ebe3e8cd4a in cluster dca9ebe7b1b19368 at commit index 551',
     'raft2026/11/24 21:56:55 INFO: 7bfeb5ebe3e8cd4a became follower at term 2',
     'cannot commit tx (write /var/lib/etcd/member/snap/db: no space left on device)',
   ]
-  it('takes the last line without a level for the reason where there is no other', () => {
+  it('falls back to the last line without a log level', () => {
     const loader = "/opt/kube/bin/etcd: /lib/x86_64-linux-gnu/libc.so.6: version `GLIBC_2.38' not found"
     expect(read([loader], exited('1/FAILURE')).said).toBe(loader)
     expect(read(BY_3_4, exited('1/FAILURE')).said).toBe(BY_3_4[2])
     expect(read([BY_3_4[2]!, BY_3_4[1]!], exited('1/FAILURE')).said).toBe(BY_3_4[2])
   })
 
-  it('does not take it so where the process was killed', () => {
+  it('does not use a line without a log level if the process was killed', () => {
     const killed = ['etcd.service: Main process exited, code=killed, status=9/KILL']
     expect(read(BY_3_4, killed)).toEqual({ ended: 'was killed by SIGKILL', said: '' })
   })
@@ -178,7 +178,7 @@ describe('exitReasonInJournal', () => {
     ['warn', ''],
     ['error', ''],
     ['fatal', 'refused: tls: unsupported SSLv2 handshake received'],
-  ])('takes a line of a killed process as the reason only if it is fatal: %s', (level, said) => {
+  ])("uses a killed process's log line as the reason only if it is fatal: %s", (level, said) => {
     const line = JSON.stringify({ level, msg: 'refused', error: 'tls: unsupported SSLv2 handshake received' })
     const killed = ['etcd.service: Main process exited, code=killed, status=9/KILL']
     expect(read([line], killed).said).toBe(said)
@@ -191,7 +191,7 @@ describe('exitReasonInJournal', () => {
     ],
     ['3.5.30', 'rejected connection on peer endpoint: remote error: tls: bad certificate'],
     ['3.6.14', 'rejected connection on peer endpoint: remote error: tls: bad certificate'],
-  ] as const)('says what a process of %s that still runs complained of last', (version, lastWarning) => {
+  ] as const)('reports the last warning of an etcd %s that is still running', (version, lastWarning) => {
     expect(read([...RECORDED_COMPLAINTS[version], 'plain'], [])).toEqual({ ended: '', said: '', lastWarning })
   })
 
@@ -226,13 +226,13 @@ describe('exitReasonInJournal', () => {
   it.each([
     ['an empty journal', ''],
     ['a journal that could not be read', '(the journal of etcd could not be read: timeout)'],
-    ['lines that are cut', `${AT} etcd[812]: {"level":"fatal","msg":"cut in the mid`],
-    ['lines that no log has', `${AT} etcd[812]: {"level":7}\n${AT} etcd[812]: null\n-- Boot 1 --`],
+    ['a truncated line', `${AT} etcd[812]: {"level":"fatal","msg":"cut in the mid`],
+    ['malformed lines', `${AT} etcd[812]: {"level":7}\n${AT} etcd[812]: null\n-- Boot 1 --`],
   ])('finds nothing in %s', (_, journal) => {
     expect(exitReasonInJournal(journal)).toEqual({ ended: '', said: '' })
   })
 
-  it('gives one short line that neither looks like more of our sentence nor steers a runner', () => {
+  it('returns one short line without semicolons, control characters or workflow commands', () => {
     const error = `a; b\u001b[1m\n##[add-mask]c ${'x'.repeat(1000)}`
     const { said } = read([JSON.stringify({ level: 'fatal', msg: 'died', error })], exited('1/FAILURE'))
     expect(said).toMatch(/^died: a, b \[1m ## \[add-mask\]c x+…$/)
@@ -243,47 +243,47 @@ describe('exitReasonInJournal', () => {
 const CONSTRAINT =
   "x509: a root or intermediate certificate is not authorized to sign for this name: IP address '192.168.1.1' is not permitted by any constraint"
 
-describe('why Go refuses a pair', () => {
-  // What the binaries wrote.
+describe('whyKeyPairRejected', () => {
+  // Recorded from the real binaries.
   it.each([
     [
-      '3.4.23, the server',
+      'the server log of 3.4.23',
       '2026-11-26 01:21:55.816592 I | embed: rejected connection from "127.0.0.1:47776" (error "tls: failed to verify client certificate: x509: a root or intermediate certificate is not authorized to sign for this name: IP address \\"192.168.1.1\\" is not permitted by any constraint", ServerName "")',
       CONSTRAINT,
     ],
     [
-      '3.5.16, the server',
+      'the server log of 3.5.16',
       '{"level":"warn","caller":"embed/config_logging.go:170","msg":"rejected connection on client endpoint","remote-addr":"127.0.0.1:47830","server-name":"","error":"tls: failed to verify certificate: x509: a root or intermediate certificate is not authorized to sign for this name: IP address \\"192.168.1.1\\" is not permitted by any constraint"}',
       CONSTRAINT,
     ],
     [
-      '3.7.1, the client',
+      'the client log of 3.7.1',
       '{"level":"warn","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = latest balancer error: connection error: desc = \\"transport: authentication handshake failed: tls: failed to verify certificate: x509: a root or intermediate certificate is not authorized to sign for this name: IP address \\\\\\"192.168.1.1\\\\\\" is not permitted by any constraint\\""}\nError: context deadline exceeded',
       CONSTRAINT,
     ],
     [
-      'an old one, the client',
+      'a client log about an expired certificate',
       '{"error":"desc = \\"transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-11-26T01:24:05Z is after 2021-01-01T00:00:00Z\\""}',
       'x509: certificate has expired or is not yet valid: current time 2026-11-26T01:24:05Z is after 2021-01-01T00:00:00Z',
     ],
     [
-      'no pair',
+      'a log about a mismatched key',
       '{"level":"fatal","msg":"discovery failed","error":"tls: private key does not match public key","stacktrace":"go.etcd.io"}',
       'tls: private key does not match public key',
     ],
     [
-      'no pair, 3.4.23',
+      'a 3.4.23 log about a mismatched key',
       '2026-11-26 01:24:00.1 C | etcdmain: tls: private key does not match public key',
       'tls: private key does not match public key',
     ],
     [
-      'etcdctl 3.4.23, which says nothing',
+      'the output of etcdctl 3.4.23, which gives no details',
       '2026-11-26 01:21:56.757021 I | embed: rejected connection from "127.0.0.1:47786" (error "remote error: tls: bad certificate", ServerName "")\nError: context deadline exceeded',
       'etcdctl rejects it as a server certificate',
     ],
-  ])('%s', (_name, text, reason) => expect(whyKeyPairRejected(text)).toBe(reason))
+  ])('finds the reason in %s', (_name, text, reason) => expect(whyKeyPairRejected(text)).toBe(reason))
 
-  it('is the reason, not its echo, whichever comes first', () => {
+  it("prefers the actual cause to the peer's generic TLS alert, in either order", () => {
     const echo = '{"error":"remote error: tls: bad certificate"}'
     const real = '{"error":"x509: certificate specifies an incompatible key usage"}'
     for (const text of [`${echo}\n${real}`, `${real}\n${echo}`])
@@ -291,11 +291,11 @@ describe('why Go refuses a pair', () => {
   })
 
   it.each(['', 'listen tcp 127.0.0.1:4: bind: address already in use', 'panic: no space left on device'])(
-    'is not known from %j',
+    'finds no reason in %j',
     (text) => expect(whyKeyPairRejected(text)).toBe(''),
   )
 
-  it('takes time in step with its input, and gives one line that is not too long', () => {
+  it('handles very long input, and returns one line of bounded length', () => {
     for (const piece of ['"', '\\', '\\"', 'x509: ', 'a']) {
       const reason = whyKeyPairRejected(`"x509: ${piece.repeat(200_000)}`)
       expect(reason.length).toBeLessThanOrEqual(300)
@@ -304,19 +304,19 @@ describe('why Go refuses a pair', () => {
   })
 })
 
-/** As releases have written them; the certificates hold their own address and 127.0.0.1. */
+/** Recorded log lines. The certificates contain the member's own address and 127.0.0.1. */
 const LINES = {
   'of 3.5.30':
     '{"level":"warn","ts":"2026-12-24T16:52:44.807122Z","caller":"embed/config_logging.go:168","msg":"rejected connection on peer endpoint","remote-addr":"10.0.0.150:48658","server-name":"","ip-addresses":["10.0.0.1","127.0.0.1"],"dns-names":["localhost"],"error":"tls: \\"10.0.0.150\\" does not match any of DNSNames [\\"localhost\\"] (lookup 150.0.0.10.in-addr.arpa.: i/o timeout)"}',
-  'of 3.5, where the certificate has no name':
+  'of 3.5, with a certificate without DNS names':
     '{"level":"warn","ts":"2026-12-24T16:52:44.807122Z","caller":"embed/config_logging.go:168","msg":"rejected connection","remote-addr":"10.0.0.150:48658","server-name":"","ip-addresses":["10.0.0.1","127.0.0.1"],"dns-names":[],"error":"x509: certificate is valid for 10.0.0.1, 127.0.0.1, not 10.0.0.150"}',
-  'of 3.4 with the logger capnslog':
+  'of 3.4 with the capnslog logger':
     'rejected connection from "10.0.0.150:48658" (error "tls: \\"10.0.0.150\\" does not match any of DNSNames [\\"localhost\\"]", ServerName "", IPAddresses ["10.0.0.1" "127.0.0.1"], DNSNames ["localhost"])',
 } as const
 
-describe('connections that a member has rejected', () => {
+describe('rejectedPeers', () => {
   it.each(Object.entries(LINES))(
-    'tell the address that the certificate lacks, and whose it is: %s',
+    "finds the address that a certificate lacks, and the certificate's holder, in a log line %s",
     (_, line) => {
       const [found, ...others] = rejectedPeers(`something else\n${line}\n${line}\n`)
       expect(others).toEqual([])
@@ -325,13 +325,13 @@ describe('connections that a member has rejected', () => {
     },
   )
 
-  it('say nothing of an address where they were rejected for something else', () => {
+  it('ignores connections that were rejected for another reason', () => {
     const line = LINES['of 3.5.30'].replace(/"error":.*/, '"error":"remote error: tls: bad certificate"}')
     expect(rejectedPeers(line)).toEqual([])
   })
 })
 
-it('points to the manual if a member that waits is called without TLS at its peer port', () => {
+it('links to the manual if a waiting member receives a non-TLS connection on its peer port', () => {
   const error = 'tls: first record does not look like a TLS handshake'
   const said = (port: string) =>
     read([JSON.stringify({ level: 'warn', msg: `rejected connection on ${port} endpoint`, error })], [])
@@ -341,7 +341,7 @@ it('points to the manual if a member that waits is called without TLS at its pee
 })
 
 it.each(['rejected connection', 'rejected connection on client endpoint'])(
-  'does not let a port test hide the last warning: %s',
+  'does not let a port probe hide the last warning: %s',
   (msg) => {
     const lines = [
       { level: 'warn', msg: 'failed to publish', error: 'timed out' },

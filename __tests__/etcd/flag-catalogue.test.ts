@@ -13,14 +13,14 @@ import { BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 
 const sorted = (names: Iterable<string>): readonly string[] => [...names].sort()
 
-describe('the table of flags', () => {
-  it('has every flag of every minor judged, once, and judges none that no release has', () =>
+describe('the flag catalog', () => {
+  it('classifies every flag of every minor version once, and no nonexistent flag', () =>
     expect(sorted(FLAG_CATALOGUE.keys())).toEqual(
-      // Only patches of 3.4 that are newer than the table have the last one.
+      // The last flag exists only in 3.4 patch releases that are newer than the table.
       sorted([...TABLED_FLAGS, 'next-cluster-version-compatible']),
     ))
 
-  it('states no removal that the binaries show, and no replacement for a flag that stays', () => {
+  it('repeats no removal that the binaries already show, and has replacements only for removed flags', () => {
     for (const [name, { removed, instead }] of FLAG_CATALOGUE) {
       if (instead !== undefined) expect(findRemoval(name), name).toMatchObject({ instead })
       if (removed !== undefined && TABLED_FLAGS.includes(name))
@@ -28,10 +28,10 @@ describe('the table of flags', () => {
     }
   })
 
-  it('was made from a release of each minor that is deployed', () =>
+  it('was generated from a release of each supported minor version', () =>
     expect([...new Set(TABLED_RELEASES.map(minorOf))]).toEqual(Object.keys(BEST_PATCH)))
 
-  it('knows each flag that is to be written instead of one that is gone', () => {
+  it('suggests only replacement flags that exist', () => {
     const instead = TABLED_FLAGS.flatMap((name) => {
       const { since = '', instead: text = '' } = findRemoval(name) ?? {}
       const [, flag] = /^--([a-z0-9-]+)/.exec(text) ?? []
@@ -45,14 +45,14 @@ describe('the table of flags', () => {
   })
 })
 
-describe('a flag of the user', () => {
+describe('a flag in etcd-args', () => {
   const say = (version: string, text: string): string => {
     const [name = '', ...rest] = text.split('=')
     const judgement = judgeFlag(version, { name, value: text.includes('=') ? rest.join('=') : 'true' })
     return judgement === undefined ? 'free' : `${judgement.verdict}: ${judgement.clause}`
   }
   it.each([
-    // What opens a member, or hands it to somebody.
+    // Flags that expose a member, or let someone else control it.
     'listen-client-http-urls=http://0.0.0.0:2400',
     'listen-client-http-urls=https://0.0.0.0:2400',
     'client-cert-auth=false',
@@ -64,17 +64,17 @@ describe('a flag of the user', () => {
     'listen-client-urls=http://0.0.0.0:2379',
     'discovery=https://discovery.etcd.io/abc',
     'discovery-srv=example.com',
-    // What loses data, or keeps etcd from being what it is asked to be.
+    // Flags that lose data, or keep etcd from running as configured.
     'force-new-cluster',
     'config-file=/etc/etcd.yml',
     'proxy=on',
     'h',
     'help',
     'version',
-    // What etcd does not start with.
+    // Values that make etcd fail to start.
     'log-outputs=default,/var/log/etcd.log',
     'log-outputs=stderr,systemd/journal',
-  ])('--%s is refused, of whatever release', (flag) => {
+  ])('--%s is refused for every release', (flag) => {
     expect(say('', flag)).toMatch(/^refused: /)
     for (const release of TABLED_RELEASES) expect(say(release, flag)).toMatch(/^refused: /)
   })
@@ -91,7 +91,7 @@ describe('a flag of the user', () => {
     'proxy-dial-timeout=100',
     'log-outputs=/var/log/etcd.log',
     'log-output=/dev/null',
-  ])('--%s stays with members that run with it, and no other gets it', (flag) =>
+  ])('--%s is kept on members that already use it, and is not added to others', (flag) =>
     expect(say('', flag)).toMatch(/^kept: /),
   )
 
@@ -109,7 +109,7 @@ describe('a flag of the user', () => {
     'feature-gates=InitialCorruptCheck=true,AllAlpha=true',
     'peer-cert-allowed-hostname=etcd',
     'client-crl-file=/x',
-  ])('--%s is warned of', (flag) => expect(say('', flag)).toMatch(/^warned: /))
+  ])('--%s causes a warning', (flag) => expect(say('', flag)).toMatch(/^warned: /))
 
   it.each([
     'heartbeat-interval=200',
@@ -130,7 +130,7 @@ describe('a flag of the user', () => {
     'feature-gates=InitialCorruptCheck=true',
     'constructor=1',
     'no-such-flag=1',
-  ])('--%s is free as far as it goes by itself', (flag) => expect(say('', flag)).toBe('free'))
+  ])('--%s is allowed if no release is specified', (flag) => expect(say('', flag)).toBe('free'))
 
   it.each([
     [
@@ -167,16 +167,16 @@ describe('a flag of the user', () => {
       'experimental-initial-corrupt-check',
       'warned: was removed in 3.7: use --feature-gates=InitialCorruptCheck=true instead',
     ],
-    // 3.5 has no other name for it yet.
+    // 3.5 has no replacement for this flag yet.
     ['3.5.33', 'experimental-initial-corrupt-check', 'free'],
-    // Patches after the last one that was asked may have it, and so may minors that nobody knows.
+    // Patch releases newer than the table, and unknown minor versions, may have the flag.
     ['3.4.45', 'tls-min-version=TLS1.2', 'free'],
     ['3.6.99', 'brand-new=1', 'free'],
     ['3.9.0', 'brand-new=1', 'free'],
     ['3.5.10', 'max-concurrent-streams=9', 'free'],
-  ])('of %s --%s: %s', (version, flag, said) => expect(say(version, flag)).toBe(said))
+  ])('for etcd %s, --%s is %s', (version, flag, said) => expect(say(version, flag)).toBe(said))
 
-  it('is followed by its sentences, which are clauses', () => {
+  it('has explanations that start in lowercase and end without a period', () => {
     for (const [name, { rules = [] }] of FLAG_CATALOGUE)
       for (const { clause } of rules) expect(clause, name).toMatch(/^[a-z].*[^.]$/)
   })

@@ -12,7 +12,7 @@ const flagsOf = (changes: DesiredChanges = {}) => {
 const linesOf = (changes?: DesiredChanges) => flagsOf(changes).map(({ name, value }) => `--${name}=${value}`)
 
 describe('memberFlags', () => {
-  it("gives kubeasz's flags in its order with its values, then ours", () =>
+  it("returns kubeasz's flags in its order and with its values, followed by ours", () =>
     expect(linesOf()).toEqual([
       '--name=etcd-192.168.1.1',
       '--cert-file=/etc/kubernetes/ssl/etcd.pem',
@@ -42,7 +42,7 @@ describe('memberFlags', () => {
 
   it.each<{ title: string; changes: DesiredChanges; has: string[] }>([
     {
-      title: "kubeasz's plain listener, on the client port",
+      title: "adds kubeasz's plain HTTP listener on the client port",
       changes: { etcd: { localHttpListener: true, clientPort: 12379 } },
       has: [
         '--listen-client-urls=https://192.168.1.1:12379,http://127.0.0.1:12379',
@@ -50,12 +50,12 @@ describe('memberFlags', () => {
       ],
     },
     {
-      title: 'a WAL directory',
+      title: 'sets the WAL directory',
       changes: { layout: { walDir: '/wal/etcd' } },
       has: ['--wal-dir=/wal/etcd/wal'],
     },
     {
-      title: 'IPv6 in brackets',
+      title: 'puts IPv6 addresses in brackets',
       changes: { addresses: ['2001:db8::1'] },
       has: [
         '--name=etcd-2001:db8::1',
@@ -65,7 +65,7 @@ describe('memberFlags', () => {
       ],
     },
     {
-      title: 'a DNS name is advertised, and every address listened on (etcd binds addresses only)',
+      title: 'advertises a DNS name but listens on all addresses, because etcd binds only IP addresses',
       changes: { addresses: ['a.example.com'] },
       has: [
         '--initial-advertise-peer-urls=https://a.example.com:2380',
@@ -75,13 +75,13 @@ describe('memberFlags', () => {
       ],
     },
     {
-      title: 'a port that is the default of https stays',
+      title: 'keeps an explicit port 443',
       changes: { addresses: ['a.example.com'], etcd: { clientPort: 443 } },
       has: ['--listen-client-urls=https://0.0.0.0:443', '--advertise-client-urls=https://a.example.com:443'],
     },
   ])('$title', ({ changes, has }) => expect(linesOf(changes)).toEqual(expect.arrayContaining(has)))
 
-  it("puts etcd-args in place of kubeasz's tuning, and others at the end; the last of two counts", () => {
+  it("lets etcd-args override kubeasz's tuning in place, appends other flags, and uses the last duplicate", () => {
     const args = [
       { name: 'snapshot-count', value: '1' },
       { name: 'heartbeat-interval', value: '200' },
@@ -94,7 +94,7 @@ describe('memberFlags', () => {
   })
 })
 
-describe('flags that an input owns', () => {
+describe('flags that an input controls', () => {
   const tuning = [
     'snapshot-count',
     'auto-compaction-retention',
@@ -103,7 +103,7 @@ describe('flags that an input owns', () => {
     'quota-backend-bytes',
   ]
 
-  it('own every flag that is set, except the tuning values and those that have one value alone', () =>
+  it('include every flag that is set, except tuning values and flags with a fixed value', () =>
     expect(
       flagsOf()
         .map(({ name }) => name)
@@ -115,7 +115,7 @@ describe('flags that an input owns', () => {
     ['initial-cluster-token', 'cluster-token'],
     ['heartbeat-interval', undefined],
     ['constructor', undefined],
-  ])('%s belongs to %s', (flag, owner) => expect(FLAG_CATALOGUE.get(flag)?.owner).toBe(owner))
+  ])('--%s is controlled by %s', (flag, owner) => expect(FLAG_CATALOGUE.get(flag)?.owner).toBe(owner))
 })
 
 describe('gatewayIsOff', () => {
@@ -132,7 +132,7 @@ describe('gatewayIsOff', () => {
     [['false', 'true'], false],
   ])('--enable-grpc-gateway %j: %s', (values, is) => expect(off(...values)).toBe(is))
 
-  it('takes no other flag for it', () =>
+  it('ignores other flags', () =>
     expect(
       gatewayIsOff(desiredOf({ etcd: { args: [{ name: 'strict-reconfig-check', value: 'false' }] } })),
     ).toBe(false))

@@ -11,7 +11,7 @@ const nothing = { dataDir: '', walDir: '', peerUrls: [], clientUrls: [], configF
 describe('findPlaces', () => {
   const cases: readonly [name: string, start: EtcdStart, places: object][] = [
     [
-      'flags, the last one counts',
+      'flags, where the last one wins',
       { argv: ['etcd', '--data-dir=/a', '-data-dir', '/b/'] },
       { dataDir: '/b' },
     ],
@@ -21,12 +21,12 @@ describe('findPlaces', () => {
       { dataDir: '/var/lib/etcd/default' },
     ],
     [
-      'a flag before its variable',
+      'a flag in preference to its variable',
       { argv: ['etcd', '--wal-dir=/wal'], variables: { ETCD_WAL_DIR: '/other' } },
       { walDir: '/wal' },
     ],
     [
-      'a file, and nothing beside it',
+      'a config file, which disables flags and variables',
       {
         argv: ['etcd', '--config-file=/etc/e.yml', '--data-dir=/a'],
         variables: { ETCD_WAL_DIR: '/w' },
@@ -35,12 +35,12 @@ describe('findPlaces', () => {
       { dataDir: '/srv/etcd', configFile: '/etc/e.yml' },
     ],
     [
-      'a path below its folder',
+      'a path relative to the working directory',
       { argv: ['etcd', '--data-dir=x.etcd'], folder: '/srv' },
       { dataDir: '/srv/x.etcd' },
     ],
     [
-      'URLs advertised and listened at',
+      'advertised and listen URLs',
       {
         argv: [
           'etcd',
@@ -50,14 +50,14 @@ describe('findPlaces', () => {
       },
       { peerUrls: ['https://a:1', 'https://b:1'] },
     ],
-    ['a unit over several lines', unit('\\\n  /opt/bin/etcd \\\n  --data-dir=/a'), { dataDir: '/a' }],
+    ['a unit with continued lines', unit('\\\n  /opt/bin/etcd \\\n  --data-dir=/a'), { dataDir: '/a' }],
     [
       "a unit with Debian's variables",
       unit('/usr/bin/etcd $DAEMON_ARGS', 'Environment=DAEMON_ARGS= "ETCD_DATA_DIR=/var/lib/etcd/default"\n'),
       { dataDir: '/var/lib/etcd/default' },
     ],
     [
-      "CentOS' shell, with variables of an environment file",
+      "CentOS's shell wrapper with variables from an environment file",
       {
         ...unit(
           '/bin/bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd --name=\\"${ETCD_NAME}\\" --data-dir=\\"${ETCD_DATA_DIR}\\""',
@@ -67,33 +67,33 @@ describe('findPlaces', () => {
       { dataDir: '/var/lib/etcd/default.etcd' },
     ],
     [
-      'an image of a container engine',
+      'a unit that runs a container image',
       unit(
         '/usr/bin/docker run --rm -v /srv:/data quay.io/coreos/etcd:v3.5.9 /usr/local/bin/etcd --data-dir=/data',
       ),
       { dataDir: '/data' },
     ],
     [
-      'a unit whose drop-in starts it otherwise',
+      'a unit whose drop-in overrides ExecStart',
       unit('/usr/bin/etcd --data-dir=/a\nExecStart=\nExecStart=/usr/bin/etcd --data-dir=/b'),
       { dataDir: '/b' },
     ],
     [
-      'a variable that stands for several flags',
+      'a variable that expands to several flags',
       unit('/usr/bin/etcd $OPTIONS', 'Environment="OPTIONS=--name a --data-dir /a"\n'),
       { dataDir: '/a' },
     ],
-    ['a unit with a prefix', unit('-/usr/bin/etcd --data-dir=/a'), { dataDir: '/a' }],
+    ['an ExecStart line with a prefix', unit('-/usr/bin/etcd --data-dir=/a'), { dataDir: '/a' }],
   ]
   it.each(cases)('reads %s', (_, start, places) =>
     expect(findPlaces(start)).toEqual({ ...nothing, ...places }),
   )
 
   it.each([
-    ['a backup', '/usr/bin/tar -czf /backup.tgz /var/lib/etcd'],
-    ['a backup by a shell', '/bin/sh -c "tar -czf /backup.tgz /var/lib/etcd"'],
+    ['a backup command', '/usr/bin/tar -czf /backup.tgz /var/lib/etcd'],
+    ['a backup command in a shell', '/bin/sh -c "tar -czf /backup.tgz /var/lib/etcd"'],
     ['an API server', '/usr/local/bin/kube-apiserver --etcd-servers=https://a:2379'],
-    ['a tool of another name', '/usr/bin/etcd-defrag --endpoints=https://a:2379'],
-    ['a unit that may write there', '/usr/bin/true'],
+    ['a tool whose name starts with etcd', '/usr/bin/etcd-defrag --endpoints=https://a:2379'],
+    ['an unrelated command', '/usr/bin/true'],
   ])('finds no etcd in %s', (_, exec) => expect(findPlaces(unit(exec))).toBeUndefined())
 })

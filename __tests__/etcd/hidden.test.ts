@@ -3,7 +3,7 @@ import { redactUnitLines, redactValue, redactWords } from '../../src/etcd/settin
 
 const SECRET = 'hunter2'
 
-describe('a hand-written unit', () => {
+describe('redacting a hand-written unit', () => {
   it.each([
     ['Environment=PASSWORD=hunter2', 'Environment=(not shown)'],
     ['  Environment = "A=1" "PASSWORD=hunter2"', '  Environment = (not shown)'],
@@ -34,7 +34,7 @@ describe('a hand-written unit', () => {
       'ExecStart=/usr/bin/etcd --discovery-proxy=http://(not shown)@proxy',
     ],
     ['Documentation=https://me:hunter2@wiki/etcd', 'Documentation=https://(not shown)@wiki/etcd'],
-  ])('%j is shown without its secret', (text, shown) => {
+  ])('hides the secret in %j', (text, shown) => {
     const lines = redactUnitLines(text.split('\n'))
     expect(lines).toHaveLength(text.split('\n').length)
     expect(lines.join('\n')).toBe(shown)
@@ -49,9 +49,9 @@ describe('a hand-written unit', () => {
     '[Service]',
     'Environment=',
     'RestartSec=15',
-  ])('%j is shown as it is', (line) => expect(redactUnitLines([line])).toEqual([line]))
+  ])('leaves %j unchanged', (line) => expect(redactUnitLines([line])).toEqual([line]))
 
-  it('has its settings and flags shown by name', () => {
+  it('hides the values of sensitive settings and flags', () => {
     expect(redactValue('Environment', SECRET)).toBe('(not shown)')
     expect(redactValue('[Mount] Environment', SECRET)).toBe('(not shown)')
     expect(redactValue('--discovery-token', SECRET)).toBe('(not shown)')
@@ -60,7 +60,7 @@ describe('a hand-written unit', () => {
     expect(redactValue('User', 'etcd')).toBe('etcd')
   })
 
-  it('has the command line in its status shown likewise', () =>
+  it('hides secrets in the command line of systemctl status', () =>
     expect(redactWords(`  |  └─42 /usr/bin/etcd --discovery-password ${SECRET} --name=a`)).toBe(
       '  |  └─42 /usr/bin/etcd --discovery-password (not shown) --name=a',
     ))

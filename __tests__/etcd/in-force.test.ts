@@ -15,29 +15,44 @@ const seen = (more: Record<string, string>, sockets: string, quotaBytes = 2 * GI
 })
 
 it.each<[string, Seen, string[]]>([
-  ['just its sockets', seen({}, BOTH), []],
-  ['loopback at the same port', seen({}, `${BOTH} 127.0.0.1:2379`), ['port-still-open']],
-  ['no metrics', seen({ 'listen-metrics-urls': 'http://127.0.0.1:2381' }, BOTH), ['port-not-open']],
-  ['every interface for one', seen({}, '[::]:2379 10.0.0.1:2380'), ['port-still-open', 'port-not-open']],
-  ['both families for 0.0.0.0', seen({ 'listen-metrics-urls': 'http://0.0.0.0:9/' }, `${BOTH} [::]:9`), []],
+  ['exactly the configured sockets', seen({}, BOTH), []],
+  ['an extra loopback socket on the same port', seen({}, `${BOTH} 127.0.0.1:2379`), ['port-still-open']],
   [
-    'another spelling',
+    'no socket for the configured metrics URL',
+    seen({ 'listen-metrics-urls': 'http://127.0.0.1:2381' }, BOTH),
+    ['port-not-open'],
+  ],
+  [
+    'a wildcard socket instead of the configured address',
+    seen({}, '[::]:2379 10.0.0.1:2380'),
+    ['port-still-open', 'port-not-open'],
+  ],
+  [
+    'a dual-stack socket for 0.0.0.0',
+    seen({ 'listen-metrics-urls': 'http://0.0.0.0:9/' }, `${BOTH} [::]:9`),
+    [],
+  ],
+  [
+    'an address in a different notation',
     seen({ 'listen-metrics-urls': 'http://[FD00:0::1]:9,unix://m:1' }, `${BOTH} [fd00::1]:9`),
     [],
   ],
-  ["etcd's default", seen({ 'listen-peer-urls': '' }, '10.0.0.1:2379 127.0.0.1:2380'), []],
-  ['its quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH, 8 * GIB), []],
-  ['another quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH), ['quota-not-in-force']],
-  ['a quota that was removed', seen({}, BOTH, 8 * GIB), ['quota-not-in-force']],
-])('an etcd with %s', (_, facts, kinds) => {
+  ['the default peer URL', seen({ 'listen-peer-urls': '' }, '10.0.0.1:2379 127.0.0.1:2380'), []],
+  ['the configured quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH, 8 * GIB), []],
+  ['a different quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH), ['quota-not-in-force']],
+  ['a quota that is no longer configured', seen({}, BOTH, 8 * GIB), ['quota-not-in-force']],
+])('compares the settings with a running etcd that has %s', (_, facts, kinds) => {
   const { faults, unchecked } = judgeInForce(facts)
   expect([faults.map(({ kind }) => kind), unchecked]).toEqual([kinds, []])
 })
 
-it.each(['settings', 'sockets', 'quotaBytes'] as const)('names what cannot be checked without %s', (fact) => {
-  const { faults, unchecked } = judgeInForce({
-    ...seen({ 'quota-backend-bytes': `${2 * GIB}` }, BOTH),
-    [fact]: undefined,
-  })
-  expect([faults, unchecked.length]).toEqual([[], 1])
-})
+it.each(['settings', 'sockets', 'quotaBytes'] as const)(
+  'reports which settings cannot be verified without %s',
+  (fact) => {
+    const { faults, unchecked } = judgeInForce({
+      ...seen({ 'quota-backend-bytes': `${2 * GIB}` }, BOTH),
+      [fact]: undefined,
+    })
+    expect([faults, unchecked.length]).toEqual([[], 1])
+  },
+)

@@ -16,10 +16,10 @@ const contentsOf = (puts: readonly Put[], roomForKeys?: number) => {
 const many = (count: number, keyOf: (n: number) => string, bytes = 100): readonly Put[] =>
   Array.from({ length: count }, (_, n) => [keyOf(n), bytes])
 
-describe('prefixes', () => {
+describe('key prefixes', () => {
   it.each<[string, readonly Put[], readonly string[]]>([
     [
-      'of Kubernetes end with the resource',
+      'of Kubernetes keys end at the resource type',
       [
         ...many(90, (n) => `/registry/events/default/e${n}`),
         ...many(9, (n) => `/registry/cert-manager.io/certificates/shop/c${n}`),
@@ -29,15 +29,19 @@ describe('prefixes', () => {
       ['/registry/events/', '/registry/cert-manager.io/certificates/', '/registry/minions/', 'compact_'],
     ],
     [
-      'of Patroni are its clusters',
+      'of Patroni keys end at the cluster name',
       ['shop', 'crm'].flatMap((scope) =>
         ['config', 'leader', 'members/a', 'members/b'].map((key): Put => [`/service/${scope}/${key}`, 100]),
       ),
       ['/service/shop/', '/service/crm/'],
     ],
-    ['stop before many that are alike', many(500, (n) => `/app/users/${n}/name`), ['/app/users/']],
     [
-      'show the one that stands out among many',
+      'end before a level with many similar children',
+      many(500, (n) => `/app/users/${n}/name`),
+      ['/app/users/'],
+    ],
+    [
+      'single out one large child among many',
       [...many(30, (n) => `/tenants/${n + 10}/a`), ['/tenants/big/a', 9000]],
       ['/tenants/big/', ...Array.from({ length: 19 }, (_, n) => `/tenants/${n + 10}/`), '(other keys)'],
     ],
@@ -55,7 +59,7 @@ describe('prefixes', () => {
     expect(contentsOf(puts).prefixes.map(describePrefix).toSorted()).toEqual(expected.toSorted()),
   )
 
-  it('find a large one that comes after there is no room left', () => {
+  it('include a large prefix that appears after the prefix limit is reached', () => {
     const { prefixes, estimates } = contentsOf([
       ...many(30_000, (n) => `/${n}/a`),
       ...many(3000, (n) => `/late/${n}`, 500),
@@ -65,7 +69,7 @@ describe('prefixes', () => {
   })
 })
 
-it('estimates within 5 % from a sample if there is no room for all keys, and says so', () => {
+it('estimates key sizes within 5 % from a sample if there are too many keys, and reports the estimate', () => {
   const once = many(20_000, (n) => `/a/${n}`)
   const { keys, prefixes, estimates } = contentsOf(
     [...once, ...many(20_000, (n) => `/b/${n}`), ...once.slice(0, 10_000)],
@@ -78,7 +82,7 @@ it('estimates within 5 % from a sample if there is no room for all keys, and say
   expect(estimates).toEqual([expect.stringContaining('one key in 8')])
 })
 
-it('forgets a reading that begins again, and has no result for one that broke off', () => {
+it('discards partial key sizes when the read restarts, and has no result for an incomplete read', () => {
   const reader = keySizesReader(1000)
   for (const line of ['start', `row 2 5 0 1 0 ${btoa('a')}`, 'start', 'alarm 1']) reader.take(line)
   expect(reader.contents()).toBeUndefined()

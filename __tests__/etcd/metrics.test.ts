@@ -9,7 +9,7 @@ it.each([
   ['# HELP revision 1\nrevision_total 2\nold_revision 3\nrevision 4\n', 4],
   ['revision NaN\n', undefined],
   ['revision \n', undefined],
-])('reads %j as %s', (text, value) => expect(metricValue(text, 'revision')).toBe(value))
+])('parses the metric in %j as %s', (text, value) => expect(metricValue(text, 'revision')).toBe(value))
 
 it('finds a metric after thousands of other lines', () =>
   expect(metricValue(`${'other 1\n'.repeat(5000)}revision 7\n`, 'revision')).toBe(7))

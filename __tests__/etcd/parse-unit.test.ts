@@ -8,13 +8,13 @@ import {
   quoteWord,
 } from '../../src/etcd/unit/parse-unit.js'
 
-describe('parseExecStart reads what others wrote', () => {
+describe('parseExecStart on hand-written units', () => {
   const service = (...lines: string[]) =>
     ['[Unit]', 'ExecStart=/not/this', '[Service]', ...lines, ''].join('\n')
 
   it.each([
     {
-      title: 'one line',
+      title: 'a single line',
       unit: service('ExecStart=/usr/bin/etcd --name=a'),
       argv: ['/usr/bin/etcd', '--name=a'],
     },
@@ -29,31 +29,35 @@ describe('parseExecStart reads what others wrote', () => {
       ),
       argv: ['/usr/bin/etcd', '--name=a', '--x=y'],
     },
-    { title: 'Windows line ends', unit: service('ExecStart=/e \\\r', ' --a\r'), argv: ['/e', '--a'] },
-    { title: 'prefixes of the program', unit: service('ExecStart=-+/usr/bin/etcd'), argv: ['/usr/bin/etcd'] },
+    { title: 'Windows line endings', unit: service('ExecStart=/e \\\r', ' --a\r'), argv: ['/e', '--a'] },
     {
-      title: 'both quotes, escapes and quotes inside a word',
+      title: 'prefixes before the binary',
+      unit: service('ExecStart=-+/usr/bin/etcd'),
+      argv: ['/usr/bin/etcd'],
+    },
+    {
+      title: 'both kinds of quotes, escapes and quotes inside an argument',
       unit: service(String.raw`ExecStart=/e 'a "b' "c\x20d" --name="x y" \101\u00e9 e\sf`),
       argv: ['/e', 'a "b', 'c d', '--name=x y', 'Aé', 'e f'],
     },
     {
-      title: 'specifiers and variables it cannot know',
+      title: 'specifiers and variables that it cannot expand',
       unit: service('ExecStart=/e --name=%H $OPTS 5%% $$5'),
       argv: ['/e', '--name=%H', '$OPTS', '5%', '$5'],
     },
     {
-      title: 'an empty assignment that forgets',
+      title: 'an empty assignment that resets the command',
       unit: service('ExecStart=/a', 'ExecStart=', 'ExecStart=/b'),
       argv: ['/b'],
     },
     { title: 'an empty argument', unit: service('ExecStart=/e "" --a'), argv: ['/e', '', '--a'] },
     { title: 'none', unit: service('Type=notify'), argv: undefined },
-    { title: 'no text', unit: '', argv: undefined },
-  ])('$title', ({ unit, argv }) => expect(parseExecStart(unit)).toEqual(argv))
+    { title: 'an empty file', unit: '', argv: undefined },
+  ])('handles $title', ({ unit, argv }) => expect(parseExecStart(unit)).toEqual(argv))
 })
 
 describe('parseUnit', () => {
-  it('gives sections, keys and values in order, repeated keys too', () =>
+  it('returns sections, keys and values in order, including repeated keys', () =>
     expect(parseUnit('; c\n[Unit]\nAfter=a\n After = b \n\n[Service]\nType=notify\nbroken\n')).toEqual([
       { section: 'Unit', key: 'After', value: 'a' },
       { section: 'Unit', key: 'After', value: 'b' },
@@ -61,7 +65,7 @@ describe('parseUnit', () => {
     ]))
 })
 
-/** Any text a command line can hold: no NUL. */
+/** Any text that a command line can hold, which excludes NUL. */
 const text = fc.oneof(
   fc.string({ unit: 'binary' }),
   fc.string({
@@ -90,12 +94,12 @@ describe('quoteArgument', () => {
     ['two\nlines', '"two\\x0alines"'],
     [';', '";"'],
     ['#', '"#"'],
-  ])('%j is written %s', (value, quoted) => expect(quoteArgument(value)).toBe(quoted))
+  ])('writes %j as %s', (value, quoted) => expect(quoteArgument(value)).toBe(quoted))
 
-  it('leaves $ alone where systemd replaces no variables', () =>
+  it('does not escape $ in settings where systemd expands no variables', () =>
     expect(quoteWord('/srv/$x')).toBe('"/srv/$x"'))
 
-  it('is read back as it was, whatever it is', () =>
+  it('round-trips any argument through parseExecStart', () =>
     fc.assert(
       fc.property(argument, fc.array(argument, { maxLength: 6 }), (program, rest) => {
         const argv = [`/${program}`, ...rest]
@@ -104,7 +108,7 @@ describe('quoteArgument', () => {
       { numRuns: 2000 },
     ))
 
-  it('never opens a line of its own, a comment or a specifier', () =>
+  it('never produces a newline, a comment or a specifier', () =>
     fc.assert(
       fc.property(argument, (value) => {
         const quoted = quoteArgument(value)

@@ -4,14 +4,14 @@ import { variableForFlag } from '../../src/etcd/settings/environment.js'
 import { execStart, resolveSettings } from '../../src/etcd/settings/settings.js'
 import { parseExecStart } from '../../src/etcd/unit/parse-unit.js'
 
-/** A flag on a command line: its name, its value, and how the two are written. */
+/** A command-line flag: its name, its value and its syntax. */
 type Written = readonly [name: string, value: string, form: 'equals' | 'one dash' | 'two words']
 
 const NAMES = ['name', 'data-dir', 'wal-dir', 'quota-backend-bytes', 'config-file']
 const name = fc.constantFrom(...NAMES)
 const value = fc.oneof(
   fc.constantFrom('', '/var/lib/etcd', 'a=b', 'x y', '"', '$HOME', '%n'),
-  // etcd's own reading of `--name -value` depends on the type of each flag.
+  // How etcd parses `--name -value` depends on the flag's type.
   fc.string({ maxLength: 8 }).filter((text) => !text.startsWith('-') && !text.includes('\0')),
 )
 const written: fc.Arbitrary<Written> = fc.tuple(
@@ -24,7 +24,10 @@ const environment = fc.dictionary(name, value)
 const wordsOf = ([flag, text, form]: Written): readonly string[] =>
   form === 'two words' ? [`--${flag}`, text] : [`${form === 'equals' ? '--' : '-'}${flag}=${text}`]
 
-/** etcd's rule in its own order of steps: parse all flags, look for a config file, else take variables for the flags that are not set. */
+/**
+ * Models etcd's precedence: parse all flags, use a config file if there is one, and otherwise fill in unset
+ * flags from variables.
+ */
 const etcd = (
   flags: readonly Written[],
   variables: Readonly<Record<string, string>>,
@@ -40,7 +43,7 @@ const etcd = (
   return (flag) => set.get(flag)
 }
 
-it('takes every setting from where etcd takes it', () => {
+it('resolves every setting with the same precedence as etcd', () => {
   fc.assert(
     fc.property(fc.array(written, { maxLength: 6 }), environment, name, (flags, given, asked) => {
       const variables = Object.entries(given).map(([flag, text]) => ({
@@ -56,7 +59,7 @@ it('takes every setting from where etcd takes it', () => {
   )
 })
 
-it('reads from a command line what it writes there', () => {
+it('reads back the flags that it renders into ExecStart', () => {
   const text = fc.string({ unit: 'binary', maxLength: 12 }).filter((one) => !one.includes('\0'))
   fc.assert(
     fc.property(fc.array(fc.record({ name, value: text }), { maxLength: 6 }), (flags) => {

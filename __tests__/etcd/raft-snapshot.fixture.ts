@@ -1,6 +1,9 @@
 import type { RaftMembers } from '../../src/cluster/status/raft-members.js'
 
-/** The octets of `member/snap/TERM-INDEX.snap` with these members, as etcd writes them (raftpb, snappb); `packed` as a newer writer might. */
+/**
+ * Builds `member/snap/TERM-INDEX.snap` with these members, as etcd writes it (raftpb, snappb). `packed` uses
+ * packed protobuf fields, as a newer writer might.
+ */
 export const snapshotFile = (
   { raft, listed }: { readonly raft: RaftMembers; readonly listed: RaftMembers },
   { packed = false } = {},

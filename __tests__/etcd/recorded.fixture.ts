@@ -1,4 +1,4 @@
-/** What etcdctl of each minor wrote (`--write-out=json`), asked of one member of its own version. */
+/** Recorded `--write-out=json` output of each minor version's etcdctl, against a member of that version. */
 export const RECORDED = {
   '3.4.23': {
     health: '[{"endpoint":"http://127.0.0.1:24790","health":true,"took":"1.134333ms"}]\n',

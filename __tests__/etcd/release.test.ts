@@ -22,7 +22,7 @@ describe('archOfMachine', () => {
   )
 })
 
-it("a mirror has upstream's layout", () =>
+it('a mirror uses the same URL layout as upstream', () =>
   expect(releaseArchive('https://mirror.test/etcd', '3.6.14', 'arm64')).toEqual({
     fileName: 'etcd-v3.6.14-linux-arm64.tar.gz',
     folder: 'etcd-v3.6.14-linux-arm64',
@@ -31,7 +31,7 @@ it("a mirror has upstream's layout", () =>
   }))
 
 describe('pinnedDigest', () => {
-  it('knows releases', () =>
+  it('returns the digest of a known release', () =>
     expect(pinnedDigest('3.6.14', 'amd64')).toBe(
       'ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5',
     ))
@@ -39,12 +39,14 @@ describe('pinnedDigest', () => {
   it.each([
     ['3.6.999', 'amd64'],
     ['constructor', 'amd64'],
-  ] as const)('does not know %s %s', (version, arch) => expect(pinnedDigest(version, arch)).toBeUndefined())
+  ] as const)('returns nothing for %s on %s', (version, arch) =>
+    expect(pinnedDigest(version, arch)).toBeUndefined(),
+  )
 })
 
 describe('newestPinned', () => {
   it.each(['amd64', 'arm64', 'ppc64le'] as const)(
-    'is the last release of a minor that is known on %s',
+    'returns the newest pinned patch release for %s',
     (arch) => {
       const newest = newestPinned('3.6.0', arch) ?? ''
       expect(newest).toMatch(/^3\.6\.\d+$/)
@@ -54,7 +56,8 @@ describe('newestPinned', () => {
       expect(pinnedDigest(newest, arch)).toBeDefined()
     },
   )
-  it('is none in a minor without any', () => expect(newestPinned('3.4.45', 'amd64')).toBeUndefined())
+  it('returns nothing for a minor version without pinned releases', () =>
+    expect(newestPinned('3.4.45', 'amd64')).toBeUndefined())
 })
 
 describe('digestInSums', () => {
@@ -68,5 +71,5 @@ describe('digestInSums', () => {
     ['short', undefined],
     ['linux-amd64.tar.gz', undefined],
     ['', undefined],
-  ])('of "%s"', (name, digest) => expect(digestInSums(sums, name)).toBe(digest))
+  ])('looks up "%s"', (name, digest) => expect(digestInSums(sums, name)).toBe(digest))
 })

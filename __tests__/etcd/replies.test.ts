@@ -26,13 +26,13 @@ it.each([
   ['0s', 0],
   ['0', 0],
   ['-1.5s', -1500],
-])('%s is %d ms', (text, ms) => expect(parseGoDuration(text)).toBe(ms))
+])('parses the Go duration %s as %d ms', (text, ms) => expect(parseGoDuration(text)).toBe(ms))
 
-it.each(['', 'ms', '5', '5 ms', '1.ms', 'abc', '5d', '1s x'])('"%s" is no duration', (text) =>
+it.each(['', 'ms', '5', '5 ms', '1.ms', 'abc', '5d', '1s x'])('rejects "%s" as a Go duration', (text) =>
   expect(parseGoDuration(text)).toBeUndefined(),
 )
 
-it('units of any mixture add up', () =>
+it('adds up the units of a compound Go duration', () =>
   fc.assert(
     fc.property(fc.nat(999), fc.nat(59), fc.nat(59), fc.nat(999), (h, m, s, ms) => {
       expect(parseGoDuration(`${h}h${m}m${s}.${String(ms).padStart(3, '0')}s`)).toBeCloseTo(
@@ -46,16 +46,16 @@ const UP = 'http://127.0.0.1:24790'
 const DOWN = 'http://127.0.0.1:1'
 const DOWN_ROW = `[{"endpoint":"${DOWN}","health":false,"took":"1.000498114s","error":"context deadline exceeded"}]\n`
 
-describe.each(VERSIONS)('etcdctl %s', (version) => {
+describe.each(VERSIONS)('results of etcdctl %s', (version) => {
   const recorded = RECORDED[version]
 
-  it('a healthy endpoint', () =>
+  it('reports a healthy endpoint', () =>
     expect(healthAnswer({ code: 0, stdout: recorded.health, stderr: '' }, UP)).toMatchObject({
       ok: true,
       value: { healthy: true, error: '', cause: '' },
     }))
 
-  it('an unhealthy endpoint: exit 1, the reason in its row and the cause in the log', () =>
+  it('reports an unhealthy endpoint with the error from its row and the cause from the log', () =>
     expect(
       healthAnswer(
         { code: 1, stdout: DOWN_ROW, stderr: `${recorded.downLog}Error: unhealthy cluster\n` },
@@ -74,7 +74,7 @@ describe.each(VERSIONS)('etcdctl %s', (version) => {
       },
     }))
 
-  it('a status that is left out: the reason and the cause from stderr', () => {
+  it('takes the reason and cause for a missing status from stderr', () => {
     const stderr = `${recorded.downLog}Failed to get the status of endpoint ${DOWN} (context deadline exceeded)\n`
     expect(statusAnswer({ code: 1, stdout: recorded.downStatus, stderr }, DOWN)).toEqual({
       ok: false,
@@ -82,7 +82,7 @@ describe.each(VERSIONS)('etcdctl %s', (version) => {
     })
   })
 
-  it('a member list that fails as a whole', () =>
+  it('reports why a member list failed', () =>
     expect(
       toAnswer(
         { code: 1, stdout: '', stderr: `${recorded.downLog}Error: context deadline exceeded\n` },
@@ -93,39 +93,39 @@ describe.each(VERSIONS)('etcdctl %s', (version) => {
       reason: 'context deadline exceeded (dial tcp 127.0.0.1:1: connect: connection refused)',
     }))
 
-  it('a status that is there', () =>
+  it('returns an available status', () =>
     expect(statusAnswer({ code: 0, stdout: recorded.status, stderr: '' }, UP)).toMatchObject({
       ok: true,
       value: { version },
     }))
 })
 
-describe('calls that never reached etcd', () => {
+describe('etcdctl calls that never reached etcd', () => {
   it.each([
     {
-      title: 'a certificate that is not there',
+      title: 'a missing certificate',
       result: { code: 128, stdout: '', stderr: 'Error: open /x: no such file or directory\n' },
       reason: 'open /x: no such file or directory',
     },
     {
-      title: 'no etcdctl',
+      title: 'a missing etcdctl',
       result: { code: 127, stdout: '', stderr: 'sh: 1: /opt/kube/bin/etcdctl: not found\n' },
       reason: 'sh: 1: /opt/kube/bin/etcdctl: not found',
     },
     {
-      title: 'no word at all',
+      title: 'empty output',
       result: { code: 0, stdout: '\n', stderr: '' },
       reason: 'etcdctl ended with exit code 1 and no message',
     },
     {
-      title: 'something else than etcdctl',
+      title: 'output from a different program',
       result: { code: 0, stdout: 'Welcome!\n', stderr: '' },
       reason:
         'cannot read the answer of etcdctl endpoint health: it begins with "Welcome!"; check that this etcdctl comes from an etcd release',
     },
-  ])('$title', ({ result, reason }) => expect(healthAnswer(result, UP)).toEqual({ ok: false, reason }))
+  ])('report $title', ({ result, reason }) => expect(healthAnswer(result, UP)).toEqual({ ok: false, reason }))
 
-  it('a row of another endpoint is no answer', () =>
+  it('do not accept a row for a different endpoint', () =>
     expect(healthAnswer({ code: 0, stdout: RECORDED['3.6.14'].health, stderr: '' }, DOWN).ok).toBe(false))
 })
 
@@ -155,7 +155,7 @@ it.each([
 const CLUSTER = '7f017e38852508e3'
 const MEMBER = '2bc21162cab8eb93'
 
-describe.each(VERSIONS)('etcdctl %s', (version) => {
+describe.each(VERSIONS)('parsing the output of etcdctl %s', (version) => {
   const recorded = RECORDED[version]
 
   it('endpoint health', () =>
@@ -170,7 +170,7 @@ describe.each(VERSIONS)('etcdctl %s', (version) => {
       },
     ]))
 
-  it('endpoint status, ids exact', () =>
+  it('endpoint status, with exact IDs', () =>
     expect(parseEndpointStatus(recorded.status)).toMatchObject([
       {
         endpoint: 'http://127.0.0.1:24790',
@@ -186,7 +186,7 @@ describe.each(VERSIONS)('etcdctl %s', (version) => {
       },
     ]))
 
-  it('endpoint status of an endpoint that is down: no row', () =>
+  it('endpoint status, which has no row for an endpoint that is down', () =>
     expect(parseEndpointStatus(recorded.downStatus)).toEqual([]))
 
   it('member list, with a member that never started', () => {
@@ -211,8 +211,8 @@ describe.each(VERSIONS)('etcdctl %s', (version) => {
     ))
 })
 
-describe('fields that are left out, and values of other kinds', () => {
-  it('no leader, no numbers: empty and zero', () =>
+describe('etcdctl output with omitted or unusual fields', () => {
+  it('omitted fields default to empty or zero', () =>
     expect(parseEndpointStatus('[{"Endpoint":"e","Status":{"header":{},"isLearner":true}}]')).toEqual([
       {
         endpoint: 'e',
@@ -233,10 +233,10 @@ describe('fields that are left out, and values of other kinds', () => {
       },
     ]))
 
-  it('a leader of 0 is none', () =>
+  it('a leader ID of 0 means no leader', () =>
     expect(parseEndpointStatus('[{"Endpoint":"e","Status":{"leader":0}}]')[0]?.leader).toBe(''))
 
-  it('a health row without took (the client could not be made)', () =>
+  it('a health row has no duration if the client could not be created', () =>
     expect(
       parseEndpointHealth('[{"endpoint":"e","health":false,"took":"","error":"open /x: no such file"}]'),
     ).toEqual([
@@ -250,7 +250,7 @@ describe('fields that are left out, and values of other kinds', () => {
       },
     ]))
 
-  it('digits inside of texts stay as they are', () =>
+  it('large numbers inside strings are unchanged', () =>
     expect(
       parseEndpointHealth(
         String.raw`[{"endpoint":"https://10.0.0.1:2379","health":false,"took":"","error":"id \"18446744073709551615\" 1"}]`,
@@ -258,10 +258,10 @@ describe('fields that are left out, and values of other kinds', () => {
     ).toMatchObject({ endpoint: 'https://10.0.0.1:2379', error: 'id "18446744073709551615" 1' }))
 })
 
-describe('64-bit ids', () => {
+describe('64-bit IDs', () => {
   const id = fc.bigInt({ min: 1n, max: 2n ** 64n - 1n })
 
-  it('are exact wherever they stand, bare or quoted (as the JSON gateway writes them)', () =>
+  it("are parsed exactly in every field, as numbers or as the JSON gateway's strings", () =>
     fc.assert(
       fc.property(id, id, id, fc.boolean(), (cluster, member, leader, quoted) => {
         const write = (value: bigint) => (quoted ? `"${value}"` : `${value}`)
@@ -277,7 +277,7 @@ describe('64-bit ids', () => {
       }),
     ))
 
-  it('members keep them whatever their names and URLs are', () =>
+  it('of members are parsed exactly, whatever their names and URLs contain', () =>
     fc.assert(
       fc.property(id, fc.string({ unit: 'grapheme' }), (member, name) => {
         const text = `{"members":[{"ID":${member},"name":${JSON.stringify(name)},"peerURLs":[${JSON.stringify(name)}]}]}`
@@ -290,7 +290,7 @@ describe('64-bit ids', () => {
     ))
 })
 
-describe('answers that etcdctl does not write', () => {
+describe('unexpected etcdctl output', () => {
   const readers = {
     parseEndpointHealth,
     parseEndpointStatus,
@@ -299,7 +299,7 @@ describe('answers that etcdctl does not write', () => {
     parseAlarmList,
   }
 
-  it.each(Object.entries(readers))('%s shows the first line', (_, parse) => {
+  it.each(Object.entries(readers))('makes %s fail with the first line', (_, parse) => {
     expect(() => parse('bash: etcdctl: command not found\nmore\n')).toThrow(
       /^cannot read the answer of etcdctl [a-z ]+: it begins with "bash: etcdctl: command not found"; check /,
     )
@@ -308,15 +308,16 @@ describe('answers that etcdctl does not write', () => {
   })
 
   it.each([
-    ['parseEndpointHealth of an object', () => parseEndpointHealth('{}')],
-    ['parseEndpointStatus of texts', () => parseEndpointStatus('["a"]')],
+    ['parseEndpointHealth with an object', () => parseEndpointHealth('{}')],
+    ['parseEndpointStatus with a list of strings', () => parseEndpointStatus('["a"]')],
     ['parseMemberList without members', () => parseMemberList('{}')],
-    ['parseLeaseGrant without an id', () => parseLeaseGrant('{"TTL":60}')],
-  ])('%s', (_, read) => expect(read).toThrow(Failure))
+    ['parseLeaseGrant without an ID', () => parseLeaseGrant('{"TTL":60}')],
+  ])('fails in %s', (_, read) => expect(read).toThrow(Failure))
 
-  it('long lines are cut', () => expect(() => parseMemberList('x'.repeat(5000))).toThrow(/x{200}\.\.\./))
+  it('is truncated in the error if the line is long', () =>
+    expect(() => parseMemberList('x'.repeat(5000))).toThrow(/x{200}\.\.\./))
 
-  it('nothing but Failure is ever thrown', () =>
+  it('never causes an exception other than Failure', () =>
     fc.assert(
       fc.property(
         fc.oneof(fc.string(), fc.json()),
@@ -332,7 +333,7 @@ describe('answers that etcdctl does not write', () => {
     ))
 })
 
-it('reads the alarm list with exact IDs, and with kinds that it does not know', () => {
+it('parses the alarm list with exact IDs and unknown alarm types', () => {
   const alarms = '[{"memberID":11417610130673999598,"alarm":1},{"alarm":2},{"memberID":1,"alarm":7},{}]'
   expect(parseAlarmList(`{"header":{},"alarms":${alarms}}`)).toEqual([
     { memberId: 11417610130673999598n.toString(16), alarm: 'NOSPACE' },

@@ -52,6 +52,6 @@ it.each([
   ['ETCD_NAME = a\n', 'ETCD_NAME = b\n'],
   ['A=1\nETCD_NAME= "a"\n', 'A=1\nETCD_NAME= "b"\n'],
   ['Environment=ETCD_NAME= A=1', 'Environment=ETCD_NAME=b A=1'],
-])('replaces the value in %j, with blanks around =', (text, changed) =>
+])('replaces the value in %j, with spaces around =', (text, changed) =>
   expect(replaceFlagValues(text, [{ name: 'name', value: 'b' }])).toBe(changed),
 )

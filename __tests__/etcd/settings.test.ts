@@ -20,11 +20,11 @@ it.each<[string, string, boolean]>([
   ['http://10.0.0.1:443', 'https://10.0.0.1:443', true],
   ['http://10.0.0.1:80', 'https://10.0.0.1:443', false],
   ['what is no URL', 'https://10.0.0.1:2380', true],
-])('one that listens at %s, dialled at %s: %s', (url, peerUrl, hears) => {
+])('an etcd that listens on %s is reachable at %s: %s', (url, peerUrl, hears) => {
   expect(listensAt(listening(url), peerUrl)).toBe(hears)
 })
 
-it('who does not say where it listens is taken to listen', () => {
+it('an etcd with unknown listen URLs is assumed to be reachable', () => {
   expect(listensAt(listening(), 'https://10.0.0.1:2380')).toBe(true)
   expect(listensAt(resolveSettings({ argv: ['etcd', '--config-file=/etc/etcd.yml'] }), 'https://a:1')).toBe(
     true,
@@ -37,8 +37,8 @@ const flags = (...pairs: readonly (readonly [string, string])[]) => [
   ...pairs.map(([name, value]) => `--${name}=${value}`),
 ]
 
-/** Seen with 3.4.23, 3.5.33, 3.6.14 and 3.7.1. */
-describe('a setting', () => {
+/** Verified with etcd 3.4.23, 3.5.33, 3.6.14 and 3.7.1. */
+describe('resolveSettings', () => {
   it.each([
     ['the default', flags(), [], { from: 'default', value: undefined, source: '' }],
     ['a flag', flags(['name', 'a']), [], { from: 'flag', value: 'a', source: '--name' }],
@@ -49,35 +49,35 @@ describe('a setting', () => {
       { from: 'variable', value: 'b', source: '/etc/default/etcd, line 1' },
     ],
     [
-      'a flag before a variable',
+      'a flag in preference to a variable',
       flags(['name', 'a']),
       [variable('ETCD_NAME', 'b')],
       { from: 'flag', value: 'a', source: '--name' },
     ],
     [
-      'no variable that is empty',
+      'the default if the variable is empty',
       flags(),
       [variable('ETCD_NAME', '')],
       { from: 'default', value: undefined, source: '' },
     ],
     [
-      'a config file before everything',
+      'a config file in preference to everything else',
       flags(['name', 'a'], ['config-file', '/etc/etcd.yml']),
       [variable('ETCD_NAME', 'b')],
       { from: 'config file', value: undefined, source: '/etc/etcd.yml' },
     ],
     [
-      'one that a variable names, too',
+      'a config file that a variable specifies',
       flags(['name', 'a']),
       [variable('ETCD_CONFIG_FILE', '/etc/etcd.yml')],
       { from: 'config file', value: undefined, source: '/etc/etcd.yml' },
     ],
-  ])('is %s', (_name, argv, variables, expected) => {
+  ])('uses %s', (_name, argv, variables, expected) => {
     expect(resolveSettings({ argv, variables }).get('name')).toEqual({ name: 'name', ...expected })
   })
 })
 
-it('tells which variable names the config file, which an empty flag does not switch off', () => {
+it('reports the variable that specifies the config file, even if --config-file is empty', () => {
   const variables = [variable('ETCD_CONFIG_FILE', 'etcd.yml')]
   expect(resolveSettings({ argv: flags(['config-file', '']), variables, folder: '/etc' }).configFile).toEqual(
     {
@@ -108,15 +108,15 @@ it.each([
   expect(resolveSettings({ argv: flags(['quota-backend-bytes', value]) }).quota).toBe(quota),
 )
 
-it('takes a negative number for the value of the flag before it', () =>
+it('parses a negative number as the value of the preceding flag', () =>
   expect(resolveSettings({ argv: ['etcd', '--quota-backend-bytes', '-1'] }).quota).toBe(Infinity))
 
-it('has the ports 443 and 80 like any others', () => {
+it('keeps the default ports 443 and 80 when listing ports', () => {
   const { ports } = listening('https://a:443, http://a:80,unix://a:1,https://a:2380')
   expect(ports('listen-peer-urls')).toEqual([443, 80, 2380])
 })
 
-it('names variables as etcd does, and back', () => {
+it('converts between flag and variable names as etcd does', () => {
   expect(variableForFlag('--peer-client-cert-auth')).toBe('ETCD_PEER_CLIENT_CERT_AUTH')
   expect(flagForVariable('ETCD_PEER_CLIENT_CERT_AUTH')).toBe('peer-client-cert-auth')
   expect(flagForVariable('HTTPS_PROXY')).toBeUndefined()

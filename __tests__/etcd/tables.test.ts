@@ -9,19 +9,19 @@ import { releaseWarning } from '../../src/inputs/etcd.js'
 import { desiredOf } from './desired.fixture.js'
 
 describe('the recommended release', () => {
-  it('is the sound one of its minor, and has nothing against it', () => {
+  it('is the best patch of its minor version, and has no warning', () => {
     expect(RECOMMENDED).toBe(BEST_PATCH[minorOf(RECOMMENDED)])
     expect(releaseWarning(RECOMMENDED)).toBeUndefined()
   })
 
-  it('is the one that action.yml names', () =>
+  it('matches the version in action.yml', () =>
     expect(readFileSync('action.yml', 'utf8').replace(/\s+/g, ' ')).toContain(
       `this version of the action recommends, ${RECOMMENDED}.`,
     ))
 })
 
 describe(`the digests of releases, last compared with the published ones on ${digests.checked}`, () => {
-  it('are known of every sound release, for both architectures that people have', () => {
+  it('include every recommended patch release for amd64 and arm64', () => {
     const sound = Object.values(BEST_PATCH).filter((release) => minorOf(release) !== '3.4')
     expect(sound).toHaveLength(3)
     for (const release of sound)
@@ -29,7 +29,7 @@ describe(`the digests of releases, last compared with the published ones on ${di
         expect(pinnedDigest(release, arch), `${release} ${arch}`).toMatch(/^[0-9a-f]{64}$/)
   })
 
-  it('are known of every release that a warning advises', () => {
+  it('include every release that a warning recommends', () => {
     const releases = ['3.5', '3.6', '3.7'].flatMap((minor) =>
       Array.from({ length: 40 }, (_, patch) => `${minor}.${patch}`),
     )
@@ -38,13 +38,13 @@ describe(`the digests of releases, last compared with the published ones on ${di
       ...HOPS.filter(({ from }) => from !== '3.4').flatMap(({ advice, oldLog }) => [advice, oldLog?.warning]),
     ]
     const named = new Set(warnings.flatMap((warning) => warning?.match(/\b3\.\d+\.\d+/g) ?? []))
-    // The first release of 3.7 is named as one to avoid.
+    // A warning mentions 3.7.0 as a release to avoid.
     named.delete('3.7.0')
     expect(named).toContain(RECOMMENDED)
     expect([...named].filter((release) => pinnedDigest(release, 'arm64') === undefined)).toEqual([])
   })
 
-  it('are SHA-256 in hexadecimal, each of one archive, the newest release first', () => {
+  it('are unique hexadecimal SHA-256 values, sorted by newest release first', () => {
     const releases = Object.entries(digests.sha256)
     const all = releases.flatMap(([, of]) => Object.values(of))
     expect(all.filter((digest) => !/^[0-9a-f]{64}$/.test(digest))).toEqual([])
@@ -53,14 +53,15 @@ describe(`the digests of releases, last compared with the published ones on ${di
     expect([...order].sort((a, b) => compareVersions(b, a))).toEqual(order)
   })
 
-  it('say on which day that was', () => {
-    // No age is too old here: an old commit has to pass for ever. A scheduled workflow looks for new releases.
+  it('record a valid date for that comparison', () => {
+    // The date has no maximum age, because old commits must keep passing. A scheduled workflow checks for new
+    // releases.
     expect(new Date(digests.checked).toISOString()).toBe(`${digests.checked}T00:00:00.000Z`)
   })
 })
 
 describe('tuning values', () => {
-  /** Every value that a release of the action has set. Add to it, and take nothing away. */
+  /** Every value that any release of the action has set. Add new values, but never remove one. */
   const EVER: Readonly<Record<string, readonly string[]>> = {
     'snapshot-count': ['50000'],
     'auto-compaction-retention': ['1'],
@@ -69,16 +70,17 @@ describe('tuning values', () => {
     'quota-backend-bytes': ['8589934592'],
   }
   it.each(Object.entries(EVER))(
-    'of %s are all known, so that members keep the one they have',
+    'include every released value of %s, so that members keep their current one',
     (name, values) => {
       const flag = TUNING.find((candidate) => candidate.name === name)
       expect([flag?.value, ...(flag?.before ?? [])].sort()).toEqual([...values].sort())
     },
   )
-  it('are no others', () => expect(TUNING.map(({ name }) => name)).toEqual(Object.keys(EVER)))
+  it('include no flag that is missing from this test', () =>
+    expect(TUNING.map(({ name }) => name)).toEqual(Object.keys(EVER)))
 })
 
-describe('the quota of members that keep an older one', () => {
+describe('the database quota of members with an older value', () => {
   const desired = desiredOf({ addresses: ['10.0.0.1', '10.0.0.2'] })
   const name = 'quota-backend-bytes'
   const kept = [
@@ -87,18 +89,18 @@ describe('the quota of members that keep an older one', () => {
   ]
   const quotasWith = (more: object) =>
     ['a', 'b'].map((member) => databaseQuota({ ...desired, etcd: { ...desired.etcd, ...more } }, member))
-  it('is the one that each keeps', () => expect(quotasWith({ kept })).toEqual([3000, 2000]))
-  it('is the one that each has from another tool', () =>
+  it('is the value that each member keeps', () => expect(quotasWith({ kept })).toEqual([3000, 2000]))
+  it('is the value inherited from an adopted cluster', () =>
     expect(quotasWith({ inherited: kept })).toEqual([3000, 2000]))
-  it('is that of etcd-args where they have one', () =>
+  it('comes from etcd-args if it is set there', () =>
     expect(quotasWith({ kept, args: [{ name, value: '5000' }] })).toEqual([5000, 5000]))
-  it('is none, and not unknown, if etcd-args switch it off', () =>
+  it('is unlimited, not unknown, if etcd-args disables it', () =>
     expect(quotasWith({ kept, args: [{ name, value: '-1' }] })).toEqual([Infinity, Infinity]))
-  it('is the one of the action where a member keeps none', () =>
+  it("is the action's default if a member keeps no value", () =>
     expect(quotasWith({ kept: kept.slice(1) })).toEqual([8589934592, 2000]))
 })
 
-it('takes the JSON gateway for off if any member has that from another tool, and etcd-args do not say otherwise', () => {
+it('treats the JSON gateway as disabled if any adopted member disables it, unless etcd-args enables it', () => {
   const { etcd } = desiredOf({ addresses: ['10.0.0.1', '10.0.0.2'] })
   const gateway = (value: string) => [{ name: 'enable-grpc-gateway', value }]
   const inherited = [

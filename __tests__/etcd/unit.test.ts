@@ -27,7 +27,7 @@ const DOCUMENT_FORM: DesiredChanges = {
 }
 
 describe('renderUnit', () => {
-  it("is kubeasz's unit, with the three flags that are ours and a start that is never cut short and goes by no proxy", () =>
+  it("renders kubeasz's unit plus three flags, no start timeout and no proxy variables", () =>
     expect(linesOf(DOCUMENT_FORM).filter((line) => !line.startsWith('#'))).toEqual([
       '[Unit]',
       'Description=Etcd Server',
@@ -76,12 +76,12 @@ describe('renderUnit', () => {
       '',
     ]))
 
-  it('runs as the service user, and root needs no line', () => {
+  it('sets the service user, and omits User= for root', () => {
     expect(linesOf()).toEqual(expect.arrayContaining(['User=etcd', 'Group=etcd']))
     expect(linesOf(DOCUMENT_FORM).filter((line) => /^(User|Group)=/.test(line))).toEqual([])
   })
 
-  it('starts exactly the flags of the member, also with values that systemd would read as syntax', () => {
+  it("passes exactly the member's flags, even with values that contain systemd syntax", () => {
     const args = [
       { name: 'log-outputs', value: '/var/log/50% "$etcd" logs\\x' },
       { name: 'cors', value: '' },
@@ -101,8 +101,8 @@ describe('renderUnit', () => {
   })
 })
 
-describe('the sandbox', () => {
-  it('is there only where it is asked for', () => {
+describe("the unit's sandbox", () => {
+  it('is present only if hardening is enabled', () => {
     expect(linesOf()).toContain('ProtectSystem=strict')
     expect(linesOf(DOCUMENT_FORM).join('\n')).not.toMatch(
       /^(?:Protect|Private|Restrict|SystemCall|NoNew|UMask)/m,
@@ -111,7 +111,7 @@ describe('the sandbox', () => {
 
   it.each<{ title: string; changes: DesiredChanges; has: string[]; hasNot: string[] }>([
     {
-      title: 'both directories are writable',
+      title: 'makes the data and WAL directories writable',
       changes: { layout: { walDir: '/wal' } },
       has: [
         'ReadWritePaths=/var/lib/etcd /wal',
@@ -122,25 +122,25 @@ describe('the sandbox', () => {
       hasNot: ['AmbientCapabilities=CAP_NET_BIND_SERVICE'],
     },
     {
-      title: 'homes stay visible when a path lies in one',
+      title: 'omits ProtectHome if a path is in a home directory',
       changes: { layout: { caDir: '/home/etcd/ssl' } },
       has: ['PrivateTmp=yes'],
       hasNot: ['ProtectHome=yes'],
     },
     {
-      title: '/homes is no home',
+      title: 'does not treat /homes as a home directory',
       changes: { layout: { caDir: '/homes/etcd' } },
       has: ['ProtectHome=yes'],
       hasNot: [],
     },
     {
-      title: '/tmp stays visible when a path lies in it',
+      title: 'omits PrivateTmp if a path is in /tmp',
       changes: { layout: { dataDir: '/tmp/etcd' } },
       has: ['ProtectHome=yes'],
       hasNot: ['PrivateTmp=yes'],
     },
     {
-      title: 'a port of root can be bound',
+      title: 'allows binding a privileged port',
       changes: { etcd: { clientPort: 443 } },
       has: ['CapabilityBoundingSet=CAP_NET_BIND_SERVICE', 'AmbientCapabilities=CAP_NET_BIND_SERVICE'],
       hasNot: ['CapabilityBoundingSet='],
@@ -152,11 +152,11 @@ describe('the sandbox', () => {
   })
 
   const analyze = '/usr/bin/systemd-analyze'
-  // Judging a unit file that is not installed came with systemd 250.
+  // Analyzing a unit file that is not installed requires systemd 250.
   const canAnalyze =
     existsSync(analyze) &&
     Number(/\d+/.exec(execFileSync(analyze, ['--version'], { encoding: 'utf8' }))?.[0]) >= 250
-  it.runIf(canAnalyze)("leaves an exposure below 2.0 in systemd's own judgement", () => {
+  it.runIf(canAnalyze)('gets an exposure level below 2.0 from systemd-analyze security', () => {
     const folder = mkdtempSync(join(tmpdir(), 'unit-'))
     try {
       const file = join(folder, 'etcd-under-test.service')
@@ -178,19 +178,19 @@ const CASES: readonly [
   log: string,
   lines: readonly string[],
 ][] = [
-  ['a log in the data directory', {}, '/var/lib/etcd/member/wal', []],
-  ['another data directory', { dataDir: '/data/e' }, '/data/e/member/wal', []],
-  ['a log on a disk of its own', { walDir: '/wal' }, '/wal/wal', ['RequiresMountsFor=/wal']],
+  ['a WAL in the data directory', {}, '/var/lib/etcd/member/wal', []],
+  ['a custom data directory', { dataDir: '/data/e' }, '/data/e/member/wal', []],
+  ['a WAL on a separate disk', { walDir: '/wal' }, '/wal/wal', ['RequiresMountsFor=/wal']],
   [
-    'what systemd would read as syntax',
+    'a path that contains systemd syntax',
     { dataDir: '/d', walDir: '/my wal/50%' },
     '/my wal/50%/wal',
     ['RequiresMountsFor="/my wal/50%%"'],
   ],
 ]
 
-describe('the guard of the log', () => {
-  it.each(CASES)('%s', (_, layout, log, mounts) => {
+describe("the unit's assertion that the WAL exists", () => {
+  it.each(CASES)('is rendered for %s', (_, layout, log, mounts) => {
     const desired = desiredOf(layout === undefined ? {} : { layout })
     const [member] = desired.members
     expect(logDirectory(desired.layout)).toBe(log)
@@ -203,7 +203,7 @@ describe('the guard of the log', () => {
     const before = renderUnit(desired, member!, { requiresWal: false })
     expect(unitRequiresWal(requiresWal, desired.layout)).toBe(true)
     expect(unitRequiresWal(before, desired.layout)).toBe(false)
-    // It is all that the two differ in, and in [Unit].
+    // The two units differ only in these lines, which are in [Unit].
     const guard = new Set(walGuardLines(desired.layout))
     expect(requiresWal.split('\n').filter((line) => !guard.has(line))).toEqual(before.split('\n'))
     expect(parseUnit(requiresWal).filter(({ key }) => /^(Assert|Requires)/.test(key))).toEqual([
@@ -212,7 +212,7 @@ describe('the guard of the log', () => {
     ])
   })
 
-  it('asks for the very directory that etcd is told', () => {
+  it('checks the same directory that etcd gets as --wal-dir', () => {
     const desired = desiredOf({ layout: { walDir: '/wal' } })
     const flags = memberFlags(desired, desired.members[0]!)
     expect(flags).toContainEqual({ name: 'wal-dir', value: logDirectory(desired.layout) })
@@ -224,7 +224,7 @@ describe('the guard of the log', () => {
     ['[Unit]\nConditionPathExists=/var/lib/etcd/member/wal\n', false],
     ['[Unit]\n# AssertPathExists=/var/lib/etcd/member/wal\n', false],
     ['[Unit]\nAssertPathExists = /var/lib/etcd/member/wal\n', true],
-  ])('%j: %s', (text, guarded) => {
+  ])('is detected in %j: %s', (text, guarded) => {
     expect(unitRequiresWal(text, desiredOf().layout)).toBe(guarded)
   })
 })

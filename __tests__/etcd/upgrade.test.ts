@@ -16,7 +16,7 @@ const v2 = (member: string, kind: V2Fact['kind'], reason = ''): V2Fact => ({ mem
 const judge = (from: readonly string[], to: string, more: Partial<UpgradeQuestion> = {}) =>
   judgeUpgrade({ from: members(...from), to, flags: [], ...more })
 
-describe('an upgrade that etcd allows', () => {
+describe('judgeUpgrade allows', () => {
   it.each<[from: string[], to: string, minor: boolean, notes: RegExp[]]>([
     [['3.6.14'], '3.6.14', false, []],
     [['3.5.16', '3.5.16', '3.5.16'], '3.5.30', false, []],
@@ -32,17 +32,17 @@ describe('an upgrade that etcd allows', () => {
       [/none can downgrade to 3\.6/, /not start on 3\.7 before it has taken a raft snapshot/],
     ],
     [['3.6.14'], '3.7.3', true, [/none can downgrade to 3\.6/, /set version to 3\.7\.4 or later/]],
-    // These read what 3.5 has left in the log.
+    // These releases can read what 3.5 left in the WAL.
     [['3.6.14'], '3.7.4', true, [/none can downgrade to 3\.6/]],
     [['3.6.11'], '3.7.10', true, [/none can downgrade to 3\.6/]],
-    // Interrupted: goes on.
+    // An interrupted upgrade continues.
     [['3.6.14', '3.5.33', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
     [['3.5.30', '3.5.16'], '3.5.30', false, []],
-    // Interrupted: taken back while one never left.
+    // An interrupted upgrade is rolled back while one member still runs the old version.
     [['3.6.14', '3.5.33'], '3.5.33', false, [/^m1 is downgraded from 3\.6\.14, .* still runs 3\.5/]],
     [['3.6.14'], '3.6.13', false, [/^m1 is downgraded from 3\.6\.14 to 3\.6\.13: fixes/]],
     [['3.5.16'], '3.5.5', false, [/is downgraded/, /3\.5\.5 has .* bugs/]],
-    // One whose version is not known does not hide the others.
+    // A member with an unknown version does not hide the versions of the others.
     [['', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
   ])('%j to %s', (from, to, minor, notes) => {
     const judgement = judge(from, to)
@@ -52,7 +52,7 @@ describe('an upgrade that etcd allows', () => {
     notes.forEach((note, index) => expect(judgement.notes[index]).toMatch(note))
   })
 
-  it('says less where more is known', () => {
+  it('an upgrade with fewer notes once authentication and v2 data have been checked', () => {
     const one = [expect.stringContaining('none can downgrade')]
     expect(judge(['3.4.45'], '3.5.33', { facts: { authentication: false } })).toMatchObject({
       notes: [...one, expect.stringContaining('to return to 3.4')],
@@ -61,7 +61,7 @@ describe('an upgrade that etcd allows', () => {
   })
 })
 
-describe('an upgrade that is refused', () => {
+describe('judgeUpgrade', () => {
   it.each<[from: string[], to: string, reason: RegExp, path: string]>([
     [
       ['3.5.16'],
@@ -90,20 +90,20 @@ describe('an upgrade that is refused', () => {
     [['3.7.1'], '3.8.0', /no rule is known for an upgrade from 3\.7\.1 to 3\.8\.0/, ''],
     [['3.3.27'], '3.4.45', /no rule is known/, ''],
     [['', ''], '3.6.14', /no member reports/, ''],
-  ])('%j to %s', (from, to, reason, path) => {
+  ])('refuses %j to %s', (from, to, reason, path) => {
     const judgement = judge(from, to)
     expect(judgement).toMatchObject({
       ok: false,
       reason: expect.stringMatching(reason),
       path: path === '' ? [] : path.split(' '),
     })
-    // Each names a way that works.
+    // Each refusal includes a working upgrade path, if there is one.
     if (judgement.ok) return
     expect(judgement.next).toContain(path === '' ? '' : `go ${path.split(' ').join(' -> ')}`)
     expect(judgement.next).not.toBe('')
   })
 
-  it('for authentication from 3.4 to 3.5, naming the way', () => {
+  it('refuses 3.4 to 3.5 with authentication enabled, and explains the workaround', () => {
     const facts = { authentication: true }
     expect(judge(['3.4.45'], '3.5.33', { facts })).toEqual({
       ok: false,
@@ -117,7 +117,7 @@ describe('an upgrade that is refused', () => {
   it.each([
     ['detected custom v2 content in WAL records', /^write more than 10 keys/],
     ['detected custom content in v2store', /^delete the keys of the v2 API .* then run again/],
-  ])('for v2 data before 3.6 (%s), naming the way', (reason, next) => {
+  ])('refuses 3.6 if a member has v2 data (%s), and explains how to remove it', (reason, next) => {
     const facts = { v2: [v2('m1', 'none'), v2('m2', 'found', reason)] }
     expect(judge(['3.5.33', '3.5.33'], '3.6.14', { facts })).toEqual({
       ok: false,
@@ -130,7 +130,7 @@ describe('an upgrade that is refused', () => {
     expect(judge(['3.6.14'], '3.7.1', { facts })).toMatchObject({ ok: true })
   })
 
-  it('not where the tool cannot tell of v2 data, but that is said, of each member', () => {
+  it('allows 3.6 if the v2 data check is inconclusive, with a note for each member', () => {
     const facts = { v2: [v2('m1', 'unread-log', 'x'), v2('m2', 'unknown', 'its disk is away')] }
     expect(judge(['3.5.30', '3.5.30', '3.5.30'], '3.6.14', { facts })).toMatchObject({
       ok: true,
@@ -146,12 +146,12 @@ describe('an upgrade that is refused', () => {
   it.each<[storageVersion: string, downgradeTo: string, to: string, ok: boolean]>([
     ['3.5.0', '3.5.0', '3.5.33', true],
     ['3.6.0', '3.5.0', '3.5.33', false],
-    // Just upgraded from 3.5: the data follows in a moment.
+    // The members were just upgraded from 3.5, and their storage version is about to follow.
     ['3.5.0', '', '3.5.33', false],
-    // Told to go back: neither stays nor goes on.
+    // With a downgrade enabled, the cluster can neither stay on 3.6 nor upgrade.
     ['3.5.0', '3.5.0', '3.6.14', false],
     ['3.5.0', '3.5.0', '3.7.1', false],
-  ])('or allowed for members with storage %s, told to go to %j, expected %s: %j', (storage, told, to, ok) => {
+  ])('with storage version %s and downgrade target %j, allows version %s: %j', (storage, told, to, ok) => {
     const is = (storageVersion: string) => ({
       storageVersion,
       ...(told === '' ? {} : { downgradeTo: told }),
@@ -171,14 +171,14 @@ describe('an upgrade that is refused', () => {
   })
 })
 
-describe('the rules', () => {
+describe('the upgrade rules', () => {
   const anyVersion = fc
     .tuple(fc.integer({ min: 4, max: 7 }), fc.integer({ min: 0, max: 40 }))
     .map(([minor, patch]) => `3.${minor}.${patch}`)
   const anyMembers = fc.array(anyVersion, { minLength: 1, maxLength: 5 })
   const newer = (a: string, b: string): boolean => compareVersions(parseVersion(a)!, parseVersion(b)!) > 0
 
-  it('name the sound release of each minor they lead to, and their source', () => {
+  it('have a recommended patch for each target minor version, and cite their sources', () => {
     for (const hop of HOPS) {
       expect(BEST_PATCH[hop.to]).toBeDefined()
       expect(newer(hop.minimumFrom, BEST_PATCH[hop.from]!)).toBe(false)
@@ -190,7 +190,7 @@ describe('the rules', () => {
     }
   })
 
-  it('never let a member cross more than one minor, nor below the floor, and each path can be gone', () => {
+  it('never skip a minor version or start below the minimum patch, and suggest only valid paths', () => {
     fc.assert(
       fc.property(anyMembers, anyVersion, (from, to) => {
         const judgement = judge(from, to)
@@ -212,7 +212,7 @@ describe('the rules', () => {
     )
   })
 
-  it('lead from every release to the newest', () => {
+  it('provide a path from every release to the newest', () => {
     fc.assert(
       fc.property(anyVersion, (from) => {
         fc.pre(newer('3.7.1', from))

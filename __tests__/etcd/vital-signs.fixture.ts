@@ -1,4 +1,4 @@
-/** The lines that `diagnose` takes from a member's metrics. `syncs` counts those up to 4 ms, 256 ms and beyond. */
+/** Returns the metrics that `diagnose` reads. `syncs` counts syncs up to 4 ms, up to 256 ms, and slower. */
 export const vitalMetrics = ({ syncs = [0, 0, 0], leaders = 1, start = 1.7985e9 } = {}): string => {
   const [quick = 0, slow = 0, stuck = 0] = syncs
   const buckets = { '0.004': quick, '0.128': quick, '0.256': quick + slow, '+Inf': quick + slow + stuck }

@@ -1,4 +1,4 @@
-/** A log that etcd 3.6.14 has written, of a member that founded its cluster, with two keys; without the room behind. */
+/** The WAL of an etcd 3.6.14 bootstrap member with two keys, without the preallocated space at the end. */
 export const RECORDED = Buffer.from(
   'BAAAAAAAAIQIBBAAAAAAAB0AAAAAAACDCAEQjZz5FhoUCMDAyq/BupaJLhCH1e26j9WdwQQAAAAOAAAAAAAAgggFEIeMxY0NGgQI' +
     'ABAAAABzAAAAAAAAhQgCEPLJw8kJGmkIARABGAEiYQgAEAAYwMDKr8G6lokuIlF7ImlkIjozMzE5ODE0NjQyNzYxNjM3OTUyLCJw' +
