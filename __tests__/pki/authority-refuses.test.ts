@@ -30,9 +30,9 @@ describe('checkAuthority refuses', () => {
       now,
       ['ca-key is empty; its secret or variable is probably not set'],
     ],
-    ['words', 'x', 'y', now, ['ca-cert is not PEM; expected', 'ca-key is not PEM; expected']],
+    ['text that is not PEM', 'x', 'y', now, ['ca-cert is not PEM; expected', 'ca-key is not PEM; expected']],
     [
-      'the two swapped',
+      'swapped ca-cert and ca-key',
       key,
       root.certPem,
       now,
@@ -41,9 +41,21 @@ describe('checkAuthority refuses', () => {
         'ca-key contains a certificate, not a private key; were ca-cert and ca-key swapped?',
       ],
     ],
-    ['a key in ca-cert alone', key, key, now, ['ca-cert contains a private key, not a certificate']],
-    ['a key beside the certificate', root.certPem + key, key, now, ['ca-cert also contains a private key']],
-    ['a request', request, key, now, ['ca-cert contains a certificate request']],
+    [
+      'a ca-cert that contains only a key',
+      key,
+      key,
+      now,
+      ['ca-cert contains a private key, not a certificate'],
+    ],
+    [
+      'a ca-cert that also contains a key',
+      root.certPem + key,
+      key,
+      now,
+      ['ca-cert also contains a private key'],
+    ],
+    ['a certificate request', request, key, now, ['ca-cert contains a certificate request']],
     [
       'a public key',
       root.certPem,
@@ -52,28 +64,28 @@ describe('checkAuthority refuses', () => {
       ['ca-key contains "PUBLIC KEY" but no private key'],
     ],
     [
-      'a certificate that was cut off',
+      'a truncated certificate',
       root.certPem.slice(0, 300),
       key,
       now,
       ['ca-cert is damaged: certificate 1 has no END line'],
     ],
     [
-      'a certificate with bytes changed',
+      'a corrupted certificate',
       garbled,
       ec.keyPem,
       now,
       ['ca-cert is damaged: certificate 1 cannot be read'],
     ],
     [
-      'a key that was cut off',
+      'a truncated key',
       root.certPem,
       key.slice(0, 300),
       now,
       ['ca-key is damaged: the PRIVATE KEY block has no END line'],
     ],
     [
-      'a key with bytes changed',
+      'a corrupted key',
       root.certPem,
       key.replace(/\n.{64}/, `\n${'A'.repeat(64)}`),
       now,
@@ -103,14 +115,14 @@ describe('checkAuthority refuses', () => {
       ['ca-key does not belong to the certificate in ca-cert (CN=root)'],
     ],
     [
-      'a key of none in the bundle',
+      'a key that matches no certificate in the bundle',
       root.certPem + leaf.certPem,
       ec.keyPem,
       now,
       ['ca-key does not belong to any of the 2 certificates'],
     ],
     [
-      'a curve that Go does not know',
+      'a curve that Go does not support',
       oddCurve.certPem,
       oddCurve.keyPem,
       now,
@@ -122,14 +134,14 @@ describe('checkAuthority refuses', () => {
     ['a CA that expired', root.certPem, key, farAhead, ['ca-cert expired at 20']],
     ['a CA that is not valid yet', root.certPem, key, longAgo, ['ca-cert is not valid before 20']],
     [
-      'a certificate that is no CA',
+      'a certificate that is not a CA',
       leaf.certPem,
       leaf.keyPem,
       now,
       ['ca-cert is not the certificate of a CA (CN=leaf has CA:FALSE)'],
     ],
     [
-      'a certificate that does not say',
+      'a certificate without basicConstraints',
       bare.certPem,
       bare.keyPem,
       now,
@@ -144,7 +156,7 @@ describe('checkAuthority refuses', () => {
       ['ca-cert may not sign etcd certificates: its extended key usage lacks serverAuth'],
     ],
     [
-      'everything at once',
+      'a CA with several problems, and reports all of them',
       leaf.certPem,
       ec.keyPem,
       farAhead,
@@ -156,7 +168,7 @@ describe('checkAuthority refuses', () => {
     expect(problems.map(({ input, rule }) => `${input} ${rule}`)).toEqual(
       expected.map((start) => expect.stringContaining(start)),
     )
-    // No part of a key in any message.
+    // No message contains any part of the key.
     const secrets = keyPem.split('\n').filter((line) => line.length > 40 && !line.includes('-----'))
     expect(secrets.filter((line) => JSON.stringify(problems).includes(line))).toEqual([])
   })

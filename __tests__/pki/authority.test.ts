@@ -14,19 +14,19 @@ const anyUse = makeCa({
   extensions: ['basicConstraints=critical,CA:TRUE', 'extendedKeyUsage=anyExtendedKeyUsage'],
 })
 
-describe('checkAuthority takes', () => {
+describe('checkAuthority accepts', () => {
   it.each([
     ['RSA, PKCS#8', root.certPem, root.keyPem],
     ['RSA, PKCS#1', root.certPem, pkcs1],
     ['P-256, PKCS#8', ec.certPem, ec.keyPem],
     ['P-256, SEC1', ec.certPem, sec1],
-    ['P-256, SEC1 behind its parameters', ec.certPem, openssl(['ecparam', '-name', 'P-256']) + sec1],
+    ['P-256, SEC1 after an EC PARAMETERS block', ec.certPem, openssl(['ecparam', '-name', 'P-256']) + sec1],
     [
       'an intermediate of path length 0 with its root',
       intermediate.certPem + root.certPem,
       intermediate.keyPem,
     ],
-    ['a CA for any use', anyUse.certPem, anyUse.keyPem],
+    ['a CA with anyExtendedKeyUsage', anyUse.certPem, anyUse.keyPem],
   ])('%s', (_, certPem, keyPem) => {
     const { authority, problems, warnings } = checkAuthority(certPem, keyPem, now)
     expect({ problems, warnings }).toEqual({ problems: [], warnings: [] })
@@ -38,25 +38,25 @@ describe('checkAuthority takes', () => {
     ).toBe(true)
   })
 
-  it('the certificate of a bundle that the key belongs to, and leaves the bundle in its order', () => {
+  it("a bundle, picks the certificate that matches the key, and keeps the bundle's order", () => {
     const { authority } = checkAuthority(`# ours\n${root.certPem}\r\n${ec.certPem}`, ec.keyPem, now)
     expect(authority?.issuer.pem).toBe(ec.certPem)
     expect(authority?.caPem).toBe(root.certPem + ec.certPem)
     expect(authority?.intermediatesPem).toBe('')
   })
 
-  it('intermediates without the root into the chain that servers present', () => {
+  it('an intermediate CA, and leaves the root out of the chain that servers present', () => {
     const { authority } = checkAuthority(root.certPem + intermediate.certPem, intermediate.keyPem, now)
     expect(authority?.intermediatesPem).toBe(intermediate.certPem)
   })
 })
 
-describe('checkAuthority warns of', () => {
+describe('checkAuthority warns about', () => {
   it.each([
     ['a weak RSA key', weak.certPem, weak.keyPem, /only 1024 bits/],
-    ['a CA near its end', ending.certPem, ending.keyPem, /expires in 10 days/],
+    ['a CA that expires soon', ending.certPem, ending.keyPem, /expires in 10 days/],
     [
-      'another CA near its end, by name',
+      'another CA in the bundle that expires soon',
       ec.certPem + ending.certPem,
       ec.keyPem,
       /^in ca-cert, .* is valid only until/,
@@ -68,7 +68,7 @@ describe('checkAuthority warns of', () => {
       /CN=intermediate, which CN=root signed.*append it/,
     ],
     [
-      'another certificate in the bundle that is no CA',
+      'another certificate in the bundle that is not a CA',
       ec.certPem + leaf.certPem,
       ec.keyPem,
       /in ca-cert, CN=leaf is not/,
@@ -88,8 +88,8 @@ it('signs with a reissued CA and ignores its old copy, in either order', () => {
   }
 })
 
-describe('an authority', () => {
-  it('never shows its key, however it is printed or copied', () => {
+describe('a loaded CA', () => {
+  it('never exposes its private key, however it is printed or copied', () => {
     const { authority } = checkAuthority(root.certPem, root.keyPem, now)
     if (authority === undefined) throw new Error('no authority')
     const { d = '', p = '' } = createPrivateKey(root.keyPem).export({ format: 'jwk' })

@@ -4,7 +4,7 @@ import { farAhead, leaf, now, root } from './cas.js'
 import { makeCa, makeKey } from './openssl.js'
 
 describe('checkCaBundle', () => {
-  it('takes the CA alone, for runs without its key', () => {
+  it('accepts a CA certificate without its key', () => {
     expect(checkCaBundle(`text\n${root.certPem.replaceAll('\n', '\r\n')}`, now)).toEqual({
       caPem: root.certPem,
       problems: [],
@@ -12,16 +12,16 @@ describe('checkCaBundle', () => {
     })
   })
 
-  it('warns of a certificate that cannot be used as long as another one can', () => {
+  it('only warns about an unusable certificate if another one is usable', () => {
     const { caPem, problems, warnings } = checkCaBundle(leaf.certPem + root.certPem, now)
     expect({ caPem, problems }).toEqual({ caPem: leaf.certPem + root.certPem, problems: [] })
     expect(warnings).toEqual([expect.stringMatching(/CN=leaf is not the certificate of a CA/)])
   })
 
   it.each([
-    ['nothing', '', now, /is empty/],
-    ['a key', makeKey('P-256'), now, /contains a private key/],
-    ['CAs that expired', root.certPem, farAhead, /expired at/],
+    ['empty input', '', now, /is empty/],
+    ['a private key', makeKey('P-256'), now, /contains a private key/],
+    ['a bundle with only expired CAs', root.certPem, farAhead, /expired at/],
   ])('refuses %s', (_, text, at, rule) => {
     expect(checkCaBundle(text, at)).toEqual({
       caPem: '',
@@ -40,12 +40,12 @@ describe('kubernetesCaWarnings', () => {
     ['etcd-ca', false],
     ['my kubernetes', false],
   ]
-  it.each(cases)('of a CA named %s', (name, warned) => {
+  it.each(cases)('decides whether to warn about a CA named %s', (name, warned) => {
     const warning = expect.stringContaining(`CN=${name}, which is also the name of the CA of Kubernetes`)
     expect(kubernetesCaWarnings(caNamed(name))).toEqual(warned ? [warning] : [])
   })
 
-  it('finds it among others, and nothing in what is no certificate', () => {
+  it('finds the Kubernetes CA in a bundle, and returns nothing for empty input', () => {
     expect(kubernetesCaWarnings(caNamed('etcd-ca') + caNamed('kubernetes'))).toHaveLength(1)
     expect(kubernetesCaWarnings('')).toEqual([])
   })

@@ -8,12 +8,12 @@ const two = pem + writePem('RSA PRIVATE KEY', Buffer.from('second'))
 
 describe('readPem', () => {
   it.each([
-    ['as it should be', two],
+    ['in standard form', two],
     ['with CRLF', two.replaceAll('\n', '\r\n')],
-    ['with blanks around and indented lines', `\n\n  ${two.replaceAll('\n', '\n    ')}\t\n`],
+    ['with surrounding whitespace and indented lines', `\n\n  ${two.replaceAll('\n', '\n    ')}\t\n`],
     ['with text around the blocks', `subject=CN = x\n${two}trailing words\n`],
-    ['squeezed on one line with spaces', two.replaceAll('\n', ' ')],
-    ['squeezed on one line without spaces', two.replaceAll('\n', '')],
+    ['joined into one line with spaces', two.replaceAll('\n', ' ')],
+    ['joined into one line without spaces', two.replaceAll('\n', '')],
   ])('reads PEM %s', (_, text) => {
     expect(readPem(text)).toEqual([
       { label: 'CERTIFICATE', der, encrypted: false, damage: undefined },
@@ -22,14 +22,14 @@ describe('readPem', () => {
   })
 
   it.each([
-    ['nothing', ''],
-    ['words', 'not a pem at all'],
-    ['base64 of a PEM, which no host reads', Buffer.from(pem).toString('base64')],
+    ['empty input', ''],
+    ['plain text', 'not a pem at all'],
+    ['a base64-encoded PEM, which no host could read', Buffer.from(pem).toString('base64')],
   ])('finds no block in %s', (_, text) => {
     expect(readPem(text)).toEqual([])
   })
 
-  it('tells an old-style encrypted key, also when squeezed on one line', () => {
+  it('detects a legacy encrypted key, even if it is joined into one line', () => {
     const text =
       '-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\nAAAA\n-----END RSA PRIVATE KEY-----\n'
     for (const form of [text, text.replaceAll('\n', ' ')]) {
@@ -38,24 +38,24 @@ describe('readPem', () => {
   })
 
   it.each([
-    ['cut off', pem.slice(0, 120), /no END line/],
-    ['cut off within the label', '-----BEGIN CERTIF', /no END line/],
-    ['with a line changed', pem.replace(/\n(....)/, '\n*$1'), /not valid base64/],
-    ['with a character lost', pem.replace(/\n./, '\n'), /not valid base64/],
+    ['truncated', pem.slice(0, 120), /no END line/],
+    ['truncated within the label', '-----BEGIN CERTIF', /no END line/],
+    ['with an invalid character', pem.replace(/\n(....)/, '\n*$1'), /not valid base64/],
+    ['with a missing character', pem.replace(/\n./, '\n'), /not valid base64/],
     ['empty', '-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----', /not valid base64/],
-  ])('says that a block is damaged: %s', (_, text, damage) => {
+  ])('reports a damaged block: %s', (_, text, damage) => {
     const [block] = readPem(text)
     expect(block?.damage).toMatch(damage)
     expect(block?.der.length).toBe(0)
   })
 
-  it('does not let a block that was cut off swallow the next one', () => {
+  it('does not let a truncated block swallow the next one', () => {
     const blocks = readPem(pem.slice(0, 120) + '\n' + pem)
     expect(blocks.map(({ damage }) => damage === undefined)).toEqual([false, true])
     expect(blocks[1]?.der).toEqual(der)
   })
 
-  it('gives back every octet that was written', () => {
+  it('round-trips arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), (bytes) => {
         const text = writePem('PRIVATE KEY', bytes)

@@ -6,7 +6,7 @@ import {
   sign as signBytes,
 } from 'node:crypto'
 
-/** Puts DER together octet by octet, so that tests can make what no library would. */
+/** Builds DER byte by byte, so that tests can create certificates that no library would produce. */
 export const tlv = (tag: number, ...parts: readonly Buffer[]): Buffer => {
   const content = Buffer.concat(parts)
   return Buffer.concat([Buffer.from([tag]), lengthOf(content.length), content])
@@ -71,7 +71,7 @@ export const NAME = {
   dns: (value: string): Buffer => text(0x82, value),
   email: (value: string): Buffer => text(0x81, value),
   uri: (value: string): Buffer => text(0x86, value),
-  /** Address, or address and mask. */
+  /** An address, or an address followed by its mask. */
   ip: (...octetsOfIt: readonly number[]): Buffer => tlv(0x87, Buffer.from(octetsOfIt)),
   ipHex: (value: string): Buffer => tlv(0x87, hex(value)),
   directory: (value: string): Buffer => tlv(0xa4, cn(value)),
@@ -132,7 +132,7 @@ export const SIGN = {
   ed25519: withHash('1.3.101.112', null),
 }
 
-/** The usual way to sign with a key. */
+/** Returns the default signature algorithm for a key. */
 const usual = ({ privateKey }: Keys): Signing =>
   privateKey.asymmetricKeyType === 'rsa'
     ? SIGN.rsaSha256
@@ -149,7 +149,7 @@ export interface Crafted {
 export interface Craft {
   readonly subject?: Buffer
   readonly keys?: Keys
-  /** The signer; self-signed without. */
+  /** The issuer. By default the certificate is self-signed. */
   readonly issuer?: Crafted
   readonly issuerName?: Buffer
   readonly signing?: Signing
@@ -160,7 +160,7 @@ export interface Craft {
   readonly extensions?: readonly Buffer[]
 }
 
-/** Any certificate at all; without options a usual self-signed CA. */
+/** Builds an arbitrary certificate. The default is an ordinary self-signed CA. */
 export const craft = ({
   subject = cn('ca'),
   keys = ecKeys(),

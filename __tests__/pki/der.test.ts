@@ -15,7 +15,7 @@ import {
 } from '../../src/pki/der.js'
 
 describe('checkSubject', () => {
-  it('finds nothing wrong with the default', () => {
+  it('accepts the default subject', () => {
     expect(
       checkSubject([
         ['C', 'CN'],
@@ -30,18 +30,23 @@ describe('checkSubject', () => {
 
   it.each([
     ['an unknown attribute', 'X', 'y', /"X" is unknown; it may be one of C, ST, L, O, OU, CN/],
-    ['a property of every object', 'constructor', 'y', /"constructor" is unknown/],
-    ['a country that is no code', 'C', 'China', /C=China must be a country code of two letters/],
+    ['the name of an Object.prototype property', 'constructor', 'y', /"constructor" is unknown/],
+    [
+      'a country that is not a two-letter code',
+      'C',
+      'China',
+      /C=China must be a country code of two letters/,
+    ],
     ['an empty value', 'O', '', /O is empty/],
     ['a line break', 'CN', 'a\nb', /no control characters/],
     ['a name that is too long', 'CN', 'x'.repeat(65), /longer than 64 characters/],
-    ['an address that is not ASCII', 'emailAddress', 'ü@x.org', /must be ASCII/],
-  ])('tells %s', (_, name, value, rule) => {
+    ['a non-ASCII email address', 'emailAddress', 'ü@x.org', /must be ASCII/],
+  ])('rejects %s', (_, name, value, rule) => {
     expect(checkSubject([[name, value]])).toEqual([expect.stringMatching(rule)])
     expect(() => encodeName([[name, value]])).toThrow(rule)
   })
 
-  it('reports everything at once', () => {
+  it('reports all problems at once', () => {
     expect(
       checkSubject([
         ['C', 'X'],
@@ -53,7 +58,7 @@ describe('checkSubject', () => {
 })
 
 describe('encodeName and decodeName', () => {
-  it("are each other's inverse", () => {
+  it('round-trip any valid name', () => {
     const value = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 15 })
     const pair = fc
       .tuple(fc.constantFrom('ST', 'L', 'O', 'OU', 'CN'), value)
@@ -116,7 +121,7 @@ describe('sameName', () => {
   })
 })
 
-it('formatName writes a name for people', () => {
+it('formatName writes a distinguished name in readable form', () => {
   expect(
     formatName([
       ['C', 'CN'],
@@ -135,18 +140,18 @@ describe('ipOctets', () => {
     ['2001:DB8:1:2:3:4:5:6', '20010db8000100020003000400050006'],
     ['1::3:4:5:6:7:8', '00010000000300040005000600070008'],
     ['::ffff:1.2.3.4', '00000000000000000000ffff01020304'],
-  ])('knows the octets of %s', (text, hex) => {
+  ])('returns the bytes of %s', (text, hex) => {
     expect(ipOctets(text)?.toString('hex')).toBe(hex)
   })
 
   it.each(['', 'localhost', '10.0.0', '10.0.0.256', 'fe80::1%eth0', '1::2::3', '[::1]', '010.0.0.1'])(
-    'says that "%s" is no address',
+    'rejects "%s"',
     (text) => {
       expect(ipOctets(text)).toBeUndefined()
     },
   )
 
-  it('agrees with the text form of any address', () => {
+  it('round-trips any address through ipText', () => {
     fc.assert(
       fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), (text) => {
         const octets = ipOctets(text)
@@ -159,7 +164,7 @@ describe('ipOctets', () => {
 })
 
 describe('splitSansByKind', () => {
-  it('sorts names and addresses, and drops what is there twice under another spelling', () => {
+  it('separates names from addresses, and drops duplicates with a different spelling', () => {
     expect(
       splitSansByKind([
         'ETCD-1.example',
@@ -181,7 +186,7 @@ describe('encodeSans', () => {
   })
 
   it.each([
-    ['an address that is none', { dns: [], ips: ['10.0.0.300'] }, /"10.0.0.300".*not an IP address/],
+    ['an invalid IP address', { dns: [], ips: ['10.0.0.300'] }, /"10.0.0.300".*not an IP address/],
     ['a name that is not ASCII', { dns: ['münchen.example'], ips: [] }, /"münchen.example".*xn--/],
     ['an empty name', { dns: [''], ips: [] }, /cannot put ""/],
   ])('refuses %s', (_, sans, message) => {

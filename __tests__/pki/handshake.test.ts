@@ -8,7 +8,7 @@ import { intermediate, root } from './cas.js'
 import { authorityOf } from './members.js'
 import { makeCa, type TestCa } from './openssl.js'
 
-/** The real clock: a handshake asks no one else. */
+/** Uses the real clock, because a TLS handshake cannot use a fake one. */
 const now = (): Date => new Date()
 
 const hasIpv6 = Object.values(networkInterfaces()).some((all) =>
@@ -27,7 +27,7 @@ const contextOf = (
   key: privateKeyPem(),
 })
 
-/** The common name that the server saw, after a handshake in which both sides had to show a certificate. */
+/** Performs a mutual TLS handshake, and returns the client's common name as the server saw it. */
 const handshake = async (
   server: SecureContextOptions,
   client: SecureContextOptions,
@@ -62,7 +62,7 @@ const member = (
   )
 }
 
-describe('both sides of a TLS connection accept each other', () => {
+describe('mutual TLS with issued certificates succeeds', () => {
   it.each([
     ['RSA CA, RSA keys', root, 'rsa-2048'],
     ['RSA CA, ECDSA keys', root, 'ecdsa-p256'],
@@ -73,7 +73,7 @@ describe('both sides of a TLS connection accept each other', () => {
       { ...intermediate, certPem: intermediate.certPem + root.certPem },
       'ecdsa-p256',
     ],
-  ] as const)('%s: peers, and the client for an hour', async (_, ca, key) => {
+  ] as const)('between peers and with a short-lived client certificate: %s', async (_, ca, key) => {
     const [one, two] = await Promise.all([member(ca, ['127.0.0.1'], key), member(ca, ['127.0.0.1'], key)])
     const client = await issueClientCertificate(authorityOf(ca, now()), { hours: 1, now: now() })
     const server = contextOf(ca.certPem, one)
@@ -86,7 +86,7 @@ describe('both sides of a TLS connection accept each other', () => {
     expect(await handshake(context, context, '::1')).toBe('etcd')
   })
 
-  it('when the client knows only the root and the server presents the intermediate', async () => {
+  it('if the client trusts only the root and the server presents the intermediate', async () => {
     const bundle = intermediate.certPem + root.certPem
     const issued = await member({ ...intermediate, certPem: bundle }, ['127.0.0.1'], 'ecdsa-p256')
     expect(await handshake(contextOf(root.certPem, issued), contextOf(root.certPem, issued))).toBe('etcd')
@@ -96,19 +96,20 @@ describe('both sides of a TLS connection accept each other', () => {
 describe('a TLS connection fails', () => {
   const other = makeCa({ subject: '/CN=other' })
 
-  it('where the server has no such address in its certificate', async () => {
+  it("if the server's certificate lacks its address", async () => {
     const context = contextOf(root.certPem, await member(root, ['10.0.0.1'], 'ecdsa-p256'))
     await expect(handshake(context, context)).rejects.toThrow(/IP: 127.0.0.1 is not in the cert's list/)
   })
 
-  it('where the client comes with a certificate of another CA', async () => {
+  it("if the client's certificate is from another CA", async () => {
     const server = contextOf(root.certPem, await member(root, ['127.0.0.1'], 'ecdsa-p256'))
     const client = contextOf(root.certPem, await member(other, ['127.0.0.1'], 'ecdsa-p256'))
-    // Node's server hangs up, which the client may see as an end or as an error; what counts is that it saw no one.
+    // Node's server disconnects, which the client may see as EOF or as an error. Either way it accepted no
+    // client.
     expect(await handshake(server, client).catch(() => '')).toBe('')
   })
 
-  it('where the client certificate is used for a server', async () => {
+  it('if a server uses the client certificate', async () => {
     const client = await issueClientCertificate(authorityOf(root, now()), { hours: 1, now: now() })
     const context = contextOf(root.certPem, client)
     await expect(handshake(context, context)).rejects.toThrow(/unsuitable certificate purpose/)

@@ -5,7 +5,7 @@ import { type IssuedCertificate, issueForRequest, memberCertificateRequest } fro
 
 export interface IssueForMembersOptions {
   readonly authority: Authority
-  /** Those that get a new certificate. */
+  /** The members that get a new certificate. */
   readonly receivers: readonly Member[]
   /** Every member of the cluster. */
   readonly members: readonly Member[]
@@ -13,7 +13,7 @@ export interface IssueForMembersOptions {
   readonly now: Date
 }
 
-/** Certificates by member name: one for each receiver, or in shared mode one and the same for all of them. */
+/** Returns certificates by member name: one per receiver, or the same one for all in shared mode. */
 export const issueForMembers = async ({
   authority,
   receivers,

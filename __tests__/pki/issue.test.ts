@@ -34,7 +34,7 @@ const template: CertificateTemplate = {
   publicKey: rsaKey,
 }
 
-describe('a certificate passes openssl verify', () => {
+describe('an issued certificate passes openssl verify', () => {
   it.each([
     ['RSA', root, 'sha256WithRSAEncryption'],
     ['P-256', makeCa({ key: 'P-256' }), 'ecdsa-with-SHA256'],
@@ -59,8 +59,8 @@ describe('a certificate passes openssl verify', () => {
   it.each([
     ['in T61String and BMPString', '/C=CN/O=Gr\u00fc\u00dfe/CN=\u6570\u636e\u5e93', 'T61STRING|BMPSTRING'],
     ['with a multi-valued RDN', '/C=CN/OU=a+CN=b', 'CN ?= ?b'],
-    ['of an odd attribute alone', '/UID=7', 'userId'],
-  ])('under a CA whose name is %s, which is copied octet by octet', (_, subject, mark) => {
+    ['only an unusual attribute', '/UID=7', 'userId'],
+  ])('under a CA whose name is %s, and copies that name byte for byte', (_, subject, mark) => {
     const ca = makeCa({ subject, stringMask: 'default' })
     const authority = authorityOf(ca, now)
     const pem = issueCertificate(authority, template)
@@ -72,10 +72,10 @@ describe('a certificate passes openssl verify', () => {
   })
 })
 
-describe('a certificate says', () => {
+describe('an issued certificate has', () => {
   const authority = authorityOf(root, now)
 
-  it('what etcd needs, in the words of openssl', () => {
+  it('the fields that etcd needs, according to openssl', () => {
     const text = textOfCertificate(issueCertificate(authority, template)).replace(/ +\n/g, '\n')
     expect(text).toContain('Version: 3 (0x2)')
     expect(text).toContain('Issuer: CN=root')
@@ -90,17 +90,17 @@ describe('a certificate says', () => {
     )
   })
 
-  it('its RSA signature algorithm with NULL parameters, twice the same (RFC 4055)', () => {
+  it('the same RSA signature algorithm with NULL parameters in both places (RFC 4055)', () => {
     const hex = new X509Certificate(issueCertificate(authority, template)).raw.toString('hex')
     expect(hex.split('300d06092a864886f70d01010b0500')).toHaveLength(3)
   })
 
-  it('no key encipherment for an EC key, which has none', () => {
+  it('no key encipherment usage for an EC key', () => {
     const text = textOfCertificate(issueCertificate(authority, { ...template, publicKey: ecKey }))
     expect(text).toMatch(/X509v3 Key Usage: critical\n\s+Digital Signature\n/)
   })
 
-  it('clientAuth alone where asked for it, and no names where there are none', () => {
+  it('only clientAuth if requested, and no SAN extension without names', () => {
     const pem = issueCertificate(authority, {
       ...template,
       usages: ['clientAuth'],
@@ -111,7 +111,7 @@ describe('a certificate says', () => {
     expect(text).not.toContain('Subject Alternative Name')
   })
 
-  it('its names critically where the subject is empty', () => {
+  it('a critical SAN extension if the subject is empty', () => {
     const pem = issueCertificate(authority, { ...template, subject: [] })
     verifyWithOpenssl(pem, root.certPem)
     expect(textOfCertificate(pem)).toContain('X509v3 Subject Alternative Name: critical')
@@ -127,7 +127,7 @@ describe('a certificate says', () => {
       'a CA with an identifier of its own making',
       makeCa({ extensions: ['basicConstraints=critical,CA:TRUE', 'subjectKeyIdentifier=01:02:03:04:05'] }),
     ],
-  ])('the key identifier of %s', (name, ca) => {
+  ])('the authority key identifier of %s', (name, ca) => {
     const pem = issueCertificate(authorityOf(ca, now), template)
     verifyWithOpenssl(pem, ca.certPem, [])
     const [own, issuers] = ['subjectKeyIdentifier', 'authorityKeyIdentifier'].map((extension) =>
@@ -148,7 +148,7 @@ describe('a certificate says', () => {
     )
   })
 
-  it('times before and after 2050 in the two forms of RFC 5280', () => {
+  it('the two time encodings of RFC 5280 for dates before and after 2050', () => {
     const ca = makeCa({ days: 20_000 })
     const ends = [
       new Date('2049-12-31T23:59:59Z'),
@@ -162,7 +162,7 @@ describe('a certificate says', () => {
     pems.forEach((pem) => verifyWithOpenssl(pem, ca.certPem))
   })
 
-  it('a serial number of its own: positive, 128 bits, never twice', () => {
+  it('a unique, positive 128-bit serial number', () => {
     const serials = Array.from(
       { length: 60 },
       () => readCertificate(issueCertificate(authority, template))?.serial,
@@ -173,7 +173,7 @@ describe('a certificate says', () => {
   })
 })
 
-describe('whatever is asked for', () => {
+describe('a certificate with arbitrary names and subject', () => {
   const authority = authorityOf(makeCa({ key: 'P-256' }), now)
   const label = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/)
   const dns = fc.array(label, { minLength: 1, maxLength: 4 }).map((labels) => labels.join('.'))
@@ -182,7 +182,7 @@ describe('whatever is asked for', () => {
     .tuple(fc.constantFrom('ST', 'L', 'O', 'OU', 'CN'), value)
     .filter((one) => checkSubject([one]).length === 0)
 
-  it('node:crypto reads back the same names and subject', () => {
+  it('is read back unchanged by node:crypto', () => {
     const sans = fc.record({
       dns: fc.uniqueArray(dns, { maxLength: 6 }),
       ips: fc.uniqueArray(fc.oneof(fc.ipV4(), fc.ipV6()), { maxLength: 6 }),
@@ -204,28 +204,28 @@ describe('whatever is asked for', () => {
   })
 })
 
-describe('issueCertificate refuses', () => {
+describe('issueCertificate', () => {
   const authority = authorityOf(root, now)
   const { notBefore, notAfter } = authority.issuer
   const later = (date: Date, ms: number): Date => new Date(date.getTime() + ms)
 
   it.each([
-    ["an end after the CA's", { notAfter: later(notAfter, 1000) }, /after the CA itself/],
-    ["a begin before the CA's", { notBefore: later(notBefore, -1000) }, /before the CA itself/],
-    ['an end before the begin', { notAfter: later(now, -1000) }, /before it begins/],
+    ["a notAfter later than the CA's", { notAfter: later(notAfter, 1000) }, /after the CA itself/],
+    ["a notBefore earlier than the CA's", { notBefore: later(notBefore, -1000) }, /before the CA itself/],
+    ['a notAfter earlier than notBefore', { notAfter: later(now, -1000) }, /before it begins/],
     ['a subject with an unknown attribute', { subject: [['X', 'y']] as const }, /"X" is unknown/],
-    ['a name that is none', { sans: { dns: [], ips: ['1.2.3'] } }, /"1.2.3"/],
-  ])('%s', (_, change, message) => {
+    ['an invalid IP address', { sans: { dns: [], ips: ['1.2.3'] } }, /"1.2.3"/],
+  ])('refuses %s', (_, change, message) => {
     expect(() => issueCertificate(authority, { ...template, ...change })).toThrow(message)
   })
 
-  it("no end exactly at the CA's", () => {
+  it("allows exactly the CA's validity period", () => {
     const pem = issueCertificate(authority, { ...template, notBefore, notAfter })
     expect(readCertificate(pem)).toMatchObject({ notBefore, notAfter })
   })
 })
 
-/** SHA-1 over the key's bits, found at their fixed offset in a SubjectPublicKeyInfo of this kind. */
+/** Computes SHA-1 over the key bits, which have a fixed offset in this kind of SubjectPublicKeyInfo. */
 const bitsDigest = (spki: Buffer, offset: number): string =>
   createHash('sha1').update(spki.subarray(offset)).digest('hex')
 
@@ -246,16 +246,20 @@ const limitedTo = (...names: readonly Buffer[]): Authority => {
   return authority
 }
 
-describe('a CA from which etcd takes no certificate at all is refused', () => {
+describe('checking whether etcd can use a CA', () => {
   it.each<[string, Craft, string]>([
     [
       'explicit EC parameters',
       { keys: ecKeys('P-384', 'explicit') },
       'has an EC key that spells out its curve',
     ],
-    ['an extension twice', { extensions: [EXT.ca(), EXT.ca()] }, 'has the extension basicConstraints twice'],
+    [
+      'a duplicate extension',
+      { extensions: [EXT.ca(), EXT.ca()] },
+      'has the extension basicConstraints twice',
+    ],
     ['a negative serial number', { serial: hex('0201ff') }, 'has a negative serial number'],
-  ])('because Go does not read it: %s', (_, ca, rule) => {
+  ])('refuses a CA that Go cannot parse: %s', (_, ca, rule) => {
     expect(rulesFor(ca)).toEqual([expect.stringContaining(`ca-cert cannot be read by etcd: CN=`)])
     expect(rulesFor(ca)).toEqual([expect.stringContaining(rule)])
   })
@@ -276,12 +280,12 @@ describe('a CA from which etcd takes no certificate at all is refused', () => {
       { extensions: [EXT.ca(), ext('2.5.29.36', seq(hex('800100')), true)] },
       '2.5.29.36',
     ],
-  ])('because its certificates are refused: %s', (_, ca, rule) => {
+  ])('refuses a CA whose certificates Go would reject: %s', (_, ca, rule) => {
     expect(rulesFor(ca)).toEqual([expect.stringContaining(`ca-cert cannot sign for etcd: CN=ca`)])
     expect(rulesFor(ca)).toEqual([expect.stringContaining(rule)])
   })
 
-  it('for another certificate of the bundle that etcd does not read, as the file is refused as a whole', () => {
+  it('refuses a bundle with another unparsable certificate, because etcd rejects the whole file', () => {
     const odd = craft({ subject: cn('odd'), serial: hex('0201ff') })
     const rule = expect.stringContaining(
       'cannot be read by etcd: CN=odd has a negative serial number',
@@ -290,7 +294,7 @@ describe('a CA from which etcd takes no certificate at all is refused', () => {
     expect(checkCaBundle(pemOf(craft()) + pemOf(odd), now).problems).toEqual([{ input: 'ca-cert', rule }])
   })
 
-  it('not for unknown extensions and constraints that are not critical', () => {
+  it('accepts unknown extensions and constraints that are not critical', () => {
     const extensions = [
       EXT.ca(),
       ext('1.2.3', hex('0500')),
@@ -299,13 +303,13 @@ describe('a CA from which etcd takes no certificate at all is refused', () => {
     expect(rulesFor({ extensions })).toEqual([])
   })
 
-  it('not for another one that merely cannot sign', () => {
+  it('accepts a bundle with another certificate that only cannot sign', () => {
     expect(
       rulesFor({}, [craft({ subject: cn('odd'), extensions: [EXT.ca(), ext('1.2.3', hex('0500'), true)] })]),
     ).toEqual([])
   })
 
-  it('for an RSA key of 1023 bits, which the key itself is refused for too', () => {
+  it('refuses a 1023-bit RSA key in both ca-key and ca-cert', () => {
     expect(rulesFor({ keys: rsaKeys(1023) })).toEqual([
       expect.stringContaining('ca-key is an RSA key of 1023 bits'),
       expect.stringContaining('ca-cert cannot sign for etcd'),
@@ -313,23 +317,23 @@ describe('a CA from which etcd takes no certificate at all is refused', () => {
   })
 })
 
-describe('a certificate that was signed', () => {
+describe('a newly signed certificate', () => {
   const member = memberAt('10.0.0.1')
   const certificates = desiredCertificates()
   const request = memberCertificateRequest({ member, members: [member], certificates })
 
-  it('does not leave where etcd would refuse it', async () => {
+  it('is discarded if etcd would reject it', async () => {
     const authority = limitedTo(NAME.ip(10, 0, 0, 1, 255, 255, 255, 255), NAME.dns('localhost'))
     await expect(issueForRequest(authority, request, { days: 10, now })).rejects.toThrow(
       /^created a certificate that etcd would reject, and discarded it: at 20.*Z it is for 127\.0\.0\.1, but CN=ca permits only 10\.0\.0\.1\/32 \(name constraints\); it was not sent to any host; set ca-cert and ca-key to a CA/,
     )
   })
 
-  it('leaves where etcd takes it, under constraints too, and so does the one of the runner', async () => {
+  it("is returned if it satisfies the name constraints, as is the runner's client certificate", async () => {
     const authority = limitedTo(NAME.ip(10, 0, 0, 1, 255, 255, 255, 255), NAME.ip(127, 0, 0, 0, 255, 0, 0, 0))
     const { certificatePem } = await issueForRequest(authority, request, { days: 10, now })
     expect(certificatePem).toContain('BEGIN CERTIFICATE')
-    // It has no names, so constraints on names do not count.
+    // A client certificate has no names, so name constraints do not apply.
     const client = await issueClientCertificate(limitedTo(NAME.dns('x')), { hours: 1, now })
     expect(client.certificatePem).toContain('BEGIN CERTIFICATE')
   })

@@ -27,20 +27,20 @@ describe('memberCertificateRequest', () => {
     ['a member with an IPv6 address', third, {}, ['localhost'], ['fd00::3', '127.0.0.1']],
     ['a member with a DNS name', fourth, {}, ['etcd-4.example', 'localhost'], ['127.0.0.1']],
     [
-      'further names',
+      'additional SANs',
       first,
       { sans: ['etcd.svc', '10.9.9.9', '127.0.0.1'] },
       ['localhost', 'etcd.svc'],
       ['10.0.0.1', '127.0.0.1', '10.9.9.9'],
     ],
     [
-      'a certificate that all share',
+      'a shared certificate',
       second,
       { mode: 'shared' as const },
       ['etcd-4.example', 'localhost'],
       ['10.0.0.1', '10.0.0.2', 'fd00::3', '127.0.0.1'],
     ],
-  ])('names what is dialled: %s', (_, member, change, dns, ips) => {
+  ])('includes every name that clients connect to: %s', (_, member, change, dns, ips) => {
     const request = memberCertificateRequest({
       member,
       members,
@@ -54,19 +54,19 @@ describe('validityWithin', () => {
   const { notBefore, notAfter } = authority.issuer
   const inAnHour = new Date(now.getTime() + 3_600_000)
 
-  it('begins five minutes ago and ends when asked', () => {
+  it('starts five minutes in the past and lasts as long as requested', () => {
     expect(validityWithin(authority, 86_400_000, inAnHour)).toEqual({
       notBefore: new Date(inAnHour.getTime() - 300_000),
       notAfter: new Date(inAnHour.getTime() + 86_400_000),
     })
   })
 
-  it('never goes past either end of the CA', () => {
+  it("stays within the CA's validity period", () => {
     const justBegun = new Date(notBefore.getTime() + 60_000)
     expect(validityWithin(authority, 100 * 365 * 86_400_000, justBegun)).toEqual({ notBefore, notAfter })
   })
 
-  it('refuses a CA that has ended, saying what to do', () => {
+  it('refuses an expired CA, with advice', () => {
     expect(() => validityWithin(authority, 1, farAhead)).toThrow(
       /CA is valid from .* and now it is 2100-01-01T00:00:00Z; use a CA/,
     )
@@ -75,7 +75,7 @@ describe('validityWithin', () => {
 
 describe('generateKey', () => {
   it.each(['rsa-2048', 'ecdsa-p256', 'ecdsa-p384'] as const)(
-    'makes %s keys in plain PKCS#8 that stay hidden when printed',
+    'generates unencrypted PKCS#8 %s keys that stay hidden when printed',
     async (kind) => {
       const key = await generateKey(kind)
       const pem = key.privateKeyPem()
@@ -95,7 +95,7 @@ describe('generateKey', () => {
 })
 
 describe('issueForRequest', () => {
-  it('gives a certificate and the key that belongs to it', async () => {
+  it('returns a certificate and its matching key', async () => {
     const request = memberCertificateRequest({
       member: third,
       members,
@@ -108,7 +108,7 @@ describe('issueForRequest', () => {
     expect(facts?.x509.checkPrivateKey(createPrivateKey(privateKeyPem()))).toBe(true)
   })
 
-  it('adds the intermediate, so that clients that know only the root can follow', async () => {
+  it('appends the intermediate, so that clients that trust only the root can verify it', async () => {
     const bundled = authorityOf({ ...intermediate, certPem: intermediate.certPem + root.certPem }, now)
     const request = memberCertificateRequest({ member: first, members, certificates: desiredCertificates() })
     const { certificatePem } = await issueForRequest(bundled, request, { days: 30, now })
@@ -116,7 +116,7 @@ describe('issueForRequest', () => {
     expect(readCertificate(certificatePem)?.issuer).toEqual([['CN', 'intermediate']])
   })
 
-  it('ends with a CA that ends before it', async () => {
+  it("shortens the validity to the CA's expiry", async () => {
     const short = authorityOf(makeCa({ days: 5 }), now)
     const request = memberCertificateRequest({ member: first, members, certificates: desiredCertificates() })
     const { certificatePem } = await issueForRequest(short, request, { days: 3650, now })
@@ -125,7 +125,7 @@ describe('issueForRequest', () => {
 })
 
 describe('issueClientCertificate', () => {
-  it('is good for a client alone, and for an hour', async () => {
+  it('issues a one-hour certificate that is valid only for client authentication', async () => {
     const { certificatePem, privateKeyPem } = await issueClientCertificate(authority, { hours: 1, now })
     const facts = readCertificate(certificatePem)
     expect(facts?.subject).toEqual([['CN', CLIENT_COMMON_NAME]])

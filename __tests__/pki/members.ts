@@ -26,7 +26,7 @@ export const desiredCertificates = (change: Partial<DesiredCertificates> = {}): 
   ...change,
 })
 
-/** Throws where the CA is refused. */
+/** Throws if the CA is refused. */
 export const authorityOf = ({ certPem, keyPem }: TestCa, now: Date): Authority => {
   const { authority, problems } = checkAuthority(certPem, keyPem, now)
   if (authority === undefined) throw new Error(JSON.stringify(problems))

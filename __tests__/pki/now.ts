@@ -1,2 +1,2 @@
-/** The clock of tests that judge certificates: a whole second, as those count. */
+/** The current time for certificate tests, rounded down because certificates use whole seconds. */
 export const now = new Date(Math.floor(Date.now() / 1000) * 1000)

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { readPem, writePem } from '../../src/pki/certificate.js'
 import { bits, childrenOf, decodeDer, encodeDer, sequence, time } from '../../src/pki/der.js'
 
-/** A CA made by openssl, the independent judge of these tests; its key is a throw-away. */
+/** A throwaway CA created by openssl, which these tests use as an independent implementation. */
 export interface TestCa {
   readonly certPem: string
   readonly keyPem: string
@@ -16,10 +16,10 @@ export type TestKey = 'rsa-2048' | 'rsa-1024' | 'P-256' | 'P-384' | 'P-521' | 'e
 
 export interface CaOptions {
   readonly key?: TestKey
-  /** A key that is there already, instead of a new one. */
+  /** An existing key to use instead of a new one. */
   readonly keyPem?: string
   readonly subject?: string
-  /** openssl extension lines; the default is that of a usual CA. */
+  /** openssl extension lines. The default describes an ordinary CA. */
   readonly extensions?: readonly string[]
   readonly issuer?: TestCa
   readonly days?: number
@@ -36,7 +36,7 @@ const CA_EXTENSIONS = [
 let folder: string | undefined
 let files = 0
 
-/** Path of a new file with this text, gone after the tests of the file that asked for it. */
+/** Writes the text to a temporary file that is deleted after the calling test file, and returns its path. */
 export const fileWith = (text: string): string => {
   folder ??= mkdtempSync(join(tmpdir(), 'pki-test-'))
   const path = join(folder, `${++files}.pem`)
@@ -44,7 +44,7 @@ export const fileWith = (text: string): string => {
   return path
 }
 
-/** Removes all that `fileWith` has written. */
+/** Removes all files that `fileWith` has written. */
 export const removeFiles = (): void => {
   if (folder !== undefined) rmSync(folder, { recursive: true, force: true })
   folder = undefined
@@ -67,7 +67,10 @@ const GENPKEY: Readonly<Record<TestKey, readonly string[]>> = {
 /** PKCS#8 key. */
 export const makeKey = (key: TestKey): string => openssl(['genpkey', '-algorithm', ...GENPKEY[key]])
 
-/** A CA, self-signed or under `issuer`. It began an hour ago, so that it is good by any clock that a test has looked at before. */
+/**
+ * Creates a CA, self-signed or under `issuer`. It is valid from an hour ago, so it also covers times that a
+ * test read earlier.
+ */
 export const makeCa = ({
   key = 'P-256',
   keyPem = makeKey(key),
@@ -92,7 +95,7 @@ export const makeCa = ({
   return { certPem: begun(openssl(['x509', '-req', ...signer, ...extra], request), issuer.keyPem), keyPem }
 }
 
-/** The same certificate, valid from an hour ago; openssl itself can say that from 3.4 on. */
+/** Re-signs the certificate as valid from an hour ago. openssl has an option for this only since 3.4. */
 const begun = (certPem: string, signerPem: string): string => {
   const [body, algorithm] = childrenOf(decodeDer(readPem(certPem)[0]!.der))
   const parts = childrenOf(body)
@@ -106,8 +109,8 @@ const begun = (certPem: string, signerPem: string): string => {
 }
 
 /**
- * Asks `openssl verify` in both roles of an etcd certificate, two minutes from now, because test certificates may begin
- * a little later than now; throws where openssl refuses it.
+ * Runs `openssl verify` for both server and client use, and throws if it fails. It verifies at two minutes
+ * from now, because a test certificate may become valid slightly in the future.
  */
 export const verifyWithOpenssl = (
   certificatePem: string,

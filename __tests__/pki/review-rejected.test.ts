@@ -17,7 +17,7 @@ const wanted = {
 const review = (pem: string, caPem: string, trustedPem = caPem): readonly string[] =>
   reviewCertificate({ pem, caPem, trustedPem, wanted, now, renewBeforeMs: 30 * 86_400_000 })
 
-describe('reviewCertificate tells what etcd would refuse a certificate for', () => {
+describe('reviewCertificate predicts rejection by etcd', () => {
   const limited = makeCa({
     key: 'P-256',
     subject: '/CN=limited',
@@ -32,24 +32,24 @@ describe('reviewCertificate tells what etcd would refuse a certificate for', () 
 
   it.each<[string, string, string, string[]]>([
     [
-      'a name that its CA may not sign for',
+      "reports a name outside the CA's name constraints",
       under(limited, [names]),
       limited.certPem,
       [
         'would be rejected by etcd: it is for fd00::1, but CN=limited permits only 10.0.0.1/32 (name constraints)',
       ],
     ],
-    ['nothing where all is well', under(root, [names]), root.certPem, []],
+    ['reports nothing for a valid certificate', under(root, [names]), root.certPem, []],
   ])('%s', (_, pem, caPem, reasons) => {
     expect(review(pem, caPem)).toEqual(reasons)
   })
 
-  it('an encoding that Go does not read', () => {
+  it('reports an encoding that Go cannot parse', () => {
     const odd = writePem('CERTIFICATE', craft({ serial: hex('0201ff') }).der)
     expect(review(odd, root.certPem)).toContainEqual(expect.stringContaining('negative serial number'))
   })
 
-  it('as a renewal heals nothing of a CA file, that is not a reason', () => {
+  it('ignores problems in the CA file, because a renewal cannot fix them', () => {
     const odd = writePem('CERTIFICATE', craft({ subject: cn('odd'), serial: hex('0201ff') }).der)
     expect(review(under(root, [names]), root.certPem, root.certPem + odd)).toEqual([])
   })

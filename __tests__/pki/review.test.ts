@@ -21,7 +21,7 @@ const DAY = 86_400_000
 const publicKey = createPublicKey(makeKey('P-256'))
 const rsaKey = createPublicKey(makeKey('rsa-2048'))
 const authority = authorityOf(root, now)
-/** Another CA of the same name, as when a CA was made anew: only the signature tells them apart. */
+/** Another CA with the same name, like a recreated CA. Only the signature distinguishes them. */
 const namesake = makeCa({
   key: 'rsa-2048',
   subject: '/CN=root',
@@ -40,7 +40,7 @@ const wanted: CertificateRequest = {
   key: 'ecdsa-p256',
 }
 
-/** Made by another tool, with a usage that stands for all. */
+/** A certificate from another tool, with anyExtendedKeyUsage. */
 const anyUsage = makeCa({
   issuer: root,
   subject: '/O=k8s/CN=etcd',
@@ -57,9 +57,9 @@ const review = (
 ): readonly string[] =>
   reviewCertificate({ pem, caPem: root.certPem, wanted, now, renewBeforeMs: 30 * DAY, ...change })
 
-describe('reviewCertificate finds nothing', () => {
+describe('reviewCertificate finds no problem', () => {
   it.each([
-    ['in what was asked for', made(), {}],
+    ['in a certificate that matches the request', made(), {}],
     [
       'in the same names in another order',
       made({ sans: { dns: ['localhost'], ips: ['fd00::1', '10.0.0.1'] } }),
@@ -67,20 +67,20 @@ describe('reviewCertificate finds nothing', () => {
     ],
     ['in the same subject in another order', made({ subject: [...wanted.subject].reverse() }), {}],
     [
-      'in an address spelled otherwise',
+      'in names with a different spelling',
       made(),
       { wanted: { ...wanted, sans: { dns: ['LOCALHOST'], ips: ['FD00:0:0::1', '10.0.0.1'] } } },
     ],
     [
-      'in a certificate with CRLF, and with its chain behind it',
+      'in a certificate with CRLF and an appended chain',
       (made() + root.certPem).replaceAll('\n', '\r\n'),
       {},
     ],
-    ['in a certificate of another tool that may be used for anything', anyUsage, {}],
+    ['in a certificate from another tool with anyExtendedKeyUsage', anyUsage, {}],
     ['when any CA of a bundle issued it', made(), { caPem: ec.certPem + root.certPem }],
-    ['with exactly as much time left as is wanted', made(), { now: inDays(335) }],
+    ['with exactly the renewal period left', made(), { now: inDays(335) }],
     [
-      'near the end of a certificate that ends with its CA',
+      'near the expiry of a certificate that expires with its CA',
       made({ notAfter: authority.issuer.notAfter }),
       { now: new Date(authority.issuer.notAfter.getTime() - DAY) },
     ],
@@ -89,9 +89,9 @@ describe('reviewCertificate finds nothing', () => {
   })
 })
 
-describe('reviewCertificate tells', () => {
+describe('reviewCertificate reports', () => {
   it.each([
-    ['what is no certificate', 'rubbish', {}, ['cannot be read']],
+    ['text that is not a certificate', 'rubbish', {}, ['cannot be read']],
     ['an empty file', '', {}, ['cannot be read']],
     ['another CA', made(), { caPem: ec.certPem }, ['was issued by another CA (CN=root)']],
     [
@@ -100,9 +100,19 @@ describe('reviewCertificate tells', () => {
       { caPem: namesake.certPem },
       ['was issued by another CA (CN=root)'],
     ],
-    ['the CA under another name', made(), { caPem: renamed.certPem }, ['was issued by another CA (CN=root)']],
-    ['a shared one', made({ isShared: true }), {}, ['is for all members, expected one of its own']],
-    ['that no CA is known', made(), { caPem: '' }, ['was issued by another CA (CN=root)']],
+    [
+      'an issuer with the same key but another name',
+      made(),
+      { caPem: renamed.certPem },
+      ['was issued by another CA (CN=root)'],
+    ],
+    [
+      'a shared certificate if one per member is requested',
+      made({ isShared: true }),
+      {},
+      ['is for all members, expected one of its own'],
+    ],
+    ['an unknown issuer if no CA is given', made(), { caPem: '' }, ['was issued by another CA (CN=root)']],
     [
       'missing names',
       made({ sans: { dns: [], ips: ['10.0.0.1'] } }),
@@ -110,7 +120,7 @@ describe('reviewCertificate tells', () => {
       ['does not cover localhost, fd00::1'],
     ],
     [
-      'surplus names',
+      'extra names',
       made({ sans: { dns: ['localhost', 'x'], ips: ['10.0.0.1', '10.0.0.2', 'fd00::1'] } }),
       {},
       ['also covers x, 10.0.0.2, which is not requested'],
@@ -121,35 +131,45 @@ describe('reviewCertificate tells', () => {
       {},
       ['has the subject CN=other, expected O=k8s,CN=etcd'],
     ],
-    ['a missing usage', made({ usages: ['serverAuth'] }), {}, ['lacks the extended key usage clientAuth']],
     [
-      'the other missing usage',
+      'a missing clientAuth usage',
+      made({ usages: ['serverAuth'] }),
+      {},
+      ['lacks the extended key usage clientAuth'],
+    ],
+    [
+      'a missing serverAuth usage',
       made({ usages: ['clientAuth'] }),
       {},
       ['lacks the extended key usage serverAuth'],
     ],
     [
-      'another kind of key',
+      'another key type',
       made({ publicKey: rsaKey }),
       {},
       ['has a key of type rsa-2048, expected ecdsa-p256'],
     ],
     [
-      'an end that is near',
+      'an upcoming expiry',
       made(),
       { now: inDays(340) },
       [expect.stringMatching(/^expires in 2[45] days, at 20/)],
     ],
-    ['its last day', made(), { now: inDays(364) }, [expect.stringMatching(/^expires in [01] days?, at 20/)]],
-    ['an end that has passed', made(), { now: inDays(366) }, [expect.stringMatching(/^expired at 20/)]],
     [
-      'a begin that has not come',
+      'an expiry within a day',
+      made(),
+      { now: inDays(364) },
+      [expect.stringMatching(/^expires in [01] days?, at 20/)],
+    ],
+    ['an expired certificate', made(), { now: inDays(366) }, [expect.stringMatching(/^expired at 20/)]],
+    [
+      'a certificate that is not valid yet',
       made({ notBefore: inDays(2) }),
       {},
       [expect.stringMatching(/^is not valid before 20/)],
     ],
     [
-      'everything at once',
+      'all problems at once',
       made({ subject: [], usages: ['clientAuth'], publicKey: rsaKey }),
       { caPem: ec.certPem, now: farAhead },
       [
@@ -164,22 +184,22 @@ describe('reviewCertificate tells', () => {
     expect(review(pem, change)).toEqual(reasons)
   })
 
-  it("a CA certificate where a member's should be", () => {
+  it('a CA certificate in place of a member certificate', () => {
     expect(review(root.certPem)).toContain('is a CA certificate, which no member may use')
   })
 })
 
 describe('expiresSoon', () => {
   it.each([
-    ['made for a year, ends in ten days', 365, 355, true],
-    ['made for a year, ends in forty days', 365, 325, false],
-    ['made for a year, has ended', 365, 366, true],
-    ['made for one day only', 1, 0.5, false],
+    ['is true for a one-year certificate with ten days left', 365, 355, true],
+    ['is false for a one-year certificate with forty days left', 365, 325, false],
+    ['is true for an expired one-year certificate', 365, 366, true],
+    ['is false for a one-day certificate halfway through its lifetime', 1, 0.5, false],
   ])('%s', (_, madeFor, age, soon) =>
     expect(expiresSoon(made({ notAfter: inDays(madeFor) }), inDays(age), 30 * DAY)).toBe(soon),
   )
 
-  it('is not so for a text that holds no certificate', () => {
+  it('is false for text without a certificate', () => {
     expect(expiresSoon('rubbish', now, DAY)).toBe(false)
   })
 })
@@ -190,13 +210,13 @@ describe('daysLeft', () => {
     [1, 1],
     [30.9, 30],
     [-0.5, -1],
-  ])('with %d days to go gives %d', (ahead, days) => {
+  ])('rounds %d remaining days down to %d', (ahead, days) => {
     const notAfter = inDays(400)
     const seconds = Math.floor(notAfter.getTime() / 1000) * 1000
     expect(daysLeft(made({ notAfter }), new Date(seconds - ahead * DAY))).toBe(days)
   })
 
-  it('has no answer where there is no certificate', () => {
+  it('returns undefined for text without a certificate', () => {
     expect(daysLeft('rubbish', now)).toBeUndefined()
   })
 })
@@ -211,26 +231,21 @@ describe('sameCaBundle', () => {
       `# ec\n${ec.certPem}# root\n${root.certPem}`.replaceAll('\n', '\r\n'),
       true,
     ],
-    ['one certificate twice', root.certPem, root.certPem + root.certPem, true],
-    ['one certificate more', root.certPem, both, false],
-    ['one certificate less', both, ec.certPem, false],
+    ['a duplicated certificate', root.certPem, root.certPem + root.certPem, true],
+    ['an additional certificate', root.certPem, both, false],
+    ['a missing certificate', both, ec.certPem, false],
     ['another certificate of the same name', root.certPem, namesake.certPem, false],
     ['another certificate', ec.certPem, intermediate.certPem, false],
-    ['a damaged certificate in one of them', both, root.certPem + ec.certPem.slice(0, 200), false],
-    [
-      'a damaged certificate beside the same one',
-      root.certPem,
-      root.certPem + ec.certPem.slice(0, 200),
-      false,
-    ],
-    ['nothing in both', '', '', false],
-  ])('%s', (_, a, b, same) => {
+    ['a damaged copy of a certificate', both, root.certPem + ec.certPem.slice(0, 200), false],
+    ['an additional damaged certificate', root.certPem, root.certPem + ec.certPem.slice(0, 200), false],
+    ['no certificates', '', '', false],
+  ])('compares bundles with %s', (_, a, b, same) => {
     expect(sameCaBundle(a, b)).toBe(same)
     expect(sameCaBundle(b, a)).toBe(same)
   })
 })
 
-describe('a certificate that is signed elsewhere', () => {
+describe('an externally signed certificate', () => {
   const now = new Date(Date.now() + 60_000)
   const root = makeCa({ subject: '/CN=root' })
   const ca = makeCa({ subject: '/CN=issuing', issuer: root })
@@ -246,7 +261,7 @@ describe('a certificate that is signed elsewhere', () => {
   const asked = (key: CertificateKey = 'ecdsa-p256') =>
     memberCertificateRequest({ member, members: [member], certificates: desiredCertificates({ key }) })
 
-  /** As a signer does that takes what the request says; `more`: what it does otherwise. */
+  /** Signs like a signer that copies the request's extensions. `more` holds arguments that change this. */
   const sign = (request: string, by: TestCa = ca, more: readonly string[] = []): string => {
     const signer = ['-CA', fileWith(by.certPem), '-CAkey', fileWith(by.keyPem), '-set_serial', '77']
     return openssl(
@@ -264,7 +279,7 @@ describe('a certificate that is signed elsewhere', () => {
     })
 
   it.each(['rsa-2048', 'ecdsa-p256', 'ecdsa-p384'] as const)(
-    'is asked for as PKCS#10 and taken, with a key %s',
+    'is requested as PKCS#10 and accepted, with key type %s',
     async (kind) => {
       const key = await generateKey(kind)
       const request = signingRequest(asked(kind), key)
@@ -272,7 +287,7 @@ describe('a certificate that is signed elsewhere', () => {
         /DNS:localhost, IP Address:10\.0\.0\.1, IP Address:127\.0\.0\.1/,
       )
       expect(createPublicKey(openssl(['req', '-pubkey', '-noout'], request)).equals(key.publicKey)).toBe(true)
-      // The chain behind it is that of ca-cert, whatever was printed, in whatever order.
+      // The appended chain comes from ca-cert, whatever the signer printed and in whatever order.
       const leaf = sign(request)
       for (const printed of [leaf, `notice\n${ca.certPem}${leaf}${root.certPem}`]) {
         const signed = read(printed, key, kind)
@@ -288,9 +303,9 @@ describe('a certificate that is signed elsewhere', () => {
   const NAMES = 'subjectAltName=DNS:localhost,IP:10.0.0.1,IP:127.0.0.1\n'
 
   it.each([
-    ['its common name, as step-ca does', 'DNS:monitor', undefined],
-    ['another one too', 'DNS:monitor,DNS:a', ['the certificate also covers a, which is not requested']],
-  ])('for a client, with no names asked for, may have %s', async (_, names, wrong) => {
+    ['its common name as a SAN, as step-ca adds', 'DNS:monitor', undefined],
+    ['an additional SAN', 'DNS:monitor,DNS:a', ['the certificate also covers a, which is not requested']],
+  ])('for a client without requested names is checked if it has %s', async (_, names, wrong) => {
     const usages = ['clientAuth'] as const
     const subject = [['CN', 'Monitor']] as const
     const request = { subject, sans: { dns: [], ips: [] }, key: 'ecdsa-p256', usages } as const
@@ -303,56 +318,56 @@ describe('a certificate that is signed elsewhere', () => {
 
   it.each<[string, (request: string) => string | Promise<string>, RegExp]>([
     ['nothing', () => '', /^it printed no certificate in PEM$/],
-    ['words', () => 'Success! Enabled', /^it printed no certificate in PEM$/],
+    ['plain text', () => 'Success! Enabled', /^it printed no certificate in PEM$/],
     [
       'JSON',
       (request) => JSON.stringify({ c: sign(request) }),
       /^it printed a certificate that cannot be read$/,
     ],
-    ['its own certificate', () => ca.certPem, /^the certificate does not match the key of the request$/],
+    ['its own CA certificate', () => ca.certPem, /^the certificate does not match the key of the request$/],
     [
-      'that of another request',
+      'the certificate for another request',
       async () => sign(signingRequest(asked(), await other)),
       /^the certificate does not match the key/,
     ],
     [
-      'one of another CA',
+      'a certificate from another CA',
       (request) => sign(request, stranger),
       /^the certificate was issued by another CA \(CN=stranger\)/,
     ],
     [
-      'one of the CA above',
+      'a certificate from the parent CA',
       (request) => sign(request, root),
       /^the certificate was issued by another CA \(CN=root\)/,
     ],
     [
-      'one for other names',
+      'a certificate for other names',
       (request) => sign(request, ca, ['-copy_extensions', 'none', ...extended('subjectAltName=DNS:a')]),
       /does not cover localhost, 10\.0\.0\.1, 127\.0\.0\.1; the certificate also covers a/,
     ],
     [
-      'one for servers alone',
+      'a server-only certificate',
       (request) =>
         sign(request, ca, ['-copy_extensions', 'none', ...extended(`${NAMES}extendedKeyUsage=serverAuth`)]),
       /^the certificate lacks the extended key usage clientAuth$/,
     ],
     [
-      'one that ends soon',
+      'a certificate that expires soon',
       (request) => sign(request, ca, ['-days', '2']),
       /^the certificate expires in \d days?, at /,
     ],
     [
-      'another subject',
+      'a certificate with another subject',
       (request) => sign(request, ca, ['-subj', '/CN=x']),
       /^the certificate has the subject CN=x, expected C=CN/,
     ],
-  ])('is refused where the signer prints %s', async (_, signer, wrong) => {
+  ])('is refused if the signer prints %s', async (_, signer, wrong) => {
     const printed = await signer(signingRequest(asked(), await key))
     const signed = read(printed, await key)
     expect('wrong' in signed && signed.wrong.join('; ')).toMatch(wrong)
   })
 
-  it('needs a CA that may sign first in ca-cert', () => {
+  it('requires the first certificate in ca-cert to be a CA', () => {
     const leaf = makeCa({ issuer: ca, extensions: ['basicConstraints=CA:FALSE'] })
     expect(checkIssuer(leaf.certPem + ca.certPem, now).problems[0]?.rule).toContain(
       'is not the certificate of a CA',

@@ -21,7 +21,7 @@ import {
   utc,
 } from './craft.js'
 
-/** The certificates that are sent, the leaf first, and the trusted ones. */
+/** The presented certificates, leaf first, and the trusted certificates. */
 type Case = readonly [readonly Crafted[], readonly Crafted[]]
 
 const toPem = (certificates: readonly Crafted[]): string =>
@@ -69,7 +69,7 @@ describe('verifyChain accepts, as Go does,', () => {
     ['a root of version 1', direct({ version: Buffer.alloc(0), extensions: [] })],
     ['a root that signed itself with SHA-1', direct({ signing: SIGN.ecSha1 })],
     ['a keyUsage without any bit', direct(caWith(ext('2.5.29.15', hex('030100'))))],
-    ['an empty list of extended usages', direct(caWith(EXT.usages()))],
+    ['an empty list of extended key usages', direct(caWith(EXT.usages()))],
     ['anyExtendedKeyUsage', direct(caWith(EXT.usages('2.5.29.37.0')))],
     [
       'key identifiers that differ',
@@ -77,11 +77,11 @@ describe('verifyChain accepts, as Go does,', () => {
         extensions: [ext('2.5.29.35', seq(tlv(0x80, hex('02'))))],
       }),
     ],
-    ['the first second', direct({}, { notBefore: utc('260601000000Z') })],
-    ['the last second', direct({}, { notAfter: utc('260601000000Z') })],
+    ['a certificate in its first valid second', direct({}, { notBefore: utc('260601000000Z') })],
+    ['a certificate in its last valid second', direct({}, { notAfter: utc('260601000000Z') })],
     ['an intermediate CA', withIntermediate({})],
     ['a trusted intermediate CA, whatever its root forbids', withIntermediate({}, LAN_ONLY, true)],
-    ['one good certificate of the CA among others', [[LEAF], [craft(EXPIRED), craft(LAN_ONLY), ROOT]]],
+    ['one valid copy of the CA among unusable ones', [[LEAF], [craft(EXPIRED), craft(LAN_ONLY), ROOT]]],
     ['a leaf that is itself trusted', [[LEAF], [LEAF]]],
   ])('%s', (_, chain) => {
     expect(verify(chain)).toEqual([])
@@ -91,7 +91,7 @@ describe('verifyChain accepts, as Go does,', () => {
 describe('verifyChain rejects', () => {
   it.each<[string, Case, ChainProblem['kind']]>([
     ['another CA of the same name', [[LEAF], [craft({ keys: ecKeys('P-521') })]], 'authority'],
-    ['an issuer in another string type', direct({}, { issuerName: cn('ca', 0x13) }), 'authority'],
+    ['an issuer name in a different string type', direct({}, { issuerName: cn('ca', 0x13) }), 'authority'],
     ['a root that is sent but not trusted', [[LEAF, ROOT, ROOT], []], 'authority'],
     ['an issuer with CA:FALSE', withIntermediate({ extensions: [EXT.notCa] }), 'authority'],
     ['an issuer without keyCertSign', direct(caWith(EXT.digitalSignature)), 'authority'],
@@ -130,7 +130,7 @@ describe('name constraints', () => {
   it.each<[string, Buffer, Buffer, boolean]>([
     ['the domain itself', dns('example.com'), dns('example.com'), true],
     ['a subdomain in another case', dns('a.Example.com'), dns('eXample.com'), true],
-    ['a domain that ends alike', dns('notexample.com'), dns('example.com'), false],
+    ['a domain that only shares a suffix', dns('notexample.com'), dns('example.com'), false],
     ['a subdomain, with a leading dot', dns('a.example.com'), dns('.example.com'), true],
     ['the domain itself, with a leading dot', dns('example.com'), dns('.example.com'), false],
     ['the empty constraint', dns('localhost'), dns(''), true],
@@ -140,20 +140,20 @@ describe('name constraints', () => {
     ['IPv6 inside', NAME.ipHex(`fd${'01'.repeat(15)}`), ULA, true],
     ['IPv6 outside', NAME.ipHex(`fe${'01'.repeat(15)}`), ULA, false],
     ['IPv4 against all of IPv6', ip(10, 0, 0, 1), NAME.ipHex('00'.repeat(32)), false],
-  ])('permit and exclude alike: %s', (_, name, subtree, isInside) => {
+  ])('match the same way in permitted and excluded subtrees: %s', (_, name, subtree, isInside) => {
     expect([forbids(name, [subtree], []), forbids(name, [], [subtree])]).toEqual([!isInside, isInside])
   })
 
   it.each<[string, Buffer, Buffer[], Buffer[], boolean]>([
-    ['leave other kinds of names free', dns('localhost'), [LAN, NAME.email('example.com')], [], false],
-    ['exclude within what they permit', dns('a.b'), [dns('b')], [dns('a.b')], true],
+    ['do not restrict other types of names', dns('localhost'), [LAN, NAME.email('example.com')], [], false],
+    ['can exclude a name within a permitted subtree', dns('a.b'), [dns('b')], [dns('a.b')], true],
     ['exclude a wildcard that matches an excluded name', dns('*.b'), [], [dns('a.b')], true],
-    ['allow a wildcard that cannot match it', dns('*.b'), [], [dns('x.a.b')], false],
+    ['allow a wildcard that cannot match an excluded name', dns('*.b'), [], [dns('x.a.b')], false],
   ])('%s', (_, name, permitted, excluded, isForbidden) => {
     expect(forbids(name, permitted, excluded)).toBe(isForbidden)
   })
 
-  it('are left to etcd if they are malformed', () => {
+  it('are left for etcd to check if they are malformed', () => {
     expect(verify(direct(caWith(ext('2.5.29.30', hex('3005')))))).toEqual([])
     expect(forbids(ip(10, 0, 0, 1), [ip(1, 2, 3, 4)], [])).toBe(false)
   })
