@@ -33,12 +33,12 @@ it.each([
   expect(file).not.toContain('the snapshot')
 })
 
-it('counts a hybrid tag as post-quantum, and a plain one as classic', () => {
+it('treats a hybrid age1tag recipient as post-quantum, and a plain one as classic', () => {
   expect(problemsIn(inputs(`${HYBRID}\n${HYBRID_TAG}`))).toEqual([])
   expect(problemsIn(inputs(`${TAG}\n${HYBRID_TAG}`))).toEqual([expect.stringContaining('mixes post-quantum')])
 })
 
-it('refuses a tag of another length', () => {
+it('rejects an age1tag recipient of the wrong length', () => {
   const short = encode('age1tag', token.getPublicKey(null, 'compressed').subarray(1))
   expect(problemsIn(inputs(short))).toEqual([expect.stringContaining('is not an age recipient')])
 })

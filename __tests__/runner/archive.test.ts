@@ -23,7 +23,7 @@ const digest = (sha256: string, version = '', arch = '') => [{ version, arch, sh
 
 interface Attempt {
   readonly release?: Partial<DesiredRelease>
-  /** Answers for paths of the mirror; anything else is 404. */
+  /** The mirror's responses by path. Any other path returns 404. */
   readonly files?: Readonly<Record<string, Buffer | string>>
   readonly arch?: Arch | undefined
   readonly cacheDir: string
@@ -59,7 +59,7 @@ const SUMS = '/v9.9.9/SHA256SUMS'
 const everyFile = (folder: string): string[] =>
   existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort() : []
 
-describe('from a mirror', () => {
+describe('a release archive from a mirror', () => {
   it('is downloaded once, checked against archive-sha256, then found in the cache', () =>
     withFolder(async (folder) => {
       const made = makeArchive(folder)
@@ -99,7 +99,7 @@ describe('from a mirror', () => {
       expect(readFileSync(archive?.path ?? '').equals(made.bytes)).toBe(true)
     }))
 
-  it('is checked against SHA256SUMS where no digest is known, with a warning that says what that is worth', () =>
+  it('is checked against SHA256SUMS if no digest is pinned, with a warning that this cannot detect forgery', () =>
     withFolder(async (folder) => {
       const made = makeArchive(folder)
       const sums = `${'0'.repeat(64)}  other.tar.gz\n${made.sha256}  ${made.fileName}\n`
@@ -121,50 +121,50 @@ describe('from a mirror', () => {
     error: RegExp
   }>([
     {
-      title: 'another file than archive-sha256 says: both digests are shown',
+      title: 'does not match archive-sha256, and both digests are shown',
       files: (good) => ({ [PATH]: Buffer.concat([good, Buffer.from('x')]) }),
       release: { archiveSha256: digest('a'.repeat(64)) },
       error:
         /failed checksum verification: its SHA-256 is [0-9a-f]{64}, expected a{64} \(archive-sha256\); it is not used; check where/,
     },
     {
-      title: 'another file than the pinned one, wherever it came from',
+      title: 'does not match the pinned digest',
       files: (good) => ({ '/v3.6.14/etcd-v3.6.14-linux-amd64.tar.gz': good }),
       release: { version: '3.6.14' },
       error:
         /expected ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5 \(the checksum pinned for etcd 3\.6\.14 on amd64\)/,
     },
     {
-      title: 'another file than SHA256SUMS says',
+      title: 'does not match SHA256SUMS',
       files: (good) => ({ [PATH]: good, [SUMS]: `${'b'.repeat(64)}  etcd-v9.9.9-linux-amd64.tar.gz\n` }),
       error: /expected b{64} \(http:\/\/127\.0\.0\.1:\d+\/v9\.9\.9\/SHA256SUMS\)/,
     },
     {
-      title: 'a login page',
+      title: 'is a login page',
       files: () => ({ [PATH]: '<!DOCTYPE html><title>Log in</title>' }),
       release: { archiveSha256: digest('a'.repeat(64)) },
       error: /it is a web page, not a \.tar\.gz archive; its SHA-256 is/,
     },
     {
-      title: 'a version that does not exist there',
+      title: 'does not exist on the mirror',
       files: () => ({}),
       release: { archiveSha256: digest('a'.repeat(64)) },
       error:
         /^Failure: etcd 9\.9\.9 was not found for amd64: .* 404 Not Found; check version and download-base-url/,
     },
     {
-      title: 'no SHA256SUMS where one is needed',
+      title: 'has no known digest and no SHA256SUMS file',
       files: (good) => ({ [PATH]: good }),
       error:
         /^Failure: etcd 9\.9\.9 was not found: cannot download http\S+SHA256SUMS: the server answers 404 Not Found; check version; if your mirror has no SHA256SUMS, set archive-sha256/,
     },
     {
-      title: 'SHA256SUMS without the file',
+      title: 'is not listed in SHA256SUMS',
       files: (good) => ({ [PATH]: good, [SUMS]: `${'b'.repeat(64)}  other\n` }),
       error: /no checksum is known for etcd-v9\.9\.9-linux-amd64\.tar\.gz: .*SHA256SUMS does not list it/,
     },
     {
-      title: 'a release that nobody knows, naming one of its minor that is known on that architecture',
+      title: 'is an unknown release, and a known patch for the architecture is suggested',
       files: () => ({}),
       release: { version: '3.5.999' },
       arch: 'arm64',
@@ -172,7 +172,7 @@ describe('from a mirror', () => {
         `etcd 3.5.999 was not found: .* check version, or use etcd ${newestPinned('3.5.0', 'arm64')};`,
       ),
     },
-  ])('refuses $title', ({ files, release, arch, error: expected }) =>
+  ])('is refused if it $title', ({ files, release, arch, error: expected }) =>
     withFolder(async (folder) => {
       const cacheDir = join(folder, 'cache')
       const { error, archive } = await obtain({
@@ -188,8 +188,8 @@ describe('from a mirror', () => {
   )
 })
 
-describe('from the runner', () => {
-  it('is used where it lies, {arch} filled in, without a mirror', () =>
+describe('a local release archive', () => {
+  it('is used in place, with {arch} substituted and without a download', () =>
     withFolder(async (folder) => {
       const made = makeArchive(folder)
       const release = {
@@ -202,7 +202,7 @@ describe('from the runner', () => {
       expect(warnings).toEqual([])
     }))
 
-  it('is used with a warning where no digest is known', () =>
+  it('is used with a warning if no digest is known', () =>
     withFolder(async (folder) => {
       const made = makeArchive(folder)
       const { archive, warnings } = await obtain({ cacheDir: folder, release: { archive: made.path } })
@@ -212,17 +212,17 @@ describe('from the runner', () => {
 
   it.each<{ title: string; prepare: (folder: string) => Partial<DesiredRelease>; error: RegExp }>([
     {
-      title: 'a file that is not there',
+      title: 'does not exist',
       prepare: (folder) => ({ archive: join(folder, 'none-{arch}.tar.gz') }),
       error: /archive: there is no file .*none-amd64\.tar\.gz on this machine; give the path/,
     },
     {
-      title: 'a folder',
+      title: 'is a directory',
       prepare: (folder) => ({ archive: folder }),
       error: /there is no file/,
     },
     {
-      title: 'a zip',
+      title: 'is a zip file',
       prepare: (folder) => {
         writeFileSync(join(folder, 'a.zip'), `PK${'x'.repeat(2_000_000)}`)
         return { archive: join(folder, 'a.zip') }
@@ -231,7 +231,7 @@ describe('from the runner', () => {
         /cannot be used: it is not a \.tar\.gz archive; give etcd-v9\.9\.9-linux-amd64\.tar\.gz as it was published/,
     },
     {
-      title: 'an archive of nothing much',
+      title: 'is too small to be a release',
       prepare: (folder) => {
         execFileSync('tar', ['-czf', join(folder, 'a.tgz'), '-C', '/', 'etc/hostname'])
         return { archive: join(folder, 'a.tgz') }
@@ -239,12 +239,12 @@ describe('from the runner', () => {
       error: /it is only \d+ bytes long, too short for an etcd release/,
     },
     {
-      title: "an archive of one's own under a known version, without its digest",
+      title: 'is a custom build of a pinned version without archive-sha256',
       prepare: (folder) => ({ version: '3.5.30', archive: makeArchive(folder, '3.5.30').path }),
       error:
         /\(the checksum pinned for etcd 3\.5\.30 on amd64\); it is not used; .* archive that you built, set archive-sha256 to its checksum/,
     },
-  ])('refuses $title, and leaves it alone', ({ prepare, error: expected }) =>
+  ])('is refused and left unchanged if it $title', ({ prepare, error: expected }) =>
     withFolder(async (folder) => {
       const release = prepare(folder)
       const before = everyFile(folder)
@@ -256,7 +256,7 @@ describe('from the runner', () => {
 })
 
 describe('withPartialFile', () => {
-  it('keeps a file under its digest, whole', () =>
+  it('stores a file under its digest only once it is complete', () =>
     withFolder(async (cacheDir) => {
       const digest = sha256('text')
       const kept = await withPartialFile(cacheDir, async (path, keep) => {
@@ -269,7 +269,7 @@ describe('withPartialFile', () => {
       expect(readdirSync(cacheDir)).toEqual([digest])
     }))
 
-  it('leaves nothing of a file that was not kept, nor of work that failed', () =>
+  it('deletes a file that was not kept, and the files of failed work', () =>
     withFolder(async (cacheDir) => {
       await withPartialFile(cacheDir, (path) => Promise.resolve(writeFileSync(path, 'text')))
       const failing = withPartialFile(cacheDir, (path) => {
@@ -281,7 +281,7 @@ describe('withPartialFile', () => {
       expect(readdirSync(cacheDir)).toEqual([])
     }))
 
-  it('says so where the folder cannot be made', () =>
+  it('reports that the cache directory cannot be created', () =>
     withFolder(async (folder) => {
       writeFileSync(join(folder, 'file'), '')
       await expect(withPartialFile(join(folder, 'file', 'cache'), () => Promise.resolve())).rejects.toThrow(
@@ -290,7 +290,7 @@ describe('withPartialFile', () => {
     }))
 })
 
-it('findCached removes what is not what its folder says', () =>
+it('findCached deletes a cached file that does not match its digest', () =>
   withFolder(async (cacheDir) => {
     const digest = sha256('text')
     mkdirSync(join(cacheDir, digest))

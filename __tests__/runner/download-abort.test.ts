@@ -5,8 +5,8 @@ import { withFolder, withServer, type Handler } from './mirror.fixture.js'
 
 const LIMITS = { stallMs: 20_000, attempts: 3, backoffMs: 1 }
 
-describe('what is never said', () => {
-  it('user and password of a mirror', async () => {
+describe('download errors and retry messages', () => {
+  it("never contain the mirror's user name or password", async () => {
     const { error, retries } = await withServer(
       (_, response) => response.writeHead(500).end(),
       ({ url }) =>
@@ -28,12 +28,12 @@ describe('what is never said', () => {
   })
 })
 
-describe('an abort', () => {
+describe('aborting a download', () => {
   it.each<{ title: string; handler: Handler }>([
-    { title: 'before the answer', handler: () => undefined },
-    { title: 'in the body', handler: (_, response) => response.writeHead(200).write('x') },
-    { title: 'between two tries', handler: (_, response) => response.writeHead(500).end() },
-  ])('$title ends it with its own reason', async ({ handler }) => {
+    { title: 'before the response', handler: () => undefined },
+    { title: 'during the body', handler: (_, response) => response.writeHead(200).write('x') },
+    { title: 'between two attempts', handler: (_, response) => response.writeHead(500).end() },
+  ])('$title rejects with the abort reason', async ({ handler }) => {
     const control = new AbortController()
     const reason = new Error('cancelled')
     setTimeout(() => control.abort(reason), 50)

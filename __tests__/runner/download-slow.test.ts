@@ -6,11 +6,11 @@ import { type Handler, withFolder, withServer } from './mirror.fixture.js'
 
 const BODY = Buffer.from('0123456789'.repeat(10_000))
 
-describe('a server that sends a little now and then', () => {
+describe('the minimum download speed', () => {
   it.each([
-    ['drips', 60],
-    ['drips after a good start', 5000],
-  ])('is given up where it %s, however long it goes on', async (_, first) => {
+    ['trickles data', 60],
+    ['trickles data after a fast start', 5000],
+  ])('aborts a download from a server that %s', async (_, first) => {
     const retries: string[] = []
     const drip: Handler = async (_request, response) => {
       response.write(BODY.subarray(0, first))
@@ -35,7 +35,7 @@ describe('a server that sends a little now and then', () => {
     expect(retries).toHaveLength(1)
   })
 
-  it('lets a release over a slow but honest link through, and no drip of bytes', () => {
+  it('allows a 256 kbit/s link, and limits a release download to an hour', () => {
     const { windowMs, minBytes } = DOWNLOAD_LIMITS
     const slowLink = (256_000 / 8) * (windowMs / 1000)
     expect(minBytes).toBeLessThanOrEqual(slowLink / 4)

@@ -51,8 +51,8 @@ const download = (handler: Handler, options: Partial<DownloadOptions> = {}, path
 
 const whole: Handler = (_, response) => response.writeHead(200, { 'content-length': BODY.length }).end(BODY)
 
-describe('a server that works', () => {
-  it('gives the file, its hash and its progress', async () => {
+describe('downloadFile', () => {
+  it('writes the file, returns its hash and reports progress', async () => {
     const { error, text, hash, progress, requests } = await download(whole)
     expect(error).toBeUndefined()
     expect(text).toBe(BODY.toString())
@@ -61,7 +61,7 @@ describe('a server that works', () => {
     expect(requests).toEqual(['/file'])
   })
 
-  it('may leave the length unsaid', async () => {
+  it('works without a Content-Length', async () => {
     const { text, progress } = await download((_, response) => {
       response.write(BODY)
       response.end()
@@ -70,7 +70,7 @@ describe('a server that works', () => {
     expect(progress.at(-1)).toEqual([BODY.length, undefined])
   })
 
-  it('may be slow for as long as it goes on', async () => {
+  it('tolerates a slow server that keeps sending', async () => {
     const { text, retries } = await download(
       async (_, response) => {
         for (let i = 0; i < 6; i++) {
@@ -85,7 +85,7 @@ describe('a server that works', () => {
     expect(retries).toEqual([])
   })
 
-  it.each(['/elsewhere', 'elsewhere'])('may redirect to %s', async (location) => {
+  it.each(['/elsewhere', 'elsewhere'])('follows a redirect to %s', async (location) => {
     const { text, requests } = await download((request, response, count) =>
       request.url === '/file' ? response.writeHead(302, { location }).end() : whole(request, response, count),
     )
@@ -93,7 +93,7 @@ describe('a server that works', () => {
     expect(requests).toEqual(['/file', '/elsewhere'])
   })
 
-  it('gets user and password of the URL, and no other server does', async () => {
+  it("sends the URL's credentials only to the original server", async () => {
     const seen: (string | undefined)[] = []
     await withServer(
       (request, response, count) => {
@@ -118,7 +118,7 @@ describe('a server that works', () => {
   })
 })
 
-describe('a server that fails, then works', () => {
+describe('downloadFile retries and succeeds', () => {
   const once =
     (fault: Handler): Handler =>
     (request, response, count) =>
@@ -128,7 +128,7 @@ describe('a server that fails, then works', () => {
     { title: '500', fault: (_, response) => response.writeHead(500).end(), reason: /the server answers 500/ },
     { title: '429', fault: (_, response) => response.writeHead(429).end('slow down'), reason: /answers 429/ },
     {
-      title: 'a connection cut in the middle',
+      title: 'a disconnect during the body',
       fault: (_, response) => {
         response.writeHead(200, { 'content-length': BODY.length })
         response.write(BODY.subarray(0, 50_000), () => response.destroy())
@@ -136,12 +136,12 @@ describe('a server that fails, then works', () => {
       reason: /the connection ended after \d+ of 100000 bytes/,
     },
     {
-      title: 'a connection cut before the answer',
+      title: 'a disconnect before the response',
       fault: (request) => request.socket.destroy(),
       reason: /failed \(/,
     },
     {
-      title: 'a body that stops to flow',
+      title: 'a stalled body',
       fault: (_, response) => {
         response.writeHead(200, { 'content-length': BODY.length })
         response.write(BODY.subarray(0, 50_000))
@@ -149,12 +149,12 @@ describe('a server that fails, then works', () => {
       reason: /no data for 2000 ms/,
     },
     {
-      title: 'an answer that never comes',
+      title: 'a response timeout',
       fault: () => undefined,
       reason: /no data for 2000 ms/,
     },
-  ])('$title', async ({ fault, reason }) => {
-    // Only a server that falls silent has to be waited out.
+  ])('after $title', async ({ fault, reason }) => {
+    // Only a silent server needs the timeout to expire.
     const limits = reason.source.startsWith('no data') ? { ...LIMITS, stallMs: 2000 } : LIMITS
     const { error, text, hash, requests, retries } = await download(once(fault), { limits })
     expect(error).toBeUndefined()
@@ -165,8 +165,8 @@ describe('a server that fails, then works', () => {
   })
 })
 
-describe('a server that does not give it', () => {
-  it('404 is final', async () => {
+describe('a failing download', () => {
+  it('is not retried after 404', async () => {
     const { error, requests } = await download((_, response) => response.writeHead(404).end())
     expect(error).toBeInstanceOf(Failure)
     expect(String(error)).toMatch(
@@ -175,25 +175,25 @@ describe('a server that does not give it', () => {
     expect(requests).toHaveLength(1)
   })
 
-  it('403 is final', async () => {
+  it('is not retried after 403', async () => {
     const { error, requests } = await download((_, response) => response.writeHead(403).end())
     expect(String(error)).toMatch(/answers 403 Forbidden; check download-base-url/)
     expect(requests).toHaveLength(1)
   })
 
-  it('500 again and again ends', async () => {
+  it('gives up after repeated 503 responses', async () => {
     const { error, requests } = await download((_, response) => response.writeHead(503).end())
     expect(error).toBeInstanceOf(Failure)
     expect(String(error)).toMatch(/the server answers 503 \(tried 3 times\); check that this machine reaches/)
     expect(requests).toHaveLength(3)
   })
 
-  it('redirects that never end', async () => {
+  it('stops at a redirect loop', async () => {
     const { error } = await download((_, response) => response.writeHead(302, { location: '/file' }).end())
     expect(String(error)).toMatch(/more than 5 redirects/)
   })
 
-  it('what is said to be too large is not read', async () => {
+  it('rejects an oversized Content-Length without reading the body', async () => {
     const { error, requests } = await download((_, response) =>
       response.writeHead(200, { 'content-length': 2_000_000 }).write('x'),
     )
@@ -201,7 +201,7 @@ describe('a server that does not give it', () => {
     expect(requests).toHaveLength(1)
   })
 
-  it('what turns out too large is given up', async () => {
+  it('aborts a body that grows too large', async () => {
     const { error } = await download((_, response) => {
       for (let i = 0; i < 11; i++) response.write(BODY)
       response.end()
@@ -209,7 +209,7 @@ describe('a server that does not give it', () => {
     expect(String(error)).toMatch(/too large/)
   })
 
-  it('a file that cannot be written is no fault of the server: no second try', () =>
+  it('is not retried if the local file cannot be written', () =>
     withServer(whole, async ({ url, requests }) => {
       const limits = LIMITS
       const download = downloadFile(url, '/proc/none/file', { limits })
@@ -220,7 +220,7 @@ describe('a server that does not give it', () => {
     }))
 })
 
-it('downloadText gives the text', () =>
+it('downloadText returns the response as text', () =>
   withServer(
     (_, response) => response.end('a  b\n'),
     ({ url }) =>

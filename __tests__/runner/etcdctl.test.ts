@@ -20,7 +20,7 @@ const withProgram = <T>(script: string, work: (program: string) => Promise<T>): 
   })
 
 describe('runEtcdctlHere', () => {
-  it('gives exit code, stdout and stderr apart, whatever the arguments hold', () =>
+  it('returns the exit code, stdout and stderr separately, and passes arguments unchanged', () =>
     withProgram('echo "out $2"; echo err >&2; exit 1', async (program) =>
       expect(await runEtcdctlHere([program, 'endpoint', 'a "b" $c\n*'], 20_000)).toEqual({
         code: 1,
@@ -29,7 +29,7 @@ describe('runEtcdctlHere', () => {
       }),
     ))
 
-  it('passes on nothing of ETCDCTL_*, of inputs or of tokens', () =>
+  it('does not pass on ETCDCTL_* variables, inputs or tokens', () =>
     withProgram('env', async (program) => {
       const secret = {
         ETCDCTL_ENDPOINTS: 'x',
@@ -76,26 +76,26 @@ describe('runEtcdctlHere', () => {
       expect(log).not.toHaveBeenCalled()
     }))
 
-  it('ends one that hangs, and says so', () =>
+  it('terminates a hung etcdctl and reports the timeout', () =>
     withProgram('sleep 60', async (program) => {
       await expect(runEtcdctlHere([program, '--key=/k', 'endpoint', 'health'], 1000)).rejects.toThrow(
         /\/etcdctl endpoint health was not finished on this machine: it did not end within 1000 ms; its outcome is unknown; check/,
       )
     }))
 
-  it('one that is killed by others has no result either', () =>
+  it('fails if another process kills etcdctl', () =>
     withProgram('kill -9 $$', async (program) => {
       await expect(runEtcdctlHere([program], 60_000)).rejects.toThrow(
         /etcdctl was not finished .*: it was killed; /,
       )
     }))
 
-  it('one that does not listen is killed', () =>
+  it('kills an etcdctl that ignores SIGTERM', () =>
     withProgram("trap '' TERM; while :; do sleep 1; done", async (program) => {
       await expect(runEtcdctlHere([program], 1000)).rejects.toThrow(/did not end within 1000 ms/)
     }))
 
-  it('a program that is not there is told by its result', () =>
+  it('returns exit status 127 for a missing binary', () =>
     withFolder(async (folder) => {
       const { code, stderr } = await runEtcdctlHere([join(folder, 'none')], 20_000)
       expect(code).toBe(127)
@@ -103,11 +103,11 @@ describe('runEtcdctlHere', () => {
     }))
 })
 
-it('childEnvironment leaves out what is not set', () =>
+it('childEnvironment omits unset variables', () =>
   expect(childEnvironment({ PATH: '/bin', LANG: '', ETCDCTL_KEY: 'x' })).toEqual({ PATH: '/bin', LANG: '' }))
 
 describe('programOnPath', () => {
-  it('is the first one that can be run, absolute', () =>
+  it('returns the absolute path of the first executable match', () =>
     withFolder(async (folder) => {
       for (const name of ['text', 'folder', 'program', 'later']) mkdirSync(join(folder, name))
       writeFileSync(join(folder, 'text', 'etcdctl'), '', { mode: 0o644 })
@@ -123,22 +123,26 @@ describe('programOnPath', () => {
       expect(await programOnPath('etcdctl', path.join(':'))).toBe(join(folder, 'program', 'etcdctl'))
     }))
 
-  it.each([undefined, '', '/none:/nowhere'])('is none in %j', async (path) =>
+  it.each([undefined, '', '/none:/nowhere'])('finds nothing with the PATH %j', async (path) =>
     expect(await programOnPath('etcdctl', path)).toBeUndefined(),
   )
 })
 
 describe('whyNoEtcdctl', () => {
   it.each([
-    ['one that says its version', '#!/bin/sh\necho "etcdctl version: 3.5.30"', undefined],
-    ['one of another machine', '\x7fELF', /^"etcdctl version" ended with exit status [1-9]/],
-    ['one without its interpreter', '#!/none/sh\n', /^"etcdctl version" ended with exit status 12[67]: /],
+    ['accepts an etcdctl that prints its version', '#!/bin/sh\necho "etcdctl version: 3.5.30"', undefined],
     [
-      'one that is another program',
+      'reports a binary for another architecture',
+      '\x7fELF',
+      /^"etcdctl version" ended with exit status [1-9]/,
+    ],
+    ['reports a missing interpreter', '#!/none/sh\n', /^"etcdctl version" ended with exit status 12[67]: /],
+    [
+      'reports a different program',
       '#!/bin/sh\necho hello',
       /^"etcdctl version" ended with exit status 0: hello$/,
     ],
-    ['one that says nothing', '#!/bin/sh\nexit 3', /^"etcdctl version" ended with exit status 3$/],
+    ['reports a silent failure', '#!/bin/sh\nexit 3', /^"etcdctl version" ended with exit status 3$/],
   ])('%s', (_, text, why) =>
     withFolder(async (folder) => {
       const etcdctl = join(folder, 'etcdctl')
@@ -151,7 +155,7 @@ describe('whyNoEtcdctl', () => {
 })
 
 describe('etcdctlFromArchive', () => {
-  it('unpacks that one file, each time anew: one that was changed in the cache is not run', () =>
+  it('extracts only etcdctl, and does so every time, so that a modified cached copy never runs', () =>
     withFolder(async (folder) => {
       const archive = makeArchive(folder)
       const cacheDir = join(folder, 'cache')
@@ -171,7 +175,7 @@ describe('etcdctlFromArchive', () => {
       expect(readdirSync(join(cacheDir, archive.sha256))).toEqual(['etcdctl'])
     }))
 
-  it('takes archives of other making too', () =>
+  it('supports archives with a different layout', () =>
     withFolder(async (folder) => {
       const { sha256 } = makeArchive(folder)
       const path = join(folder, 'own.tar.gz')
@@ -179,7 +183,7 @@ describe('etcdctlFromArchive', () => {
       expect(await etcdctlFromArchive({ path, sha256 }, folder)).toBe(join(folder, sha256, 'etcdctl'))
     }))
 
-  it('says so where there is none, and where it is broken', () =>
+  it('reports an archive without etcdctl, and a corrupt archive', () =>
     withFolder(async (folder) => {
       const path = join(folder, 'a.tar.gz')
       execFileSync('tar', ['-czf', path, '-C', '/', 'etc/hostname'])
@@ -198,7 +202,7 @@ const put = (folder: string, name: string, mode = 0o755): void =>
   writeFileSync(join(folder, name), '#!/bin/sh\n', { mode })
 
 describe('requireTools', () => {
-  it('is content where all are there, in whichever folder', () =>
+  it('passes if all tools exist in any PATH directory', () =>
     withFolder(async (folder) => {
       for (const name of ['a', 'b']) mkdirSync(join(folder, name))
       put(join(folder, 'a'), 'tar')
@@ -208,7 +212,7 @@ describe('requireTools', () => {
       expect(await programOnPath('gzip', path)).toBe(join(folder, 'b', 'gzip'))
     }))
 
-  it('names what is missing, where it was looked for and what to install', () =>
+  it('reports the missing tools, the searched PATH and what to install', () =>
     withFolder(async (folder) => {
       put(folder, 'tar', 0o644)
       await expect(requireTools(['tar', 'gzip', 'timeout'], folder)).rejects.toThrow(
@@ -217,7 +221,7 @@ describe('requireTools', () => {
       )
     }))
 
-  it('says so of a runner without PATH', async () => {
+  it('reports an unset PATH', async () => {
     await expect(requireTools(['timeout'], undefined)).rejects.toThrow('no directory in its PATH () has it')
   })
 })

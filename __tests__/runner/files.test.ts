@@ -26,8 +26,8 @@ afterEach(() => rm(own, { recursive: true, force: true }))
 const FILES = { 'client.key': 'secret\n', 'client.crt': 'public\n' }
 const modeOf = async (path: string): Promise<string> => ((await stat(path)).mode & 0o777).toString(8)
 
-describe('files that only their owner may read', () => {
-  it('are so whatever the umask is, in a folder that is made for them, and take the place of older ones', async () => {
+describe('writePrivately', () => {
+  it('creates a private directory and files regardless of the umask, and replaces older files', async () => {
     const before = process.umask(0)
     try {
       const folder = join(own, 'a', 'b')
@@ -42,7 +42,7 @@ describe('files that only their owner may read', () => {
     }
   })
 
-  it('go through no link that stands in their place', async () => {
+  it('does not write through a symlink in place of a file', async () => {
     const open = join(own, 'open')
     await writeFile(open, 'as it was', { mode: 0o644 })
     await mkdir(join(own, 'folder'))
@@ -53,15 +53,15 @@ describe('files that only their owner may read', () => {
   })
 
   it.each<[string, (folder: string) => Promise<unknown>, RegExp]>([
-    ['that is a link', (folder) => symlink(own, folder), /ELOOP|ENOTDIR/],
+    ['that is a symlink', (folder) => symlink(own, folder), /ELOOP|ENOTDIR/],
     [
-      'where others may write',
+      'that others can write to',
       (folder) => mkdir(folder).then(() => chmod(folder, 0o777)),
       /others may write there/,
     ],
-    ['whose way others may change', () => chmod(own, 0o777), /others may replace .*folder/],
+    ['whose parent others can write to', () => chmod(own, 0o777), /others may replace .*folder/],
     ['that is a file', (folder) => writeFile(folder, ''), /EEXIST|ENOTDIR/],
-  ])('are not written to a folder %s', async (_, make, why) => {
+  ])('refuses a directory %s', async (_, make, why) => {
     const folder = join(own, 'folder')
     await make(folder)
     await expect(writePrivately(folder, FILES)).rejects.toThrow(why)
@@ -70,11 +70,11 @@ describe('files that only their owner may read', () => {
   })
 })
 
-it('encrypts to every recipient that the inputs take, and each can open it', async () => {
+it('encrypts to every supported recipient type, and each recipient can decrypt', async () => {
   const identities = [await generateX25519Identity(), await generateHybridIdentity()]
   const recipients = await Promise.all(identities.map(identityToRecipient))
   for (const value of recipients) expect(parseAgeRecipient(value)).toEqual({ ok: true, value })
-  // Pieces that do not end where age's own do.
+  // The chunk sizes do not align with age's own chunks.
   const pieces = [100_000, 1, 65_536].map((size) => new Uint8Array(randomBytes(size)))
   const sealed: Uint8Array[] = []
   for await (const piece of await encryptStream(recipients, ReadableStream.from(pieces))) sealed.push(piece)
@@ -89,7 +89,7 @@ it('encrypts to every recipient that the inputs take, and each can open it', asy
 const run = promisify(execFile)
 const SECRET = `-----BEGIN PRIVATE KEY-----\n${'k'.repeat(1600)}\n-----END PRIVATE KEY-----\n`
 
-/** Names that the lent file has in a folder; other runs may have files of their own there. */
+/** Returns the secret file's names in a directory, ignoring files that other runs may have there. */
 const namesIn = (folder: string, path: string): string[] => {
   const { ino, dev } = statSync(path)
   const isSame = (name: string) => {
@@ -100,7 +100,7 @@ const namesIn = (folder: string, path: string): string[] => {
 }
 
 describe.runIf(process.platform === 'linux')('withSecretFile', () => {
-  it('lends a path that a child reads, again and again', () =>
+  it('provides a path that child processes can read repeatedly', () =>
     withFolder(async (folder) => {
       const read = await withSecretFile(SECRET, folder, async (path) => {
         const { stdout: first } = await run('cat', [path])
@@ -110,7 +110,7 @@ describe.runIf(process.platform === 'linux')('withSecretFile', () => {
       expect(read).toEqual([SECRET, SECRET])
     }))
 
-  it('has no name while it is used, and is for our user alone', () =>
+  it('keeps the file unlinked and readable only by the current user', () =>
     withFolder((folder) =>
       withSecretFile(SECRET, folder, (path) => {
         expect(readlinkSync(path)).toMatch(/ \(deleted\)$/)
@@ -121,7 +121,7 @@ describe.runIf(process.platform === 'linux')('withSecretFile', () => {
       }),
     ))
 
-  it('is gone afterwards, also for one who still holds it, also when the work fails', () =>
+  it('makes the secret unreadable afterwards, even if the work fails', () =>
     withFolder(async (folder) => {
       let lent = ''
       const failing = withSecretFile(SECRET, folder, (path) => {
@@ -132,7 +132,7 @@ describe.runIf(process.platform === 'linux')('withSecretFile', () => {
       expect(existsSync(lent) && readFileSync(lent, 'utf8') === SECRET).toBe(false)
     }))
 
-  it('two at once are two', () =>
+  it('keeps two concurrent secrets separate', () =>
     withFolder((folder) =>
       withSecretFile('one', folder, (one) =>
         withSecretFile('two', folder, async (two) => {

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-/** A folder that is gone after `work`. */
+/** Runs `work` with a temporary directory, and deletes it afterwards. */
 export const withFolder = async <T>(work: (folder: string) => Promise<T>): Promise<T> => {
   const folder = mkdtempSync(join(tmpdir(), 'runner-'))
   try {
@@ -18,7 +18,10 @@ export const withFolder = async <T>(work: (folder: string) => Promise<T>): Promi
 
 export const sha256 = (data: Buffer | string): string => createHash('sha256').update(data).digest('hex')
 
-/** A release archive with upstream's layout: an etcd that is noise, and an etcdctl that is a shell script. */
+/**
+ * Creates a release archive with upstream's layout. Its etcd is random data, and its etcdctl is a shell
+ * script.
+ */
 export const makeArchive = (folder: string, version = '9.9.9', etcdctl = '#!/bin/sh\necho made "$@"\n') => {
   const name = `etcd-v${version}-linux-amd64`
   mkdirSync(join(folder, name), { recursive: true })
@@ -32,7 +35,10 @@ export const makeArchive = (folder: string, version = '9.9.9', etcdctl = '#!/bin
 
 export type Handler = (request: IncomingMessage, response: ServerResponse, count: number) => unknown
 
-/** A server on loopback; `requests` are the paths asked for, `count` in the handler starts at 1 for each path. */
+/**
+ * Runs a server on loopback. `requests` lists the requested paths, and the handler's `count` starts at 1 for
+ * each path.
+ */
 export const withServer = async <T>(
   handler: Handler,
   work: (server: { url: string; requests: readonly string[] }) => Promise<T>,

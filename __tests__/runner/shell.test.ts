@@ -13,7 +13,7 @@ import {
   environmentWithCredentials,
 } from '../../src/runner/shell.js'
 
-it('a command that reaches a service elsewhere gets the credentials of its tool, and none of ours or of the job', () => {
+it("a command that calls an external service gets that tool's credentials, but not the action's or the job's", () => {
   const tools = {
     AWS_SESSION_TOKEN: 'a',
     GOOGLE_APPLICATION_CREDENTIALS: '/c.json',
@@ -70,7 +70,7 @@ describe('runHook', () => {
     }
   }
 
-  it('runs in the workspace, knows what it is about, and its lines are told', async () => {
+  it("runs in the workspace, receives the member's details, and has its output logged", async () => {
     await runHook(
       'pwd; echo "$ETCD_DEPLOY_MEMBER $ETCD_DEPLOY_ENDPOINT $ETCD_DEPLOY_STEP $ETCD_DEPLOY_VERSION"; printf "no end" >&2',
       hook(),
@@ -86,28 +86,28 @@ describe('runHook', () => {
 
   it.each<[string, string, string]>([
     [
-      'its exit status',
+      'a non-zero exit status',
       'echo first; echo "the pager is away"; exit 7',
       'it ended with exit status 7: the pager is away;',
     ],
     ['a failed command in the middle', 'false\necho on', 'it ended with exit status 1;'],
-    ['a failed part of a pipe', '(echo gone >&2; exit 3) | cat', 'it ended with exit status 3: gone;'],
+    ['a failed command in a pipeline', '(echo gone >&2; exit 3) | cat', 'it ended with exit status 3: gone;'],
     ['a signal', 'kill -KILL $$', 'it was ended by SIGKILL;'],
     ['an unknown command', 'no-such-command-here', 'it ended with exit status 127: '],
-  ])('fails by %s, naming hook, member and the last line', async (_, command, why) => {
+  ])('fails on %s, and reports the hook, the member and the last output line', async (_, command, why) => {
     const error: unknown = await runHook(command, hook()).catch((caught: unknown) => caught)
     expect(error).toBeInstanceOf(Failure)
     expect((error as Failure).message.startsWith(`etcd-1: the hook before-member failed: ${why}`)).toBe(true)
     expect(lines.join('\n')).not.toContain('| on')
   })
 
-  it('does not wait for what it leaves in the background', async () => {
+  it("does not wait for the hook's background processes", async () => {
     await runHook('sleep 30 & echo $! >pid; echo up', hook())
     expect(lines).toEqual(['before-member etcd-1 | up'])
     process.kill(Number(await readFile(join(folder, 'pid'), 'utf8')))
   })
 
-  it('one that takes too long is ended with all it started, also what does not listen', async () => {
+  it('terminates a timed-out hook and all its children, even those that ignore SIGTERM', async () => {
     const command =
       '(trap "" TERM; echo $BASHPID >deaf; while :; do sleep 0.1; done) & sleep 60 & echo $! >quiet; echo waiting; wait'
     await expect(runHook(command, hook({ timeoutMs: 3000 }))).rejects.toThrow(
@@ -119,7 +119,7 @@ describe('runHook', () => {
     )
   })
 
-  it('a cancelled run ends it with all it started, and says so', async () => {
+  it('terminates the hook and its children when the run is cancelled, and starts no further hook', async () => {
     const controller = new AbortController()
     const reason = new Failure({ what: 'the run was cancelled' })
     const running = runHook('sleep 60 & echo $! >pid; echo up; wait', hook({ signal: controller.signal }))
@@ -131,12 +131,12 @@ describe('runHook', () => {
     await expect(readFile(join(folder, 'started'))).rejects.toThrow()
   })
 
-  it('cannot speak to the runner in commands', async () => {
+  it('prefixes output, so that a hook cannot issue workflow commands', async () => {
     await runHook('echo "::set-env name=A::b"', hook())
     expect(lines).toEqual(['before-member etcd-1 | ::set-env name=A::b'])
   })
 
-  it('is run by sh where there is no bash', async () => {
+  it('falls back to sh if bash is not installed', async () => {
     await symlink('/bin/sh', join(folder, 'sh'))
     await runHook(
       'echo "${BASH_VERSION:-plain}"; false || echo on',
@@ -148,7 +148,7 @@ describe('runHook', () => {
     ).rejects.toThrow('exit status 1')
   })
 
-  it('says so where the workspace is not there', async () => {
+  it('reports a missing workspace directory', async () => {
     await writeFile(join(folder, 'file'), '')
     const env = { PATH: process.env['PATH'], GITHUB_WORKSPACE: join(folder, 'none') }
     await expect(runHook('true', hook({ env }))).rejects.toThrow(
@@ -158,7 +158,7 @@ describe('runHook', () => {
 })
 
 describe('hookEnvironment', () => {
-  it('passes on where the job is, and nothing that could be a secret', () => {
+  it("passes on the job's context, but nothing that could be a secret", () => {
     const secret = 's3cret'
     const env = {
       PATH: '/bin',
@@ -213,7 +213,7 @@ const signing = (more: Partial<Signing> = {}): Signing => ({
 })
 
 describe('ca-sign-command', () => {
-  it('gets the request on stdin, what no request says in its environment, and no secret but its own', async () => {
+  it('gets the request on stdin, the member and validity as variables, and only its own credentials', async () => {
     const command =
       'cat; echo "$ETCD_DEPLOY_MEMBER $ETCD_DEPLOY_CERTIFICATE_DAYS $VAULT_TOKEN ${CA_KEY-none}"; echo x >&2'
     expect(await runSigner(command, signing())).toBe('a request\netcd-1 90 v none\n')
@@ -221,21 +221,21 @@ describe('ca-sign-command', () => {
 
   it.each<[string, string, Partial<Signing>, string]>([
     [
-      'fails',
+      'exits with an error',
       'cat >/dev/null; echo "permission denied" >&2; exit 2',
       {},
       'exit status 2; it printed: permission denied;',
     ],
     ['does not read its request', 'exit 5', { request: 'x'.repeat(1e6) }, 'it ended with exit status 5;'],
-    ['answers late', 'sleep 60', { timeoutMs: 300 }, 'it did not end within 300 ms;'],
-    ['prints without end', 'cat /dev/zero', {}, 'it printed more than 1 MiB;'],
-  ])('that %s is told', async (_, command, more, why) => {
+    ['times out', 'sleep 60', { timeoutMs: 300 }, 'it did not end within 300 ms;'],
+    ['prints endless output', 'cat /dev/zero', {}, 'it printed more than 1 MiB;'],
+  ])('fails with an explanation if it %s', async (_, command, more, why) => {
     await expect(runSigner(command, signing(more))).rejects.toThrow(
       `etcd-1: ca-sign-command returned no usable certificate: ${why.startsWith('exit') ? 'it ended with ' : ''}${why}`,
     )
   })
 
-  it('ends with a cancelled run', async () => {
+  it('is terminated when the run is cancelled', async () => {
     const controller = new AbortController()
     const reason = new Failure({ what: 'the run was cancelled' })
     const running = runSigner('sleep 60', signing({ signal: controller.signal }))
