@@ -23,7 +23,8 @@ const list = (clusterId: string): CommandResult => ({
 const down: CommandResult = { code: 1, stdout: '', stderr: 'Error: context deadline exceeded\n' }
 
 /**
- * Hosts 1, 2, ... by what etcdctl says of each one's list, and of how it is; undefined: no etcd runs there.
+ * Builds hosts 1, 2, ... from etcdctl's member list and status results. `undefined` means that etcd is not
+ * running there.
  */
 const hosts = (
   lists: readonly (CommandResult | undefined)[],
@@ -47,11 +48,11 @@ const hosts = (
 
 describe('observeCluster', () => {
   it.each([
-    ['nothing where no etcd runs', [undefined, undefined], undefined],
-    ['nothing where none answers', [down, down], undefined],
-    ['what the one that answers says', [down, list('abc'), undefined], { clusterId: 'abc' }],
+    ['no cluster if etcd is not running', [undefined, undefined], undefined],
+    ['no cluster if no member responds', [down, down], undefined],
+    ['the cluster of the only member that responds', [down, list('abc'), undefined], { clusterId: 'abc' }],
     [
-      'the cluster of most of them, and who is elsewhere',
+      "the majority's cluster, and lists members of other clusters",
       [list('e1'), list('abc'), list('abc')],
       {
         clusterId: 'abc',
@@ -59,14 +60,14 @@ describe('observeCluster', () => {
       },
     ],
     [
-      'the first one’s cluster in a tie',
+      "the first member's cluster in a tie",
       [list('e1'), list('abc')],
       {
         clusterId: 'e1',
         elsewhere: [{ member: 'etcd-2', clusterId: 'abc' }],
       },
     ],
-  ] as const)('gives %s', (_name, answers, expected) => {
+  ] as const)('returns %s', (_name, answers, expected) => {
     const { cluster: found } = observeCluster(hosts(answers))
     if (expected === undefined) expect(found).toBeUndefined()
     else {
@@ -76,13 +77,13 @@ describe('observeCluster', () => {
     }
   })
 
-  it('tells what each member says of itself', () => {
+  it("returns each member's own status", () => {
     const status = (member: number, leader: number, version: string): CommandResult => ({
       code: 0,
       stdout: `[{"Endpoint":"https://10.0.0.${member}:2379","Status":{"header":{"member_id":${member},"revision":${70 * leader}},"version":"${version}","leader":${leader},"dbSize":20,"dbSizeInUse":8,"raftTerm":3,"raftIndex":9007199254740993,"storageVersion":"3.6.0"}}]`,
       stderr: '',
     })
-    // Who sees no leader may know less of the log than the cluster has.
+    // A member that sees no leader may be behind the cluster's log.
     const answers = [status(1, 0, '3.6.13'), status(2, 2, '3.6.14'), down]
     const three = [list('abc'), list('abc'), list('abc')]
     const { cluster, silent } = observeCluster(hosts(three, (member) => answers[member - 1]!))
@@ -102,7 +103,7 @@ describe('observeCluster', () => {
     expect(silent).toEqual([{ member: 'etcd-3', reason: 'context deadline exceeded', statusTimedOut: true }])
   })
 
-  it('tells each alarm once, however many members report it', () => {
+  it('lists each alarm once, however many members report it', () => {
     const status = (member: number): CommandResult => ({
       code: 0,
       stdout: `[{"Endpoint":"https://10.0.0.${member}:2379","Status":{"header":{"member_id":${member}},"version":"3.5.16","dbSize":20,"leader":1,"errors":["etcdserver: no leader","memberID:31 alarm:NOSPACE ","memberID:10 alarm:CORRUPT"]}}]`,
@@ -116,7 +117,7 @@ describe('observeCluster', () => {
     expect(cluster?.statuses?.map(({ dbSize }) => dbSize)).toEqual([20, 20])
   })
 
-  it('asks each member for itself', () => {
+  it('queries each member at its own endpoint', () => {
     const [{ member }] = hosts([undefined]) as [HostWithResults]
     expect(memberCommands(member).map(({ argv }) => `${argv.slice(-2).join(' ')} of ${argv[1]}`)).toEqual([
       'member list of --endpoints=https://10.0.0.1:2379',
@@ -124,7 +125,7 @@ describe('observeCluster', () => {
     ])
   })
 
-  it('knows of a member that tells no list how it is all the same, and compares the data of those that serve from one place', async () => {
+  it('keeps the status of a member whose member list fails, and compares the data of the serving members', async () => {
     const status = (member: number): CommandResult => ({
       code: 0,
       stdout: `[{"Endpoint":"https://10.0.0.${member}:2379","Status":{"header":{"member_id":${member},"revision":7},"version":"3.5.16","dbSize":20,"leader":1,"raftTerm":3,"raftIndex":9,"raftAppliedIndex":9}}]`,
@@ -167,11 +168,14 @@ const etcd = pem('etcd')
 const FUTURE = 'Error: etcdserver: mvcc: required revision is a future revision'
 const NOBODY = 'Failed to get the hash of endpoint x (rpc error: code = Unknown desc = auth: user not found)'
 
-/** Hosts by certificate, by what etcdctl says there (undefined: its service is stopped). */
+/**
+ * Observes access for hosts given as a certificate and etcdctl's error output. `undefined` means that the
+ * service is stopped.
+ */
 const asked = (...hosts: readonly (readonly [certificate: string, says: string | Error | undefined])[]) =>
   askedBut([], hosts)
 
-/** The same where some are known to be let. */
+/** Like `asked`, but some members are already known to have access. */
 const askedBut = async (
   granted: readonly string[],
   hosts: readonly (readonly [certificate: string, says: string | Error | undefined])[],
@@ -198,7 +202,7 @@ const askedBut = async (
 }
 
 describe('observeAccess', () => {
-  it('finds nothing where etcd answers of the revision alone, by one question for one name', async () => {
+  it('reports no refusal if etcd rejects only the revision, and sends one query per common name', async () => {
     const { refused, calls } = await asked([etcd, FUTURE], [etcd, FUTURE], [etcd, FUTURE])
     expect(refused).toEqual([])
     expect(calls).toHaveLength(1)
@@ -206,7 +210,7 @@ describe('observeAccess', () => {
     expect(calls[0]).toContain('--rev=9223372036854775807')
   })
 
-  it('names all whose certificates have a name that is refused', async () => {
+  it('lists all members whose certificate has a rejected common name', async () => {
     const { refused, calls } = await asked([etcd, NOBODY], [pem('other'), FUTURE], [etcd, FUTURE])
     expect(refused).toEqual([
       { members: ['etcd-10.0.0.1', 'etcd-10.0.0.3'], user: 'etcd', reason: 'etcdserver: user not found' },
@@ -214,7 +218,7 @@ describe('observeAccess', () => {
     expect(calls).toHaveLength(2)
   })
 
-  it('asks nobody with a name that is known to be let', async () => {
+  it('skips a common name that is already known to have access', async () => {
     const other = pem('other')
     const { refused, calls } = await askedBut(
       ['etcd-10.0.0.3'],
@@ -232,12 +236,12 @@ describe('observeAccess', () => {
 
   it.each([
     ['a member that is down', undefined],
-    ['one that cannot be asked', new Error('lost')],
-    ['one that does not answer in time', 'Error: context deadline exceeded'],
-    ['a kernel that lets nobody read the key', 'open /etc/kubernetes/ssl/etcd-key.pem: permission denied'],
-  ])('learns nothing from %s', async (_, says) => expect((await asked([etcd, says])).refused).toEqual([]))
+    ['a member that cannot be queried', new Error('lost')],
+    ['a member that times out', 'Error: context deadline exceeded'],
+    ['a file permission error on the key', 'open /etc/kubernetes/ssl/etcd-key.pem: permission denied'],
+  ])('infers no refusal from %s', async (_, says) => expect((await asked([etcd, says])).refused).toEqual([]))
 
-  it('reads the common name, and none where there is no certificate', () => {
+  it('reads the common name, or an empty string if there is no certificate', () => {
     expect([etcd, '', 'x', pem('a b=c')].map(commonNameOf)).toEqual(['etcd', '', '', 'a b=c'])
   })
 })

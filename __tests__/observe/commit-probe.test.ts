@@ -17,7 +17,7 @@ interface Call {
   readonly body: Record<string, string>
 }
 
-/** A member's JSON gateway; `answer` may give another status and body for a call. */
+/** A stub of a member's JSON gateway. `answer` can override the status and body of a call. */
 const gateway = async (
   answer: (call: Call, index: number) => readonly [number, object] | undefined = () => undefined,
 ) => {
@@ -46,7 +46,7 @@ const gateway = async (
   return { endpoint, calls, connections: () => connections }
 }
 
-/** etcdctl that works (or not) and remembers its words. */
+/** A stub etcdctl that records its arguments, and optionally fails. */
 const etcdctl = (fails = false) => {
   const words: string[][] = []
   const run = (argv: readonly string[]): Promise<EtcdctlResult> => {
@@ -69,7 +69,7 @@ const probe = (endpoint: string, more: Partial<CommitProbe> = {}): CommitProbe =
 })
 
 describe('measureCommitLatency', () => {
-  it('writes leased keys over one kept connection and ends the lease', async () => {
+  it('writes leased keys over one persistent connection, and revokes the lease', async () => {
     const { endpoint, calls, connections } = await gateway()
     const found = await measureCommitLatency(probe(endpoint))
     expect(found).toMatchObject({ endpoint, method: 'gateway', reason: '' })
@@ -81,7 +81,7 @@ describe('measureCommitLatency', () => {
       ...Array.from({ length: 5 }, () => '/v3/kv/put'),
       '/v3/lease/revoke',
     ])
-    // The lease has a connection of its own.
+    // The lease uses a separate connection.
     expect(connections()).toBe(2)
     const puts = calls.slice(1, 6).map(({ body }) => body)
     expect(new Set(puts.map(({ lease }) => lease))).toEqual(new Set(['7587848943239473923']))
@@ -94,8 +94,8 @@ describe('measureCommitLatency', () => {
     ['is disabled', [404, {}], /disabled/],
     ['refuses (3.5)', [503, { error: 'tls: bad certificate', message: 'x' }], /^tls: bad certificate$/],
     ['refuses (3.6)', [403, { message: 'permission denied', code: 7 }], /^permission denied$/],
-    ['says nothing of a lease', [200, { hello: 1 }], /names no lease/],
-  ] as const)('falls back to etcdctl where the gateway %s', async (_name, reply, reason) => {
+    ['returns no lease', [200, { hello: 1 }], /names no lease/],
+  ] as const)('falls back to etcdctl if the gateway %s', async (_name, reply, reason) => {
     const { endpoint } = await gateway(() => reply)
     const { words, fallback } = etcdctl()
     const found = await measureCommitLatency(probe(endpoint, { fallback, count: 2 }))
@@ -110,7 +110,7 @@ describe('measureCommitLatency', () => {
     expect(words.at(-1)?.at(-1)).toBe(7587848943239473923n.toString(16))
   })
 
-  it('falls back where there is no way to the gateway, or no certificate', async () => {
+  it('falls back to etcdctl if the gateway is unreachable or there is no client certificate', async () => {
     const holder = createTcpServer().listen(0, '127.0.0.1')
     await once(holder, 'listening')
     const endpoint = `http://127.0.0.1:${(holder.address() as AddressInfo).port}`
@@ -149,7 +149,7 @@ describe('measureCommitLatency', () => {
     expect(new Set(calls.flatMap(({ body }) => body['key'] ?? [])).size).toBe(20)
   })
 
-  it('fails where a write fails, and ends the lease all the same', async () => {
+  it('fails if a write fails, and still revokes the lease', async () => {
     const noSpace = [500, { message: 'etcdserver: mvcc: database space exceeded' }] as const
     const { endpoint, calls } = await gateway(({ path }, index) =>
       path === '/v3/kv/put' && index > 2 ? noSpace : undefined,
@@ -160,7 +160,7 @@ describe('measureCommitLatency', () => {
     expect(calls.at(-1)?.path).toBe('/v3/lease/revoke')
   })
 
-  it('fails with etcdctl’s reason where neither works', async () => {
+  it("fails with etcdctl's error if both methods fail", async () => {
     const { endpoint } = await gateway(() => [404, {}])
     await expect(measureCommitLatency(probe(endpoint, { fallback: etcdctl(true).fallback }))).rejects.toThrow(
       /cannot write a key: etcdserver: no leader/,
@@ -174,15 +174,15 @@ describe('percentilesOf', () => {
   it.each([
     ['one sample', [7], { p50: 7, p99: 7, max: 7 }],
     ['two samples', [9, 1], { p50: 1, p99: 9, max: 9 }],
-    ['three, numbers and not text', [10, 9, 100], { p50: 10, p99: 100, max: 100 }],
-    ['a hundred', upTo(100), { p50: 50, p99: 99, max: 100 }],
-    ['a hundred and one', upTo(101), { p50: 51, p99: 100, max: 101 }],
-    ['two hundred', upTo(200), { p50: 100, p99: 198, max: 200 }],
-  ])('%s', (_name, samples, expected) => expect(percentilesOf(samples)).toEqual(expected))
+    ['three samples, sorted numerically', [10, 9, 100], { p50: 10, p99: 100, max: 100 }],
+    ['100 samples', upTo(100), { p50: 50, p99: 99, max: 100 }],
+    ['101 samples', upTo(101), { p50: 51, p99: 100, max: 101 }],
+    ['200 samples', upTo(200), { p50: 100, p99: 198, max: 200 }],
+  ])('handles %s', (_name, samples, expected) => expect(percentilesOf(samples)).toEqual(expected))
 
-  it('refuses to make up figures of nothing', () => expect(() => percentilesOf([])).toThrow(RangeError))
+  it('throws if there are no samples', () => expect(() => percentilesOf([])).toThrow(RangeError))
 
-  it('gives measured values in order, with the right share at or below', () => {
+  it('returns actual samples in ascending order, each covering its share of the samples', () => {
     fc.assert(
       fc.property(fc.array(fc.double({ min: 0, max: 1e6, noNaN: true }), { minLength: 1 }), (samples) => {
         const { p50, p99, max } = percentilesOf(samples)

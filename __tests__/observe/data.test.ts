@@ -18,11 +18,9 @@ import { bareHost, cluster, convergedWorld, names } from '../plan/world.js'
 type Turn<T> = readonly T[]
 
 interface ScriptedAnswers {
-  /**
-   * Statuses in the order they are asked for, the last for good; the first is the one that is known already.
-   */
+  /** Statuses in query order. The first is already known, and the last one repeats. */
   readonly statuses?: Turn<Partial<StatusEntry>>
-  /** Hashes likewise; text: why there is none. */
+  /** Hashes in query order. A non-numeric string is an error message. */
   readonly hashes?: Turn<
     string | { readonly hash: string; readonly compact?: string; readonly memberId?: string }
   >
@@ -77,13 +75,13 @@ const ALONE = 'fewer than two voters answer at the checked URLs'
 const OTHER = { revision: '105', raftAppliedIndex: '500' }
 
 describe('compareData', () => {
-  it('hashes a small database once, at the newest revision that all have', async () => {
+  it('hashes a small database once, at the newest revision that all members have', async () => {
     const { says, asked } = await compare({}, { statuses: [{ revision: '98', raftAppliedIndex: '498' }] }, {})
     expect(says).toBeUndefined()
     expect(asked).toEqual(['a hash 98', 'b hash 98', 'c hash 98'])
   })
 
-  it('asks nothing of a big one that gives no reason', async () => {
+  it('does not hash a large database without a sign of divergence', async () => {
     expect(await compare({ statuses: [BIG] }, {}, {})).toEqual({
       says: TOO_LARGE,
       asked: [],
@@ -91,99 +89,107 @@ describe('compareData', () => {
     })
   })
 
-  it('goes by what is in use, where the member tells it', async () => {
+  it('uses the in-use size of the database if the member reports it', async () => {
     const { asked } = await compare({ statuses: [{ ...BIG, dbSizeInUse: 1000 }] }, {})
     expect(asked).toContain('a hash 100')
   })
 
   it.each<[string, ScriptedAnswers[], string | undefined]>([
     [
-      'hashes that differ whenever they are taken, though revisions and entries agree',
+      'reports hashes that always differ, although revisions and indexes agree',
       [{ hashes: ['9'] }, {}, {}],
       'a hashes to 9 at revision 100, b and c hash to 7 at revision 100',
     ],
-    ['hashes that differed once', [{ hashes: ['9', '7'] }, {}, {}], undefined],
-    ['hashes that differed twice', [{ hashes: ['9', '9', '7'] }, {}, {}], undefined],
+    ['ignores hashes that differ only once', [{ hashes: ['9', '7'] }, {}, {}], undefined],
+    ['ignores hashes that differ only twice', [{ hashes: ['9', '9', '7'] }, {}, {}], undefined],
     [
-      'a compaction that reaches all in the end',
+      'waits for a compaction to reach all members',
       [{ hashes: [{ hash: '9', compact: '40' }, '7'] }, {}, {}],
       undefined,
     ],
     [
-      'a compaction that does not reach one',
+      'is inconclusive if a compaction does not reach one member',
       [{ hashes: [{ hash: '9', compact: '40' }] }, {}, {}],
       'a compaction has not reached all members yet',
     ],
     [
-      'a revision that was compacted meanwhile',
+      'retries if the revision was compacted in the meantime',
       [{ hashes: ['mvcc: required revision has been compacted', '7'] }, {}, {}],
       undefined,
     ],
     [
-      'a member that may not be asked',
+      'is inconclusive if a member denies permission',
       [{ hashes: ['etcdserver: permission denied'] }, {}],
       'a: etcdserver: permission denied',
     ],
     [
-      'two that differ beside one that does not answer',
+      'reports two differing members although a third does not respond',
       [{ hashes: ['9'] }, {}, { hashes: ['no answer within 30s'] }],
       'a hashes to 9 at revision 100, b hashes to 7 at revision 100',
     ],
     [
-      'older revisions with the same entries, though nobody may hash',
+      'reports different revisions at the same index, even without permission to hash',
       [{ hashes: ['etcdserver: permission denied'] }, { statuses: [OTHER] }, { statuses: [OTHER] }],
       'b and c are at revision 105 after 500 entries of the log, a is at revision 100 after 500 entries of the log',
     ],
     [
-      'the same of a big database',
+      'reports different revisions at the same index in a large database',
       [{ statuses: [BIG] }, { statuses: [{ ...BIG, ...OTHER }] }],
       'b is at revision 105 after 500 entries of the log, a is at revision 100 after 500 entries of the log',
     ],
     [
-      'a member with entries that the leader does not have',
+      'reports a member with entries that the leader does not have',
       [{}, { statuses: [{ raftAppliedIndex: '600', raftIndex: '600', revision: '180' }] }],
       'b has applied 600 entries of the log, a is the leader and has only 500 of them',
     ],
     [
-      'a revision read too early once',
+      'ignores a revision that was read too early once',
       [{ statuses: [BIG] }, { statuses: [{ ...BIG, revision: '99' }, BIG] }],
       TOO_LARGE,
     ],
     [
-      'a learner',
+      'does not compare a learner',
       [{ hashes: ['9'] }, {}, { statuses: [{ isLearner: true }], hashes: ['8'] }].slice(1),
       ALONE,
     ],
     [
-      'a member of another cluster',
+      'does not compare members of different clusters',
       [{ hashes: ['9'] }, { statuses: [{ clusterId: 'c2' }] }],
       'they belong to different clusters',
     ],
-    ['one member behind two endpoints', [{ hashes: ['9'] }, { statuses: [{ memberId: 'a1' }] }], ALONE],
     [
-      'an address behind which another member answers',
+      'does not compare one member behind two endpoints with itself',
+      [{ hashes: ['9'] }, { statuses: [{ memberId: 'a1' }] }],
+      ALONE,
+    ],
+    [
+      'ignores a hash that a different member returned',
       [{ hashes: [{ hash: '9', memberId: 'x1' }] }, {}],
       undefined,
     ],
-    ['releases that differ', [{ statuses: [{ version: '3.6.14' }], hashes: ['9'] }, {}, {}], undefined],
-    ['one member', [{ hashes: ['9'] }], ALONE],
-  ])('judges %s', async (_name, scripted, says) => expect((await compare(...scripted)).says).toEqual(says))
+    [
+      'does not compare the hashes of different releases',
+      [{ statuses: [{ version: '3.6.14' }], hashes: ['9'] }, {}, {}],
+      undefined,
+    ],
+    ['is inconclusive for a single member', [{ hashes: ['9'] }], ALONE],
+  ])('%s', async (_name, scripted, says) => expect((await compare(...scripted)).says).toEqual(says))
 
-  it('compares a cluster at rest that is compacted to its newest revision, and of which one member was restarted since', async () => {
+  it('compares an idle, fully compacted cluster in which one member has restarted since the compaction', async () => {
     const now = { hash: '6', compact: '100' }
     const { says, asked } = await compare({ hashes: [{ hash: '9', compact: '40' }, now] }, { hashes: [now] })
     expect(says).toBeUndefined()
     expect(asked).toEqual(['a hash 100', 'b hash 100', 'a hash 0', 'b hash 0'])
   })
 
-  it('asks the leader after the others, so that it cannot seem to lag behind them', async () => {
+  it('queries the leader last, so that it cannot appear to lag behind the others', async () => {
     const { asked } = await compare({ statuses: [BIG] }, { statuses: [{ ...BIG, ...OTHER }] }, {})
     expect(asked.slice(0, 3)).toEqual(['b status', 'c status', 'a status'])
   })
 
-  it('hashes a big one, member by member, where doubts remain that statuses cannot prove', async () => {
-    // At another revision each time, as under writes: an older one with more entries, and never the same
-    // twice.
+  it('hashes a large database one member at a time if statuses suggest divergence but cannot confirm it', async () => {
+    // Simulates ongoing writes: the revision changes with every sample, and the member with more entries is
+    // always at the older revision.
     const busy = (start: number, ahead: number) =>
       [0, 1, 2, 3, 4].map((at) => ({
         ...BIG,
@@ -204,15 +210,15 @@ const statuses = names.map((member) => ({ member, version: '3.5.30', storageVers
 const dataCompared = { matching: names }
 const seen: Observed = { ...convergedWorld, cluster: { ...cluster, statuses, dataCompared } }
 
-describe('what a look has shown of the data', () => {
-  it('counts where all members were asked, whatever other hosts there are', () => {
+describe('observedComparison', () => {
+  it('returns the data comparison if all members were queried, whatever other hosts exist', () => {
     expect(observedComparison(seen)).toEqual(dataCompared)
     const left = bareHost(memberAt('10.0.0.4'))
     expect(observedComparison({ ...seen, hosts: [...seen.hosts, left] })).toEqual(dataCompared)
     expect(observedComparison({ ...seen, cluster: { ...cluster, statuses } })).toBeUndefined()
   })
 
-  it('does not count where one was not', () => {
+  it('returns nothing if a member was not queried', () => {
     expect(
       observedComparison({ ...seen, cluster: { ...cluster, statuses: statuses.slice(1) } }),
     ).toBeUndefined()
@@ -237,7 +243,10 @@ describe('queryKeyHashes', () => {
     stderr: `Failed to get the hash (${reason})`,
   })
 
-  /** A member whose answers come one after the other, the last one for good; `asked` gets the revisions. */
+  /**
+   * A member that returns these results in order, and repeats the last. `asked` records the requested
+   * revisions.
+   */
   const member = (
     name: string,
     asked: string[],
@@ -261,7 +270,7 @@ describe('queryKeyHashes', () => {
   it.each([
     ['one by one', ['read a', 'a@5', 'read b', 'b@5']],
     ['together', ['a@5', 'b@5']],
-  ] as const)('reads ahead only where members are hashed one by one: %s', async (pace, expected) => {
+  ] as const)('preloads the database only if members are hashed one by one: %s', async (pace, expected) => {
     const asked: string[] = []
     const members = ['a', 'b'].map((name) => ({
       ...member(name, asked, same),
@@ -271,7 +280,7 @@ describe('queryKeyHashes', () => {
     expect(asked).toEqual(expected)
   })
 
-  it('asks for the newest revision that all have, to the last digit, where some have come further', async () => {
+  it('uses the exact newest revision that all members have if some are ahead', async () => {
     const asked: string[] = []
     const ahead = (endpoint: string, revision: string) =>
       answer(endpoint, revision === '0' ? '9007199254740995' : revision, revision === '0' ? '78' : '77')
@@ -282,7 +291,7 @@ describe('queryKeyHashes', () => {
     expect(asked).toEqual(['a@0', 'b@0', 'a@9007199254740993', 'b@9007199254740993'])
   })
 
-  it('compares a cluster at rest that is compacted to its newest revision, and of which one member was restarted since', async () => {
+  it('compares an idle, fully compacted cluster in which one member has restarted since the compaction', async () => {
     const kept = (endpoint: string, revision: string) =>
       revision === '9' ? answer(endpoint, '9', '5', '4') : answer(endpoint, '9', '6', '9')
     const fresh = (endpoint: string) => answer(endpoint, '9', '6', '9')
@@ -293,7 +302,7 @@ describe('queryKeyHashes', () => {
     ])
   })
 
-  it('asks for a revision that all are known to have with one question each, and for the newest where it is gone', async () => {
+  it('sends one query per member for a known revision, and uses the newest if that one was compacted', async () => {
     const asked: string[] = []
     const all = ['a', 'b'].map((name) => member(name, asked, same))
     expect((await queryKeyHashes(all, '7', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
@@ -306,7 +315,7 @@ describe('queryKeyHashes', () => {
   it.each([
     ['together', 2],
     ['one by one', 1],
-  ] as const)('asks them %s', async (pace, atOnce) => {
+  ] as const)('queries the members %s', async (pace, atOnce) => {
     let busy = 0
     let most = 0
     const members = ['a', 'b'].map((name): HashSource => {
@@ -324,7 +333,7 @@ describe('queryKeyHashes', () => {
     expect(most).toBe(atOnce)
   })
 
-  it('tells hashes that differ', async () => {
+  it('returns hashes that differ', async () => {
     const members = [
       member('a', [], same),
       member('b', [], (endpoint, revision) => answer(endpoint, newest(revision), '78')),
@@ -333,18 +342,21 @@ describe('queryKeyHashes', () => {
   })
 
   it.each([
-    ['a member that lags', () => refusal('mvcc: required revision is a future revision')],
+    ['a member lags', () => refusal('mvcc: required revision is a future revision')],
     [
-      'a compaction under way',
+      'a compaction is in progress',
       (endpoint: string, revision: string) => answer(endpoint, newest(revision), '5', '4'),
     ],
-    ['a revision that was compacted meanwhile', () => refusal('mvcc: required revision has been compacted')],
-  ])('asks again after %s', async (_name, first) => {
+    [
+      'the revision was compacted in the meantime',
+      () => refusal('mvcc: required revision has been compacted'),
+    ],
+  ])('retries if %s', async (_name, first) => {
     const members = [member('a', [], same), member('b', [], first, first, same)]
     expect((await queryKeyHashes(members, '0', 'together', 1)).map(({ hash }) => hash)).toEqual(['77', '77'])
   })
 
-  it('gives compactions that stay apart as they are', async () => {
+  it('returns compaction revisions that keep differing', async () => {
     const members = [
       member('a', [], same),
       member('b', [], (endpoint, revision) => answer(endpoint, newest(revision), '5', '4')),
@@ -357,14 +369,14 @@ describe('queryKeyHashes', () => {
   it.each([
     ['a', [() => refusal('etcdserver: no leader')], [same]],
     ['b', [same], [() => refusal('etcdserver: no leader')]],
-  ])('names %s where that does not answer', async (name, ofA, ofB) => {
+  ])('reports member %s if it fails to respond', async (name, ofA, ofB) => {
     const members = [member('a', [], ...ofA), member('b', [], ...ofB)]
     await expect(queryKeyHashes(members, '0', 'together', 1)).rejects.toThrow(
       new RegExp(`^${name}: cannot compare the data of the members: .*no leader`),
     )
   })
 
-  it('has nothing to say of nobody', async () => {
+  it('returns an empty list for no members', async () => {
     expect(await queryKeyHashes([], '0', 'together')).toEqual([])
   })
 })

@@ -7,35 +7,38 @@ import { gatewayPost, gatewayReader, type GatewayReader } from '../../src/observ
 afterEach(() => vi.useRealTimers())
 
 it.each([
-  ['usual', undefined, 10],
+  ['default', undefined, 10],
   ['long', 15_000, 18],
-  ['longest', 105_000, 108],
-])('a gateway is waited for longer than etcd itself needs: %s elections', async (_, requestMs, seconds) => {
-  const silent = createServer(() => undefined).listen(0, '127.0.0.1')
-  onTestFinished(() => void silent.close())
-  await once(silent, 'listening')
-  const endpoint = `http://127.0.0.1:${(silent.address() as AddressInfo).port}`
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
-  let over = ''
-  const answer = gatewayPost(
-    new Agent(),
-    endpoint,
-    requestMs,
-  )('/v3/kv/put', {}).catch((error: unknown) => {
-    over = String(error)
-  })
-  await once(silent, 'request')
-  vi.advanceTimersByTime(seconds * 1000 - 1)
-  await new Promise((resolve) => setImmediate(resolve))
-  expect(over).toBe('')
-  vi.advanceTimersByTime(1)
-  await answer
-  expect(over).toContain(`no answer within ${seconds} s`)
-})
+  ['maximum', 105_000, 108],
+])(
+  "the gateway timeout exceeds etcd's own request timeout, with the %s election timeout",
+  async (_, requestMs, seconds) => {
+    const silent = createServer(() => undefined).listen(0, '127.0.0.1')
+    onTestFinished(() => void silent.close())
+    await once(silent, 'listening')
+    const endpoint = `http://127.0.0.1:${(silent.address() as AddressInfo).port}`
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    let over = ''
+    const answer = gatewayPost(
+      new Agent(),
+      endpoint,
+      requestMs,
+    )('/v3/kv/put', {}).catch((error: unknown) => {
+      over = String(error)
+    })
+    await once(silent, 'request')
+    vi.advanceTimersByTime(seconds * 1000 - 1)
+    await new Promise((resolve) => setImmediate(resolve))
+    expect(over).toBe('')
+    vi.advanceTimersByTime(1)
+    await answer
+    expect(over).toContain(`no answer within ${seconds} s`)
+  },
+)
 
 const HEADER =
   '"header":{"cluster_id":"3093775459872213173", "member_id":"15494478877149755439", "revision":"7"}'
-/** As etcd 3.5.30 and 3.6.14 write them. */
+/** Recorded from etcd 3.5.30 and 3.6.14. */
 const STATUS_3_5 =
   `{${HEADER}, "version":"3.5.30", "dbSize":"20480", "leader":"17231117613997248633", "raftIndex":"15", ` +
   '"raftTerm":"2", "raftAppliedIndex":"14", "errors":["memberID:12345678901234567890 alarm:NOSPACE "], "dbSizeInUse":"16384"}'
@@ -58,7 +61,7 @@ describe('gatewayReader', () => {
     asked.length = 0
   })
 
-  /** A member that answers everything with that, or with nothing at all. */
+  /** Starts a member that gives this response to every request, or never responds if it is undefined. */
   const reading = async (
     answer: string | undefined,
     status = 200,
@@ -107,7 +110,7 @@ describe('gatewayReader', () => {
         errors: [],
       },
     ],
-  ])('reads a status without losing a digit: %s', async (text, expected) => {
+  ])('parses a status without losing precision: %s', async (text, expected) => {
     const reader = await reading(text)
     expect(await reader.status(20_000)).toEqual({
       ok: true,
@@ -143,12 +146,22 @@ describe('gatewayReader', () => {
   })
 
   it.each([
-    ['a refusal', '{"error":"auth: user name is empty", "code":3}', 400, /^auth: user name is empty$/],
-    ['no gateway', '404 page not found', 404, /^its JSON gateway is disabled$/],
-    ['something else that answers', '<html>', 200, /^cannot read the answer of etcdctl endpoint status/],
-    ['an object that is none of its own', '{}', 200, /^cannot read the answer of etcdctl endpoint status/],
-    ['silence', undefined, 200, /^no answer within 0\.05 s$/],
-  ])('says why there is no answer: %s', async (_, text, status, reason) => {
+    [
+      'a rejected request',
+      '{"error":"auth: user name is empty", "code":3}',
+      400,
+      /^auth: user name is empty$/,
+    ],
+    ['a disabled gateway', '404 page not found', 404, /^its JSON gateway is disabled$/],
+    [
+      'a response from a different server',
+      '<html>',
+      200,
+      /^cannot read the answer of etcdctl endpoint status/,
+    ],
+    ['an unexpected JSON object', '{}', 200, /^cannot read the answer of etcdctl endpoint status/],
+    ['a timeout', undefined, 200, /^no answer within 0\.05 s$/],
+  ])('reports why there is no status: %s', async (_, text, status, reason) => {
     const { status: ask } = await reading(text, status)
     const answer = await ask(text === undefined ? 50 : 10_000)
     expect(answer).toMatchObject({ ok: false, reason: expect.stringMatching(reason) as string })

@@ -20,10 +20,13 @@ const endpoints = URLS.map((endpoint, index) => ({ endpoint, name: `etcd-${index
 
 const atHome = endpoints.map((endpoint, own) => ({ ...endpoint, own }))
 
-/** An endpoint as one runner sees it. `down` refuses connections, and `overloaded` lets requests time out. */
+/**
+ * How an endpoint behaves as seen from one runner. `down` refuses connections, and `overloaded` lets requests
+ * time out.
+ */
 type Concurrency = 'healthy' | 'slow' | 'overloaded' | 'down'
 
-/** etcdctl at a place from which the endpoints behave in these manners; remembers what was asked. */
+/** A stub etcdctl on a host from which the endpoints behave in these ways. It records every query. */
 const place = (...manners: readonly Concurrency[]) => {
   const asked: string[] = []
   const run: RunEtcdctl = async (argv) => {
@@ -73,7 +76,7 @@ const healthOf = (answers: Awaited<ReturnType<typeof probeHealth>>): (boolean | 
   answers.endpoints.map(({ health }) => (health.ok ? health.value.healthy : health.reason))
 
 describe('probeHealth', () => {
-  it('asks each endpoint for its health and status, and one for the list, all from the first place', async () => {
+  it("queries each endpoint's health and status and one member list, all from the first host", async () => {
     const [first, second] = [place('healthy', 'healthy', 'healthy'), place('healthy', 'healthy', 'healthy')]
     const answers = await probeHealth({ endpoints, from: [first.run, second.run] })
     expect(healthOf(answers)).toEqual([true, true, true])
@@ -89,7 +92,7 @@ describe('probeHealth', () => {
     expect(second.asked).toEqual([])
   })
 
-  it('takes the list from an endpoint that is healthy', async () => {
+  it('takes the member list from a healthy endpoint', async () => {
     const { run, asked } = place('down', 'down', 'healthy')
     const answers = await probeHealth({ endpoints, from: [run] })
     expect(healthOf(answers)).toEqual([false, false, true])
@@ -99,20 +102,20 @@ describe('probeHealth', () => {
 
   it.each([
     ['has no etcdctl', broken],
-    ['is lost', lost],
-  ])('asks from the other places where the first one %s', async (_name, first) => {
+    ['has lost its connection', lost],
+  ])('queries from another host if the first one %s', async (_name, first) => {
     const second = place('healthy', 'down', 'healthy')
     const answers = await probeHealth({ endpoints, from: [first, second.run] })
     expect(healthOf(answers)).toEqual([true, false, true])
   })
 
-  it('gives the reason where no place works', async () => {
+  it('reports the reason if no host can run the queries', async () => {
     const answers = await probeHealth({ endpoints, from: [broken, lost] })
     expect(healthOf(answers)[0]).toMatch(/No such file|connection is lost/)
     expect([answers.members.ok, answers.alarms.ok]).toEqual([false, false])
   })
 
-  it('asks from one other host in each probe, and from the next one in the next', async () => {
+  it('tries one fallback host per probe, and the next host in the next probe', async () => {
     const probe = { endpoints, from: [place().run, openHost().run] }
     expect(healthOf(await probeHealth(probe))).toEqual([false, false, false])
     expect(healthOf(await probeHealth(probe, 1))).toEqual([true, true, true])
@@ -128,7 +131,7 @@ describe('probeHealth', () => {
     expect(hosts.flatMap(({ asked }) => asked).filter((call) => call.endsWith('2'))).toEqual(expected)
   })
 
-  it('asks each endpoint from its own host alone, with just the commands that it fetches ahead', async () => {
+  it('queries each endpoint only from its own host, using exactly the prefetched commands', async () => {
     const hosts = behindFirewalls()
     const fetched = hosts.map(() => place())
     const answers = await probeHealth({
@@ -151,9 +154,9 @@ describe('probeHealth', () => {
 
   it.each([
     ['has no etcdctl', broken],
-    ['is lost', lost],
+    ['has lost its SSH connection', lost],
     ['cannot connect to it', place().run],
-  ])('asks from another host for a member whose own %s', async (_name, own) => {
+  ])('queries a member from another host if its own host %s', async (_name, own) => {
     const [second, third] = [openHost(), openHost()]
     const probe = { endpoints: atHome, from: [own, second.run, third.run] }
     const answers = await probeHealth(probe)
@@ -163,7 +166,7 @@ describe('probeHealth', () => {
     expect(third.asked.filter((call) => call.endsWith('1'))).toEqual([])
   })
 
-  it('names the firewall, and why its own host could not ask, only for a member that others had to ask', async () => {
+  it('suggests a firewall, and explains the fallback, only for a member that was queried from another host', async () => {
     const [first] = behindFirewalls()
     const answers = await probeHealth({ endpoints: atHome, from: [first!.run, lost, place().run] })
     expect(answers.endpoints.map(({ health }) => health.ok && health.value.cause)).toEqual([
@@ -205,11 +208,11 @@ const wait = async (looks: readonly HealthVerdict[], timeoutMs: number, signal?:
 }
 
 describe('waitHealthy', () => {
-  it('looks once where all is well, and says nothing', async () => {
+  it('checks once and logs nothing if the cluster is healthy', async () => {
     expect(await wait([verdict()], 1000)).toEqual({ last: verdict(), said: [], count: 1 })
   })
 
-  it('says what is waited for when that changes, and stops when healthy', async () => {
+  it('logs the reason for waiting whenever it changes, and stops once the cluster is healthy', async () => {
     const { last, said, count } = await wait(
       [verdict('a', 'b'), verdict('a', 'b'), verdict('b'), verdict()],
       60_000,
@@ -217,17 +220,17 @@ describe('waitHealthy', () => {
     expect([last.healthy, said, count]).toEqual([true, ['a; b', 'b'], 4])
   })
 
-  it('gives the last verdict when the time is over', async () => {
+  it('returns the last result on timeout', async () => {
     const { last, count } = await wait([verdict('never')], 30)
     expect(last).toEqual(verdict('never'))
     expect(count).toBeGreaterThan(1)
   })
 
-  it('looks once even without any time', async () => {
+  it('checks once even with a zero timeout', async () => {
     expect(await wait([verdict('no')], 0)).toEqual({ last: verdict('no'), said: [], count: 1 })
   })
 
-  it('checks again after an election, even without any time', async () => {
+  it('checks again after an election, even with a zero timeout', async () => {
     const [voting, elected] = [{ leader: '' }, { raftTerm: '99' }].map((status) =>
       verdictOn({}, withStatus(0, status)),
     )
@@ -235,7 +238,7 @@ describe('waitHealthy', () => {
     expect(await wait([voting!], 0)).toEqual({ last: voting, said: [], count: 3 })
   })
 
-  it('checks a member that is down only once without any time', async () => {
+  it('checks a member that is down only once with a zero timeout', async () => {
     const down = verdictOn(
       {},
       withEndpoint(0, (answers) => unhealthy(answers, 'deadline')),
@@ -243,11 +246,11 @@ describe('waitHealthy', () => {
     expect((await wait([down], 0)).count).toBe(1)
   })
 
-  it('backs off', async () => {
+  it('backs off between checks', async () => {
     expect((await wait([verdict('never')], 400)).count).toBeLessThan(70)
   })
 
-  it('stops when it is told to', async () => {
+  it('stops when it is aborted', async () => {
     await expect(wait([verdict('no')], 60_000, AbortSignal.abort(new Error('cancelled')))).rejects.toThrow(
       'cancelled',
     )
@@ -255,7 +258,7 @@ describe('waitHealthy', () => {
 })
 
 describe('withReadsAhead', () => {
-  it('asks at once only what writes nothing, and none of that again', async () => {
+  it('sends only read-only queries in advance, and does not repeat them', async () => {
     const { run, asked } = place('healthy', 'healthy', 'healthy')
     const plain = { endpoints: atHome.slice(0, 1), from: [run] }
     const probe = withReadsAhead(plain)
@@ -266,9 +269,13 @@ describe('withReadsAhead', () => {
   })
 
   it.each([
-    ['a moment ago', 100, ['endpoint status 3']],
-    ['too long ago', 5000, ['endpoint status 1', 'member list 1', 'endpoint status 2', 'endpoint status 3']],
-  ])('takes over the good answers of a look %s only if they are recent', async (_, ageMs, expected) => {
+    ['a recent observation', 100, ['endpoint status 3']],
+    [
+      'an old observation',
+      5000,
+      ['endpoint status 1', 'member list 1', 'endpoint status 2', 'endpoint status 3'],
+    ],
+  ])('reuses successful results only if they are recent: %s', async (_, ageMs, expected) => {
     const looked = URLS.map((clientUrl, index) => ({
       member: { clientUrl } as Member,
       results: ['member list', 'endpoint status'].map((call) => reply(call, clientUrl, index < 2)),
@@ -282,7 +289,7 @@ describe('withReadsAhead', () => {
     expect((await probeHealth(probe)).endpoints.map(({ status }) => status.ok)).toEqual([true, true, true])
   })
 
-  it('asks again what was lost on the way', async () => {
+  it('repeats queries that were lost with the connection', async () => {
     const { run } = place('healthy', 'healthy', 'healthy')
     let calls = 0
     const shaky: RunEtcdctl = (argv, timeoutMs) => (calls++ < 2 ? lost : run)(argv, timeoutMs)

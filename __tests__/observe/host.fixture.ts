@@ -4,7 +4,7 @@ import { onTestFinished } from 'vitest'
 import type { Site } from '../../src/host/site.js'
 import { siteOf } from '../host/site.js'
 
-/** A host whose every port is this server of ours, for as long as the test takes. */
+/** Returns a host that forwards every port to this server until the test ends. */
 export const hostWith = async (server: Server): Promise<Site> => {
   onTestFinished(() => void server.close())
   server.listen(0, '127.0.0.1')

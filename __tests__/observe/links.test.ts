@@ -41,9 +41,9 @@ const failing = (kind: 'failed' | 'timeout', message: string): HostSession => ({
 
 describe.each([
   ['through the SSH server', session],
-  ['with the bash of the host', prohibited(session)],
+  ['using bash on the host', prohibited(session)],
 ])('tryConnection %s', (_name, from) => {
-  it('knows our own listener by its word', async () => {
+  it('recognizes the probe listener by its token', async () => {
     const port = await serve((socket) => socket.end('the word\n'))
     expect(await tryConnection(from, '127.0.0.1', port, 'the word')).toEqual({
       outcome: 'probed',
@@ -52,20 +52,20 @@ describe.each([
   })
 
   it.each([
-    ['says something else', (socket: Socket) => socket.end('hello\n')],
-    ['says nothing', () => undefined],
-    ['hangs up', (socket: Socket) => socket.destroy()],
-  ])('tells a stranger that %s', async (_manner, greet) => {
+    ['sends something else', (socket: Socket) => socket.end('hello\n')],
+    ['sends nothing', () => undefined],
+    ['disconnects', (socket: Socket) => socket.destroy()],
+  ])('recognizes an unrelated listener that %s', async (_manner, greet) => {
     const port = await serve(greet)
     expect((await tryConnection(from, '127.0.0.1', port, 'the word')).outcome).toBe('reached')
   })
 
-  it('counts any answer where we do not listen', async () => {
+  it('accepts any listener if no probe listener is expected', async () => {
     const port = await serve(() => undefined)
     expect((await tryConnection(from, '127.0.0.1', port, undefined)).outcome).toBe('reached')
   })
 
-  it('sees that nobody listens', async () => {
+  it('reports a refused connection', async () => {
     const port = await freePort()
     expect(await tryConnection(from, '127.0.0.1', port, undefined)).toEqual({
       outcome: 'refused',
@@ -78,14 +78,14 @@ describe('tryConnection', () => {
   it.each([
     ['failed', 'No route to host'],
     ['timeout', 'no answer within 3000 ms'],
-  ] as const)('passes on why it %s', async (kind, message) => {
+  ] as const)('passes on the reason for a connection error of kind %s', async (kind, message) => {
     expect(await tryConnection(failing(kind, message), '10.0.0.1', 2380, 'w')).toEqual({
       outcome: 'failed',
       reason: message,
     })
   })
 
-  it('admits that it could not check', async () => {
+  it('reports that it could not check without forwarding or bash', async () => {
     const bare = localSession(['/bin/sh'], { PATH: '/nonexistent' })
     expect(await tryConnection(prohibited(bare), '127.0.0.1', 1, undefined)).toMatchObject({
       outcome: 'not-checked',
@@ -93,13 +93,13 @@ describe('tryConnection', () => {
     })
   })
 
-  it('lets a lost session be an error', async () => {
+  it('rejects if the SSH session is lost', async () => {
     const lost = { ...session, openTcp: () => Promise.reject(new Error('gone')) }
     await expect(tryConnection(lost, '127.0.0.1', 1, undefined)).rejects.toThrow('gone')
   })
 })
 
-describe('the peers that the metrics count', () => {
+describe('withoutDeadPeers', () => {
   const member = members[0]!
   const row = (id: string, url: string) => ({
     id,
@@ -119,12 +119,12 @@ describe('the peers that the metrics count', () => {
     return withoutDeadPeers([seen, seen], cluster, [['live', 'dead'], undefined])
   }
 
-  it('lose one that cannot be connected to', async () => {
+  it('drops a peer that the metrics list but that is unreachable', async () => {
     expect(await kept(session)).toEqual([['live'], undefined])
     expect(await kept(failing('timeout', 'no answer'))).toEqual([[], undefined])
   })
 
-  it('keep one that answers clients, or cannot be tried', async () => {
+  it('keeps a peer that responds to clients, or that cannot be tested', async () => {
     const bare = prohibited(localSession(['/bin/sh'], { PATH: '/nonexistent' }))
     expect(await kept(session, ['dead'])).toEqual([['live', 'dead'], undefined])
     expect(await kept(bare)).toEqual([['live', 'dead'], undefined])
@@ -136,7 +136,7 @@ describe.skipIf(!existsSync('/usr/bin/systemd-socket-activate')).each(SHELLS)(
   ({ argv }) => {
     const host = localSession(argv)
 
-    it('answers with its word, again and again, and frees the port on release', async () => {
+    it('sends its token on every connection, and frees the port on release', async () => {
       const port = await freePort()
       const held = await holdProbeListener(host, '127.0.0.1', port, 'w0rd')
       for (let time = 0; time < 3; time++) {
@@ -149,7 +149,7 @@ describe.skipIf(!existsSync('/usr/bin/systemd-socket-activate')).each(SHELLS)(
       await once(server, 'listening')
     })
 
-    it('fails where the address is not one of the host', async () => {
+    it('fails if the address does not belong to the host', async () => {
       await expect(holdProbeListener(host, '192.0.2.1', await freePort(), 'w')).rejects.toThrow(
         /does not listen/,
       )

@@ -18,7 +18,7 @@ const user: DeclaredUser = {
 }
 
 it.each([true, undefined])(
-  "the proof sees whether the gateway lends the member's name: %s",
+  'the login check detects whether the gateway authenticates requests as the member: %s',
   async (lends) => {
     const binDir = mkdtempSync(join(tmpdir(), 'logins-'))
     onTestFinished(() => rmSync(binDir, { recursive: true }))

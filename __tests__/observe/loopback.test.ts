@@ -19,7 +19,7 @@ import { OpenFailure } from '../../src/ssh/port.js'
 import { siteOf } from '../host/site.js'
 import { hostWith } from './host.fixture.js'
 
-/** A host whose metrics port is this listener. */
+/** Returns a host whose metrics port is served by this listener. */
 const host = (listener: RequestListener): Promise<Site> => hostWith(createServer(listener))
 const without = (kind: OpenFailure['kind']): Site =>
   siteOf({
@@ -44,9 +44,9 @@ it('reads a revision above a million, also if it arrives in pieces', async () =>
 
 describe('isReady', () => {
   it.each([
-    ['/readyz says so', { '/readyz': 200, '/health': 503 }, true],
-    ['/readyz says no', { '/readyz': 503, '/health': 200 }, false],
-    ['there is none yet', { '/health': 200 }, undefined],
+    ['is true if /readyz succeeds', { '/readyz': 200, '/health': 503 }, true],
+    ['is false if /readyz fails', { '/readyz': 503, '/health': 200 }, false],
+    ['is undefined if the release has no /readyz', { '/health': 200 }, undefined],
   ])('%s', async (_name, statuses, ready) => {
     const asked: string[] = []
     const answer = paths(statuses)
@@ -55,15 +55,19 @@ describe('isReady', () => {
       answer(request, response)
     })
     expect(await isReady(askLoopback(member), 20_000)).toBe(ready)
-    // On 3.4 each call of /health leaves an entry in the log that 3.6 does not start on.
+    // On 3.4, each call of /health leaves a WAL entry that keeps 3.6 from starting.
     expect(asked).toEqual(['/readyz'])
   })
 
   it.each([
-    ['an alarm for damaged data, which has a gate of its own', ['data_corruption'], true],
-    ['no linearizable read', ['linearizable_read'], false],
-    ['both', ['data_corruption', 'linearizable_read'], false],
-  ])('where /readyz fails for %s', async (_name, failing, ready) => {
+    ['ignores a corruption alarm, which has its own check', ['data_corruption'], true],
+    ['is false if linearizable reads fail', ['linearizable_read'], false],
+    [
+      'is false if linearizable reads fail during a corruption alarm',
+      ['data_corruption', 'linearizable_read'],
+      false,
+    ],
+  ])('%s', async (_name, failing, ready) => {
     // As etcd does: server/etcdserver/api/etcdhttp/health.go, installRootHTTPEndpoint.
     const member = await host(({ url = '' }, response) => {
       const excluded = new URL(url, 'http://etcd').searchParams.getAll('exclude')
@@ -74,14 +78,14 @@ describe('isReady', () => {
   })
 
   it.each([
-    ['nobody listens', 'refused', undefined],
-    ['the SSH server forwards nothing', 'prohibited', undefined],
-    ['the connection fails', 'failed', false],
-  ] as const)('is %s', async (_name, kind, ready) => {
+    ['is undefined if nothing listens', 'refused', undefined],
+    ['is undefined if the SSH server prohibits forwarding', 'prohibited', undefined],
+    ['is false if the connection fails', 'failed', false],
+  ] as const)('%s', async (_name, kind, ready) => {
     expect(await isReady(askLoopback(without(kind)), 20_000)).toBe(ready)
   })
 
-  it('does not wait for ever', async () => {
+  it('is false after a timeout', async () => {
     expect(await isReady(askLoopback(await host(() => undefined)), 50)).toBe(false)
     expect(await isReady(askLoopback(siteOf({ openTcp: () => new Promise(() => undefined) })), 50)).toBe(
       false,
@@ -103,7 +107,7 @@ describe('parseClusterVersion', () => {
   })
 })
 
-it('askLoopback tells a connection that breaks from one that is refused', async () => {
+it('askLoopback distinguishes a broken connection from a refused one', async () => {
   const breaking = await host((request) => request.socket.destroy())
   expect(await askLoopback(breaking)({ path: '/', timeoutMs: 20_000 })).toMatchObject({ kind: 'failed' })
   expect(await askLoopback(without('refused'))({ path: '/', timeoutMs: 20_000 })).toEqual({ kind: 'nobody' })
@@ -113,8 +117,8 @@ const opened: KeptLoopback[] = []
 afterEach(() => opened.splice(0).forEach((kept) => kept.close()))
 
 /**
- * A member whose metrics port is this listener, and the connections that were made to it. `answered` counts
- * those on one connection.
+ * Returns a member whose metrics port is served by this listener, and counts its connections. `answered` is
+ * the number of earlier requests on the same connection.
  */
 const member = async (listener: (answered: number, ...of: Parameters<RequestListener>) => void) => {
   const sockets = new Map<Socket, number>()
@@ -144,8 +148,8 @@ const member = async (listener: (answered: number, ...of: Parameters<RequestList
 }
 const ask = ({ kept }: { kept: KeptLoopback }, timeoutMs = 20_000) => kept.ask({ path: '/readyz', timeoutMs })
 
-describe('a kept connection', () => {
-  it('is asked again, also where the end of an answer was not waited for', async () => {
+describe('a persistent connection to the metrics port', () => {
+  it('is reused, even if the previous response was not read to the end', async () => {
     const asked = await member((_, _request, response) => {
       response.write('one\n')
       setTimeout(() => response.end('two\n'), 20)
@@ -157,13 +161,13 @@ describe('a kept connection', () => {
         ...(enough ? { enough } : {}),
       })
       expect(reply).toEqual({ kind: 'answered', status: 200, body: enough ? 'one\n' : 'one\ntwo\n' })
-      // Far more than its end takes, on a busy machine too.
+      // Much longer than the rest of the response takes, even on a busy machine.
       await sleep(500)
     }
     expect(asked.connections()).toBe(1)
   })
 
-  it('that died is opened anew', async () => {
+  it('is reopened after it was closed', async () => {
     const asked = await member((_, _request, response) => response.end('ok'))
     await ask(asked)
     asked.end()
@@ -174,8 +178,8 @@ describe('a kept connection', () => {
 
   it.each([
     ['breaks', (socket: Socket) => void socket.destroy()],
-    ['says nothing', () => undefined],
-  ])('that %s when it is asked once more proves nothing of the member', async (_name, fails) => {
+    ['hangs', () => undefined],
+  ])('is replaced without failing the request if it %s on reuse', async (_name, fails) => {
     const asked = await member((answered, { socket }, response) =>
       answered === 0 ? response.end('ok') : fails(socket),
     )
@@ -185,14 +189,14 @@ describe('a kept connection', () => {
     expect(asked.connections()).toBe(2)
   })
 
-  it('is no reason to take a member for one that is up', async () => {
+  it('does not make a stopped member appear to be up', async () => {
     const asked = await member((_, _request, response) => response.end('ok'))
     await ask(asked)
     asked.end('stays down')
     expect(await ask(asked)).toEqual({ kind: 'nobody' })
   })
 
-  it('is waited for where its answer comes late', async () => {
+  it('waits for a late response', async () => {
     const asked = await member((answered, _request, response) => {
       if (answered === 0) response.end('ok')
       else setTimeout(() => response.end('late'), 300)
@@ -202,7 +206,7 @@ describe('a kept connection', () => {
     expect(late).toMatchObject({ kind: 'answered', body: 'late' })
   })
 
-  it('is not asked after a renewal', async () => {
+  it('is not reused after renew()', async () => {
     const asked = await member((_, _request, response) => response.end('ok'))
     await ask(asked)
     asked.kept.renew()
@@ -211,7 +215,7 @@ describe('a kept connection', () => {
   })
 })
 
-/** As 3.4.23, 3.5.33, 3.6.14 and 3.7.1 print it. */
+/** Builds metrics in the format of 3.4.23, 3.5.33, 3.6.14 and 3.7.1. */
 const metrics = (...rows: readonly string[]): string =>
   [
     "# HELP etcd_cluster_version Which version is running. 1 for 'cluster_version' label with current cluster version",
@@ -234,25 +238,25 @@ const row = (remote: string, count: number | string): string =>
 describe('parseActivePeers', () => {
   it.each<[string, string, readonly string[] | undefined]>([
     [
-      'both',
+      'lists two active peers',
       metrics(row('6dc5c47294b9ea8e', 1), row('ee694ece1284fa16', 1)),
       ['6dc5c47294b9ea8e', 'ee694ece1284fa16'],
     ],
     [
-      'one that is lost',
+      'omits a disconnected peer',
       metrics(row('6dc5c47294b9ea8e', 0), row('ee694ece1284fa16', 1)),
       ['ee694ece1284fa16'],
     ],
-    ['none ever', metrics(), []],
-    ['an id with a zero at the front, which etcd prints elsewhere without', metrics(row('0dc5', 1)), ['dc5']],
-    ['another server on that port', 'go_goroutines 5\n', undefined],
-    ['cut off before it', metrics().slice(0, 100), undefined],
-    ['nothing', '', undefined],
+    ['returns an empty list if no peer ever connected', metrics(), []],
+    ['strips the leading zero of an ID, as etcd does elsewhere', metrics(row('0dc5', 1)), ['dc5']],
+    ['returns undefined for a non-etcd server', 'go_goroutines 5\n', undefined],
+    ['returns undefined for output that ends before the metric', metrics().slice(0, 100), undefined],
+    ['returns undefined for empty output', '', undefined],
   ])('%s', (_name, text, expected) => {
     expect(parseActivePeers(text)).toEqual(expected)
   })
 
-  it('tells nothing, or all, wherever what came so far ends', () => {
+  it('returns all peers or undefined, wherever partial output ends', () => {
     const text = metrics(row('6dc5c47294b9ea8e', 1), row('ee694ece1284fa16', 1))
     const parsed = Array.from({ length: text.length + 1 }, (_, end) => parseActivePeers(text.slice(0, end)))
     expect([...new Set(parsed.map((peers) => peers?.join()))]).toEqual([
@@ -263,7 +267,7 @@ describe('parseActivePeers', () => {
 })
 
 describe('readMetricsPort', () => {
-  it('takes links and the version of the cluster from one answer, and stops listening once it knows both', async () => {
+  it('reads the peers and the cluster version from one response, and stops once it has both', async () => {
     let asked = 0
     const endless = await hostWith(
       createServer((_request, response) => {
@@ -281,13 +285,13 @@ describe('readMetricsPort', () => {
   it.each([
     [1, false],
     [5, true],
-  ])('is told by the same request whether there are users (revision %i)', async (revision, hasUsers) => {
+  ])('detects from the same response whether users exist (auth revision %i)', async (revision, hasUsers) => {
     const page = `etcd_debugging_auth_revision ${revision}\n${metrics()}`
     const member = await host((_request, response) => response.end(page))
     expect((await readMetricsPort(askLoopback(member), 20_000)).hasUsers).toBe(hasUsers)
   })
 
-  it('is told nothing where that is no page of metrics', async () => {
+  it('returns nothing if the response is not a metrics page', async () => {
     const other = await hostWith(createServer((_request, response) => response.writeHead(404).end(metrics())))
     expect(await readMetricsPort(askLoopback(other), 20_000)).toEqual({
       peers: undefined,
@@ -296,14 +300,14 @@ describe('readMetricsPort', () => {
   })
 })
 
-describe('connections that are opened in advance', () => {
+describe('metrics connections that are opened in advance', () => {
   const member = async () => {
     const sockets: Socket[] = []
     const server = createServer(paths({ '/readyz': 200 })).on('connection', (socket) => sockets.push(socket))
     return { sockets, site: await hostWith(server) }
   }
 
-  it('serve the first requests, and later ones get their own', async () => {
+  it('serve the first requests, and later requests open new connections', async () => {
     const { sockets, site } = await member()
     const ask = askLoopback(connectedAhead(site, 2))
     await expect.poll(() => sockets.length).toBe(2)
@@ -313,7 +317,7 @@ describe('connections that are opened in advance', () => {
     expect(sockets).toHaveLength(3)
   })
 
-  it('are replaced if the member has ended them', async () => {
+  it('are replaced if the member has closed them', async () => {
     const { sockets, site } = await member()
     const ask = askLoopback(connectedAhead(site, 1))
     await expect.poll(() => sockets.length).toBe(1)
@@ -321,7 +325,7 @@ describe('connections that are opened in advance', () => {
     expect(await isReady(ask, 20_000)).toBe(true)
   })
 
-  it('are replaced if the member did not listen yet', async () => {
+  it('are replaced if the member was not listening yet', async () => {
     const { site } = await member()
     const tries = [site, without('refused')]
     const late = siteOf({ openTcp: (...to) => tries.pop()!.openTcp(...to) })

@@ -21,15 +21,16 @@ beforeEach(() => (folder = ownFolder('raft-members-')))
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 interface Host {
-  /** Lines of the present start, the oldest first. */
+  /** The journal lines since the current start, oldest first. */
   readonly journal?: readonly string[]
   /**
-   * Seconds since its newest snapshot was written; its process began 1100 s ago, and was active 100 s later.
+   * The age of the newest raft snapshot in seconds. The process started 1100 s ago and became active 100 s
+   * later.
    */
   readonly writtenBefore?: number
 }
 
-/** A host on which etcd runs, with stubs that answer as systemd does. */
+/** Returns a host with a running etcd and stubs for systemd. */
 const hostOf = (shell: readonly string[], { journal = [], writtenBefore = 1050 }: Host) => {
   const bin = join(folder, 'bin')
   const snap = join(folder, 'data/member/snap')
@@ -62,7 +63,7 @@ case $* in *InvocationID*) echo InvocationID=abc ;; *MainPID*) echo MainPID=7 ;;
   return localSession(shell, { ...process.env, PATH: `${bin}:${process.env['PATH']}` })
 }
 
-describe.each(SHELLS)('the members that the raft of a member works with, under $name', ({ argv }) => {
+describe.each(SHELLS)("a member's effective raft configuration, under $name", ({ argv }) => {
   const seen = async (
     snapshotFile: Buffer | undefined,
     host: Host = {},
@@ -74,46 +75,46 @@ describe.each(SHELLS)('the members that the raft of a member works with, under $
     return { works: judgeRaftAgreement(found, LISTED), asked: site.ran.length > 0 }
   }
 
-  it.each(['3.5.30', '3.7.1', ''])('are not looked for in etcd %s', async (version) =>
+  it.each(['3.5.30', '3.7.1', ''])('is not checked for etcd %s', async (version) =>
     expect(await seen(BAD, {}, { version })).toEqual({ works: 'unknown', asked: false }),
   )
 
-  it('are right without a look at the journal if its newest snapshot agrees with itself, or there is none', async () => {
+  it('is accepted without reading the journal if the newest snapshot is consistent or missing', async () => {
     expect(await seen(GOOD)).toEqual({ works: 'yes', asked: false })
     expect(await seen(Buffer.of())).toEqual({ works: 'yes', asked: false })
     expect(await seen(undefined)).toEqual({ works: 'unknown', asked: false })
   })
 
-  it('are the last that raft has told since the process began', async () => {
+  it('is the last one that raft has logged since the process started', async () => {
     const journal = [line('1 3'), 'something else', line('1 3 4'), line('1 4'), 'and more']
     expect(await seen(BAD, { journal })).toEqual({ works: 'until-restart', asked: true })
     expect(await seen(BAD, { journal: [line('1 4'), line('1 3')] })).toEqual({ works: 'no', asked: true })
   })
 
   it.each([
-    ['is what the process began with', 2000, 'no'],
-    ['was written half-way through the log', 1050, 'until-restart'],
-    ['was written while it served', 900, 'no'],
+    ['existed before the process started', 2000, 'no'],
+    ['was written during WAL replay', 1050, 'until-restart'],
+    ['was written while etcd was serving', 900, 'no'],
   ])(
-    'are those of its newest snapshot, if the journal tells none and that %s',
+    'comes from the newest snapshot if the journal has none and the snapshot %s',
     async (_, writtenBefore, works) => expect(await seen(BAD, { writtenBefore })).toMatchObject({ works }),
   )
 
-  it('are told by the journal if the snapshot cannot be read, else by nothing', async () => {
+  it('comes from the journal if the snapshot is unreadable, and is otherwise unknown', async () => {
     const half = BAD.subarray(0, 50)
     expect(await seen(half, { journal: [line('1 3')] })).toMatchObject({ works: 'no' })
     expect(await seen(half, { writtenBefore: 900 })).toMatchObject({ works: 'unknown' })
   })
 
-  it('come back with the next start of a member that does not run', async () =>
+  it('becomes stale at the next start of a stopped member with an inconsistent snapshot', async () =>
     expect(await seen(BAD, {}, { runs: false })).toEqual({ works: 'until-restart', asked: false }))
 })
 
-it('reads the members of a database that commits all the time', async () => {
+it('reads the members from a database that commits continuously', async () => {
   const [bin, snap] = [join(folder, 'bin'), join(folder, 'member/snap')]
   for (const path of [bin, snap]) mkdirSync(path, { recursive: true })
   writeFileSync(join(snap, 'db'), GROWN)
-  // Each look at the headers, which begin 64 bytes into a page, shows a later commit.
+  // Each read of the headers, which start 64 bytes into a page, shows a later commit.
   const od = `n=$(PATH=/usr/bin:/bin od "$@")
 case "$*" in *'u8 -j 64 '* | *'u8 -j 4160 '*) echo x >>${folder}/commits; n=$((n + ($(wc -l <${folder}/commits) - 1) / 2)) ;; esac
 echo "$n"`

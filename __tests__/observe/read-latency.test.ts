@@ -9,7 +9,7 @@ import { connectToEndpoint } from '../../src/runner/endpoint-connection.js'
 
 describe('timingsOf', () => {
   it.each([
-    ['leaves out the network path', { 102: 1, 104: 1, 107: 1, 109: 1 }, [2, 3, 2], false],
+    ['excludes the network delay', { 102: 1, 104: 1, 107: 1, 109: 1 }, [2, 3, 2], false],
     ['takes the mean of a batch', { 102: 1, 110: 4, 112: 1 }, [2, 2], false],
     ['ignores a first batch', { 150: 25, 152: 1, 154: 1, 156: 1 }, [2, 2, 2], false],
     ['ignores a late final batch', { 102: 1, 108: 3, 300: 20 }, [2], false],
@@ -79,7 +79,7 @@ describe('measureReadLatency', () => {
     [10, 32],
     [400, 5],
     [900, 0],
-  ])('after a check of %i ms sends %i reads', async (tookMs, reads) => {
+  ])('after a health check of %i ms, sends %i reads', async (tookMs, reads) => {
     const port = await portWith(200)
     await measureReadLatency(port, { version: '3.6.1', tookMs })
     expect(port.paths).toHaveLength(reads)
@@ -88,12 +88,12 @@ describe('measureReadLatency', () => {
 
 describe('withStalls', () => {
   const measured = { latencyMs: 3, latencyMethod: 'reads', slowestReadMs: 5 } as const
-  /** Reads of 3 ms over a path of 80 ms. */
+  /** Returns reads of 3 ms with a network delay of 80 ms. */
   const fast = (length: number): number[] => Array.from({ length }, () => 83)
 
   it.each([
-    ['leaves out the path from the runner', fast(30), 3, 5],
-    ['ignores jitter on that path', [...fast(10), 150, 160, 170, 170], 3, 5],
+    ['excludes the network delay from the runner', fast(30), 3, 5],
+    ['ignores network jitter', [...fast(10), 150, 160, 170, 170], 3, 5],
     ['reports stalls although most reads are fast', [...fast(20), 780, 790], 700, 710],
     ['keeps one short stall out of the latency', [...fast(27), 380], 3, 300],
   ])('%s', (_, durations, latencyMs, slowestReadMs) => {

@@ -4,7 +4,7 @@ import { askMemberItself } from '../../src/observe/health/self-report.js'
 import type { LoopbackReply } from '../../src/observe/loopback.js'
 import { expected } from '../cluster/answers.fixture.js'
 
-/** What a member's metrics port answers. Without `check`, its own check passes. */
+/** The responses of a member's metrics port. Without `check`, its health check passes. */
 interface Port {
   readonly id?: string
   readonly version?: string
@@ -39,7 +39,9 @@ const metricsOf = ({
     '',
   ].join('\n')
 
-/** Judges the members a, b and c, of which a leads, with `all` and then each one's own changes. */
+/**
+ * Evaluates the members a, b and c, with a as the leader. Applies `all` first, then each member's changes.
+ */
 const judged = async (changes: readonly Port[], all: Port = {}) => {
   const paths = new Set<string>()
   const members = await Promise.all(
@@ -56,8 +58,8 @@ const judged = async (changes: readonly Port[], all: Port = {}) => {
   return { ...evaluateHealth({ from: 'metrics', ports: members, expected }), paths: [...paths] }
 }
 
-describe('a cluster that is judged by its metrics ports', () => {
-  it('is healthy with one leader, and has the facts of its members', async () => {
+describe('a cluster that is checked through its metrics ports', () => {
+  it('is healthy with one leader, and includes the details of its members', async () => {
     const verdict = await judged([])
     expect(verdict).toMatchObject({
       healthy: true,
@@ -88,19 +90,22 @@ describe('a cluster that is judged by its metrics ports', () => {
       [{ check: answered(503, '{"health":"false","reason":"ALARM NOSPACE"}') }],
       'the cluster has raised the alarm NOSPACE: its database has reached the quota and the cluster accepts no writes',
     ],
-  ])('is not healthy: %#', async (changes, text) =>
+  ])('is unhealthy and reports the specific problem (case %#)', async (changes, text) =>
     expect(await judged(changes)).toMatchObject({ healthy: false, problems: [{ text }] }),
   )
 
   it.each<[string, Port, readonly string[]]>([
     ['3.4.37', { check: answered(200, 'ok') }, ['alarm']],
     ['3.4.23', { check: answered(404, '') }, ['quorum', 'alarm']],
-  ])('is never asked for /health on %s, and lists what that leaves out', async (version, port, kinds) => {
-    const verdict = await judged([], { version, ...port })
-    expect(verdict).toMatchObject({ healthy: true, paths: ['/metrics', '/readyz'] })
-    const always = ['data', 'raft', 'client-port', 'writes', 'cluster', 'members', 'members']
-    expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([...kinds, ...always].sort())
-  })
+  ])(
+    'is never queried at /health on %s, and lists the checks that are skipped as a result',
+    async (version, port, kinds) => {
+      const verdict = await judged([], { version, ...port })
+      expect(verdict).toMatchObject({ healthy: true, paths: ['/metrics', '/readyz'] })
+      const always = ['data', 'raft', 'client-port', 'writes', 'cluster', 'members', 'members']
+      expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([...kinds, ...always].sort())
+    },
+  )
 
   it.each([
     ['3.5.33', true],

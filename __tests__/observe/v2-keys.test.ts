@@ -1,4 +1,4 @@
-/** The look for keys of the v2 API, with its script in a real shell and a stand-in for etcdctl. */
+/** Tests the search for v2 API keys, with the real script and a stub etcdctl. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -35,7 +35,7 @@ const snapshotOf = (keys: Tree, logins: Tree = {}): Buffer =>
 const STORED = snapshotOf({ app: { a: '{"Path":"/1/in-a-value"', b: '', empty: {} }, flag: 'x' })
 const [member] = w.members
 
-describe.each(SHELLS)('keys of the v2 API under $name', ({ argv }) => {
+describe.each(SHELLS)('the search for v2 API keys under $name', ({ argv }) => {
   const world = ({
     flags = ['--enable-v2'],
     version = '3.5.30',
@@ -67,11 +67,11 @@ describe.each(SHELLS)('keys of the v2 API under $name', ({ argv }) => {
   const NO_API = failing('client: response is invalid json. The endpoint is probably not valid')
 
   it.each<[string, Parameters<typeof world>[0]]>([
-    ['the API was never on', { flags: [] }],
-    ['it is switched off', { flags: ['--enable-v2=False'] }],
-    ['the release has none', { version: '3.6.14', flags: ['--config-file=/x'], raftSnapshot: STORED }],
-    ['they do not concern the operation', { operation: 'defrag' }],
-  ])('costs no command if %s', async (_, given) => {
+    ['the API was never enabled', { flags: [] }],
+    ['the API is disabled', { flags: ['--enable-v2=False'] }],
+    ['the release has no v2 API', { version: '3.6.14', flags: ['--config-file=/x'], raftSnapshot: STORED }],
+    ['the keys do not affect the operation', { operation: 'defrag' }],
+  ])('runs no command if %s', async (_, given) => {
     const { keys, site } = world(given)
     expect([await keys, site.ran]).toEqual([undefined, []])
   })
@@ -88,7 +88,7 @@ describe.each(SHELLS)('keys of the v2 API under $name', ({ argv }) => {
       "seq 20000 | sed 's|^|/|'",
       { keys: 20000, names: Array.from({ length: 10 }, (_, at) => `/${at + 1}`), moreNames: 19990 },
     ],
-  ])('counts %s', async (_, etcdctl, listed) => {
+  ])('counts the keys in a listing of %s', async (_, etcdctl, listed) => {
     expect(await world({ etcdctl, raftSnapshot: STORED }).keys).toEqual({ enabledOn, listed })
   })
 
@@ -101,25 +101,29 @@ describe.each(SHELLS)('keys of the v2 API under $name', ({ argv }) => {
 
   const stored = { keys: 3, names: ['/app', '/flag'], moreNames: 0 }
   it.each<[string, Parameters<typeof world>[0], object | undefined]>([
-    ['refuses', { etcdctl: failing('110: no login') }, { enabledOn, error: '110: no login' }],
+    ['refuses the request', { etcdctl: failing('110: no login') }, { enabledOn, error: '110: no login' }],
     ['is down', { answers: false, raftSnapshot: STORED }, { enabledOn, stored }],
     ['has keys but no API', { flags: [], raftSnapshot: STORED }, { enabledOn: [], stored }],
     ['has an unknown config file and no API', { flags: ['--config-file=/x'], etcdctl: NO_API }, undefined],
-  ])('tells what is known of a member that %s', async (_, given, expected) => {
+  ])('reports what is known about a member that %s', async (_, given, expected) => {
     expect(await world(given).keys).toEqual(expected)
   })
 
   it.each<[string, Parameters<typeof world>[0], boolean]>([
-    ['an empty directory that was listed', { etcdctl: 'echo /empty/' }, true],
+    ['a listed empty directory', { etcdctl: 'echo /empty/' }, true],
     ['keys in the raft snapshot', { flags: [], raftSnapshot: STORED }, true],
-    ['a user', { flags: [], raftSnapshot: snapshotOf({}, { users: { root: '' } }) }, true],
-    ['no user any more', { flags: [], raftSnapshot: snapshotOf({}, { users: {}, roles: {} }) }, false],
-  ])('tells an upgrade from 3.4 to 3.6 of %s', async (_, given, isFound) => {
+    ['a v2 user', { flags: [], raftSnapshot: snapshotOf({}, { users: { root: '' } }) }, true],
+    [
+      'empty v2 user and role directories',
+      { flags: [], raftSnapshot: snapshotOf({}, { users: {}, roles: {} }) },
+      false,
+    ],
+  ])('decides whether an upgrade from 3.4 to 3.6 finds v2 data, given %s', async (_, given, isFound) => {
     const facts = await world({ ...given, version: '3.4.23' }).upgrade()
     expect(facts?.v2?.map(({ kind }) => kind)).toEqual(isFound ? ['found'] : undefined)
   })
 })
 
-it('knows that only releases before 3.4 serve the v2 API by default', () => {
+it('only releases before 3.4 serve the v2 API by default', () => {
   expect(['3.3.27', '3.4.0', ''].map((version) => servesV2(version, undefined))).toEqual([true, false, false])
 })
