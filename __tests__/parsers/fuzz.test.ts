@@ -3,7 +3,7 @@ import { fuzz, SEED, shared, wrongWith } from './fuzz.js'
 import type { Parser } from './parser.js'
 import { PARSERS } from './registry.js'
 
-/** slow/fuzz.test.ts tries more of them. */
+/** slow/fuzz.test.ts runs more cases. */
 const CASES = 5_000
 
 it('each parser has a unique name and samples', () => {
@@ -11,21 +11,21 @@ it('each parser has a unique name and samples', () => {
   expect(PARSERS.filter(({ samples }) => samples.length === 0 || samples.includes(''))).toEqual([])
 })
 
-describe(`${CASES} changed texts`, () => {
+describe(`fuzzing with ${CASES} mutated inputs`, () => {
   it.each(shared(PARSERS, CASES).map(([parser, cases]) => [parser.name, parser, cases] as const))(
-    '%s',
+    'finds no failure in %s',
     (_, parser, cases) => expect(fuzz(parser, cases, SEED)).toBe(undefined),
   )
 
   it.each(PARSERS.map((parser) => [parser.name, parser] as const))(
-    'no text, and samples: %s',
+    'finds no failure for empty input or the unchanged samples in %s',
     (_, parser) => {
       expect(['', ...parser.samples].map((text) => wrongWith(parser, text)).filter(Boolean)).toEqual([])
     },
   )
 })
 
-describe('what is wrong is seen', () => {
+describe('the fuzzer detects', () => {
   const parser = (more: Partial<Parser>): Parser => ({
     name: 'x',
     read: () => '',
@@ -35,12 +35,12 @@ describe('what is wrong is seen', () => {
 
   it.each<[string, Partial<Parser>, RegExp]>([
     [
-      'an error of JavaScript',
+      'a JavaScript exception',
       { read: (text) => String.fromCodePoint(Number(text.includes('"') ? -1 : 1)) },
       /RangeError/,
     ],
     [
-      'an invariant that does not hold',
+      'a violated invariant',
       { invariant: (text) => (text.includes('"') ? 'a quote' : undefined) },
       /: a quote$/,
     ],

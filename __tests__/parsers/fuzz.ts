@@ -3,13 +3,13 @@ import { Failure } from '../../src/failure.js'
 import { textsFor } from './mutations.js'
 import type { Parser } from './parser.js'
 
-/** The same ones each time, so that a change that breaks a reader is to blame; `script/fuzz` tries new ones. */
+/** A fixed seed, so that a new failure points to a code change. `script/fuzz` tries new seeds. */
 export const SEED = 20_261_126
 
-/** Milliseconds of the processor: no text here has more than some thousand characters. */
+/** The CPU time that counts as a hang. No input here has more than a few thousand characters. */
 const HANGS_MS = 5000
 
-/** What is wrong with how a reader takes a text, a sentence; undefined where nothing is. */
+/** Describes how the parser mishandles the text, or returns undefined if it handles it correctly. */
 export const wrongWith = ({ read, refuses, invariant }: Parser, text: string): string | undefined => {
   const began = process.cpuUsage()
   try {
@@ -22,7 +22,10 @@ export const wrongWith = ({ read, refuses, invariant }: Parser, text: string): s
   return took > HANGS_MS ? `it took ${took.toFixed(0)} ms` : invariant?.(text)
 }
 
-/** Tries a reader with so many texts. Gives a report with the smallest text that was found to be wrong; undefined: none was. */
+/**
+ * Fuzzes a parser with `cases` inputs. Returns a report with the smallest failing input, or undefined if none
+ * fails.
+ */
 export const fuzz = (parser: Parser, cases: number, seed: number): string | undefined => {
   const details = fc.check(
     fc.property(textsFor(parser), (text) => {
@@ -36,7 +39,7 @@ export const fuzz = (parser: Parser, cases: number, seed: number): string | unde
   return `${parser.name}, seed ${seed}: ${JSON.stringify(text)}: ${wrongWith(parser, text) ?? 'only once'}`
 }
 
-/** How many cases each reader gets of so many in all, by their shares; at least one. */
+/** Divides the cases among the parsers by their shares. Each parser gets at least one. */
 export const shared = (parsers: readonly Parser[], cases: number): readonly (readonly [Parser, number])[] => {
   const sum = parsers.reduce((all, { share = 1 }) => all + share, 0)
   return parsers.map((parser) => [parser, Math.max(1, Math.round((cases * (parser.share ?? 1)) / sum))])

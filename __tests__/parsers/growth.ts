@@ -1,9 +1,12 @@
 import { MAX, type Parser } from './parser.js'
 
-/** A text of about so many characters. */
+/** Builds a text of about the given length. */
 export type Grow = (characters: number) => string
 
-/** What grows, in every reader alike: runs of one sign, and pairs that come close to a syntax and are none. */
+/**
+ * The pieces that are repeated for every parser: single characters, and sequences that are almost valid
+ * syntax.
+ */
 const PIECES = [
   ' ',
   '\n',
@@ -41,7 +44,7 @@ const PIECES = [
   ', ',
 ]
 
-/** By what they do. */
+/** Returns the input generators for a parser, keyed by their descriptions. */
 export const growths = ({ samples, attacks = [] }: Parser): ReadonlyMap<string, Grow> => {
   const between = (beginning: string, piece: string, end: string): Grow => {
     return (characters) =>
@@ -68,20 +71,23 @@ export const growths = ({ samples, attacks = [] }: Parser): ReadonlyMap<string, 
   ])
 }
 
-/** Sizes that are compared, characters. In proportion, the second takes 8 times as long; by its square, 64 times. */
+/**
+ * The input sizes to compare, in characters. The second takes 8 times as long in linear time, and 64 times in
+ * quadratic time.
+ */
 const SIZES = [8 * 1024, 64 * 1024] as const
-/** More than noise makes of 8, less than a square makes. */
+/** Above a linear ratio of 8 plus noise, and below the quadratic ratio of 64. */
 const MAX_RATIO = 24
-/** Shorter times of the small size are all noise, milliseconds, and their square is no hang. */
+/** Shorter times for the small input are only noise, and even quadratic growth from there is harmless. */
 const NOISE_MS = 2
-/** A reader that takes longer than this for all that the door lets in hangs a run, milliseconds. */
+/** A parser that takes longer than this for its largest allowed input counts as hanging. */
 const HANGS_MS = 10_000
 const TRIES = 5
 
 /**
- * A sentence where the time that a reader takes of the processor grows faster than the text; undefined where it does not. The
- * fastest of several tries is taken, and the small size is tried anew together with the large one; not at all where that took so little
- * that it would be in proportion to any.
+ * Describes the problem if a parser's CPU time grows faster than its input, or returns undefined. Uses the
+ * fastest of several attempts for each size, and skips the small input if the large one is fast enough to
+ * pass anyway.
  */
 export const growsTooFast = (
   read: Parser['read'],
@@ -99,7 +105,7 @@ export const growsTooFast = (
   return `${sizes[0]} characters took ${small.toFixed(1)} ms, ${sizes[1]} took ${large.toFixed(1)} ms`
 }
 
-/** The same where all that may come takes too long. */
+/** Describes the problem if the largest allowed input takes too long, or returns undefined. */
 export const hangs = ({ read, most = MAX }: Parser, grow: Grow): string | undefined => {
   const took = timeOf(read, grow(most))
   return took > HANGS_MS ? `${most} characters took ${took.toFixed(0)} ms` : undefined
@@ -110,7 +116,7 @@ const timeOf = (read: Parser['read'], text: string): number => {
   try {
     read(text)
   } catch {
-    // What it throws is looked at elsewhere; here it is how long that takes.
+    // Only the duration matters here. The fuzz tests check what the parser throws.
   }
   const { user, system } = process.cpuUsage(began)
   return (user + system) / 1000

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import type { Parser } from './parser.js'
 
-/** What means something to one reader or another, or is at the edge of what a text can hold. */
+/** Strings that have a meaning to some parser, or that are edge cases of text encoding. */
 const SIGNS = [
   '\0',
   '\t',
@@ -65,7 +65,7 @@ const piece = fc.oneof(
   { weight: 1, arbitrary: fc.string({ unit: 'binary', maxLength: 6 }) },
 )
 
-/** Places are parts of the whole, in 65536ths, as a text is of another length after each change. */
+/** Positions are fractions of the text in 65536ths, because each edit changes its length. */
 const place = fc.nat(0xffff)
 
 const edit = fc.record({
@@ -95,7 +95,9 @@ const edited = (text: string, { how, from, length, piece }: Edit): string => {
   }
 }
 
-/** Texts for a reader: its samples with some changes, pieces of two of them put together, and signs that follow each other. */
+/**
+ * Generates inputs for a parser: mutated samples, splices of two samples, and sequences of special strings.
+ */
 export const textsFor = ({ samples }: Parser): fc.Arbitrary<string> => {
   const sample = fc.constantFrom(...samples)
   const edits = fc.array(edit, { maxLength: 5 })

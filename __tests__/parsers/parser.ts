@@ -1,25 +1,30 @@
-/** A reader or filter of text that somebody else wrote, as the tests of growth and the fuzzing ask it. */
+/** A parser or filter for untrusted text, as the growth tests and the fuzzer call it. */
 export interface Parser {
-  /** By its exported names: `parseUnit`. */
+  /** The exported function names, such as `parseUnit`. */
   readonly name: string
-  /** Reads the text, in every place that takes text. Throws nothing but Failure, and that only where `refuses` is set. */
+  /**
+   * Passes the text to every parameter that takes text. It may throw only Failure, and only if `refuses` is
+   * set.
+   */
   readonly read: (text: string) => unknown
-  /** Texts as they are in real life, recorded where there is a record. */
+  /** Realistic inputs, recorded where possible. */
   readonly samples: readonly string[]
   readonly refuses?: true
-  /** Pieces that this reader may be slow to refuse, repeated between a beginning and an end. */
+  /**
+   * Inputs that this parser may be slow to reject: a piece that is repeated between a prefix and a suffix.
+   */
   readonly attacks?: readonly (readonly [beginning: string, piece: string, end: string])[]
-  /** No longer text comes to it, characters; 1 MiB where not given. */
+  /** The largest input that this parser can receive, in characters. The default is 1 MiB. */
   readonly most?: number
-  /** What has to hold of any text; gives a sentence where it does not. */
+  /** A property that must hold for any text. Returns a description if it is violated. */
   readonly invariant?: (text: string) => string | undefined
-  /** How many of the fuzzing's cases it gets, compared with others; 1 where not given. Less for what takes long. */
+  /** This parser's relative share of the fuzzing cases. The default is 1. Use less for slow parsers. */
   readonly share?: number
 }
 
 export const MAX = 1024 * 1024
 
-/** A sentence for two values that ought to be the same; undefined where they are. */
+/** Describes the difference between two values that should be equal, or returns undefined. */
 export const differs = (what: string, found: unknown, expected: unknown): string | undefined => {
   const [one, other] = [JSON.stringify(found), JSON.stringify(expected)]
   return one === other ? undefined : `${what}: ${one} is not ${other}`

@@ -48,7 +48,7 @@ const X509 =
 const result = (text: string) => ({ code: 1, stdout: text, stderr: text })
 const ENDPOINT = 'http://127.0.0.1:24790'
 
-/** Words of a host in one line of a sentence of ours. */
+/** Checks that host output fits into one line of an error message. */
 const isClause = (text: string): string | undefined =>
   text.length > 300 || /\p{Cc}/u.test(text) ? `no clause: ${JSON.stringify(text)}` : undefined
 

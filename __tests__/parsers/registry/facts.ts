@@ -62,7 +62,7 @@ const ROWS = [
 ]
 const FACTS = `${ROWS.map((row) => row.join('\t')).join('\n')}\n`
 
-/** The text in the place of each field of each row. */
+/** Puts the text into each field of each row in turn. */
 const everyField = (text: string): string => {
   const word = text.replaceAll('\n', ' ').replaceAll('\t', ' ')
   const rows = ROWS.flatMap((row) =>
@@ -123,7 +123,7 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
       ['0.0.0', '0', '\u2028 '],
       ['\0', '0::/', '.service/'],
     ],
-    // A field is one of 256 KiB at most, and there are fifty of them here.
+    // A field has at most 256 KiB, and this input is repeated in fifty fields.
     most: 64 * 1024,
     share: 0.15,
   },

@@ -38,7 +38,7 @@ const SOME = { voters: ['f1', '2'], learners: ['3'] }
 const BY_HAND =
   '; by hand\n[Unit]\nAfter = a \\\n# b\n  b\n[Service]\r\nExecStart=-/usr/bin/etcd "--a=b c" \'d\' \\x41\\t$$x %%n\n'
 
-/** Files of a member on its host: settings in each form, and its log. */
+/** Parsers for a member's files on its host: every form of settings, and the WAL. */
 export const FILES: readonly Parser[] = [
   {
     name: 'configFile, redactConfigLines',
@@ -54,7 +54,7 @@ export const FILES: readonly Parser[] = [
       ['name: "', '\\', 'x'],
       ['name: ', ' ', '#'],
     ],
-    // What comes of a file.
+    // At most this much of a config file is read.
     most: 16 * 1024,
   },
   {
@@ -157,7 +157,7 @@ export const FILES: readonly Parser[] = [
     name: 'quoteArgument, quoteProgram',
     read: (text) => [quoteArgument(text), quoteProgram(text)],
     samples: ['--initial-cluster=a=https://10.0.0.1:2380', 'a b "c" \\d $e %f \t'],
-    // A program is an absolute path, and no argument holds a NUL.
+    // The binary is an absolute path, and no argument contains NUL.
     invariant: (text) => {
       const argv = ['/bin/etcd', ...text.split('\0').map((word) => `-${word}`)]
       const [program = '', ...rest] = argv

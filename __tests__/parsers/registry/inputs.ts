@@ -37,7 +37,7 @@ import { cleanKnownHosts } from '../../../src/inputs/ssh.js'
 import type { Parser as InputParser } from '../../../src/inputs/table.js'
 import { differs, type Parser } from '../parser.js'
 
-/** What a value is when it is read again, as somebody who copies it from a message does. */
+/** Checks that a parsed value parses to itself again, as when a user copies it from a message. */
 const again =
   (parse: InputParser<string>): NonNullable<Parser['invariant']> =>
   (text) => {
@@ -147,7 +147,7 @@ export const INPUTS: readonly Parser[] = [
       ['', '://', ''],
       ['', 'S0tLS1CRUdJTi://', ''],
     ],
-    // What a process may have in one variable.
+    // The largest size of one environment variable.
     most: 128 * 1024,
     share: 0.3,
   },

@@ -57,7 +57,7 @@ export const PKI: readonly Parser[] = [
     read: (text) => [readCertificate(text), readCaBundle(text), checkCaBundle(text, NOW), commonNameOf(text)],
     samples: PEM,
     attacks: AGAINST_PEM,
-    // What the facts take of a file.
+    // The host facts include at most this much of a file.
     most: 256 * 1024,
     share: 0.04,
   },

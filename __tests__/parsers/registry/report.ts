@@ -29,11 +29,11 @@ const FOREIGN = [
   'a\n \t::stop-commands::t\n##vso[x]\u202e\u200b',
   '\u0085::a\u009b\ufeff::b',
 ]
-/** What steers a terminal, a page or a runner, or that nobody sees. */
+/** Characters that control a terminal, a page or a runner, or that are invisible. */
 const STEERS = /(?![\n\t])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/u
 const COMMAND = /##\w*\[/
 
-/** As a runner reads a log: it takes what comes first in a line, blanks apart. */
+/** Returns whether a runner would find a workflow command in the log. It ignores leading whitespace. */
 const obeyed = (log: string): boolean =>
   COMMAND.test(log) || log.split(/\r\n|\r|\n/).some((line) => line.trimStart().startsWith('::'))
 

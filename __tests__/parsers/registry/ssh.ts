@@ -55,7 +55,7 @@ const textsIn = (bytes: Buffer, step: number): readonly string[] => {
   return [...texts, reader.state(), reader.noise()]
 }
 
-/** A certificate as ssh-keygen lays it out, without a real signature. */
+/** A certificate in ssh-keygen's layout, without a real signature. */
 const CERTIFICATE = Buffer.concat([
   field(Buffer.from('ssh-ed25519-cert-v01@openssh.com')),
   field(Buffer.alloc(32)),
@@ -135,7 +135,7 @@ export const SSH: readonly Parser[] = [
   },
   {
     name: 'globMatches',
-    // No name of a host is longer.
+    // No host name is longer than 255 characters.
     read: (text) => [globMatches(text, 'a'.repeat(255)), globMatches('*a*b*?c', text)],
     samples: ['*.example.com', '[10.0.0.?]:*'],
     attacks: [
@@ -223,7 +223,7 @@ export const SSH: readonly Parser[] = [
   },
 ]
 
-/** A shell would end its word or read something into it, or `env` would take it for an option. */
+/** Reports a piece that a shell would split or interpret, or that `env` would treat as an option. */
 const badPiece = (text: string): string | undefined =>
   packShellWords(text).some((piece) => /^-|['!\n]|[^\x20-\x7e]|\\$/.test(piece))
     ? 'a piece that a shell would read otherwise'

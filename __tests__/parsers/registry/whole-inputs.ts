@@ -25,13 +25,13 @@ const PORTS = { client: 2379, peer: 2380 }
 const LOGIN = { user: 'root', host: '10.0.0.1', port: 22 }
 const KEY = 'AAAAC3NzaC1lZDI1NTE5AAAAIFOo'
 
-/** Every other input has the text. */
+/** Sets every input that is not in `FIXED` to the text. */
 const form = (text: string) => openForm((name) => FIXED[name] ?? text)
 
-/** Readers of whole inputs, with what they look up in others. */
+/** Parsers for complete inputs, including their lookups of other inputs. */
 export const WHOLE_INPUTS: readonly Parser[] = [
   {
-    name: 'parseList, however its lines end',
+    name: 'parseList, with any line endings',
     read: (text) => parseList(text, parseSan),
     samples: ['---\n- a.example.com\n- "b", # c\n', '```\n["a",\n"b"]\n```', 'sep=;\nName;\na;b\n;c\n// d'],
     invariant: (text) => {
