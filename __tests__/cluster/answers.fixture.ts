@@ -8,7 +8,7 @@ import type {
   MemberListed,
 } from '../../src/cluster/status/answers.js'
 
-/** The answers of three healthy members, and functions that spoil them. */
+/** The responses of three healthy members, and functions that make them unhealthy. */
 export const CLUSTER = 'cdf818194e3a8c32'
 export const IDS = ['8e9e05c52164694d', '18e1b1602639adb', 'fd422379fda50e48']
 export const urlOf = (i: number, port = 2379) => `https://10.0.0.${i + 1}:${port}`

@@ -5,8 +5,8 @@ import {
   authenticationRefusal,
 } from '../../src/cluster/status/answers.js'
 
-describe('what etcd says of authentication', () => {
-  // As etcdctl 3.4.23 to 3.7.1 wrote it.
+describe('etcd authentication errors', () => {
+  // Recorded from etcdctl 3.4.23 to 3.7.1.
   it.each([
     [
       'Failed to get the hash of endpoint https://127.0.0.1:2379 (rpc error: code = Unknown desc = auth: user not found)',
@@ -24,7 +24,7 @@ describe('what etcd says of authentication', () => {
       '{"level":"warn","error":"rpc error: code = Unauthenticated desc = etcdserver: invalid auth token"}',
       'token',
     ],
-  ] as const)('%s', (text, cause) => {
+  ] as const)('are recognized in: %s', (text, cause) => {
     expect(authenticationRefusal(text)?.cause).toBe(cause)
     expect(adviceOnAuthenticationError(text)).toBeTruthy()
   })
@@ -36,15 +36,15 @@ describe('what etcd says of authentication', () => {
     'Error: etcdserver: mvcc: required revision is a future revision',
     'Error: context deadline exceeded',
     '',
-  ])('is nothing in: %s', (text) => expect(authenticationRefusal(text)).toBeUndefined())
+  ])('are not found in: %s', (text) => expect(authenticationRefusal(text)).toBeUndefined())
 
-  it.each(['no-user', 'no-name', 'password'] as const)('names a way without the password for %s', (cause) =>
+  it.each(['no-user', 'no-name', 'password'] as const)('link to the lost-password guide for %s', (cause) =>
     expect(authenticationAdvice({ cause, said: '' }, 'etcd')).toContain(
       'docs/authentication.md#a-lost-password',
     ),
   )
 
-  it('is answered by commands that can be copied, whatever the name', () => {
+  it('come with commands that can be copied, whatever the user name is', () => {
     const next = (user: string): string => authenticationAdvice({ cause: 'no-user', said: '' }, user)
     expect(next('etcd')).toContain('etcdctl user add etcd --no-password; etcdctl user grant-role etcd root')
     expect(next("o'hara & co")).toContain("etcdctl user add 'o'\\''hara & co' --no-password")

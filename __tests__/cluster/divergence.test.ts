@@ -15,7 +15,7 @@ import {
 interface Said {
   readonly revision: number
   readonly applied: number
-  /** The commit index, where it is not the applied one. */
+  /** The commit index, if it differs from the applied index. */
   readonly committed?: number
   readonly term?: number
 }
@@ -34,38 +34,38 @@ const sample = (
     raftAppliedIndex: String(applied),
   },
 })
-/** `a` leads; in the order they are asked. */
+/** Returns one round of samples in query order. `a` is the leader. */
 const round = (b: Said, c: Said, a: Said): Round => [sample('b', b), sample('c', c), sample('a', a)]
 const at = (revision: number, applied: number): Said => ({ revision, applied })
 
 const SAME = round(at(61, 76), at(61, 76), at(61, 76))
 const OTHER = round(at(66, 76), at(66, 76), at(61, 76))
 
-describe('what statuses prove', () => {
+describe('detecting divergence from member statuses', () => {
   it.each<[string, Round[], string | undefined]>([
-    ['nothing of members that agree', [SAME, SAME], undefined],
+    ['reports nothing for members that agree', [SAME, SAME], undefined],
     [
-      'that one is at an older revision with the same entries',
+      'reports a member at an older revision with the same applied index',
       [OTHER, OTHER],
       'b and c are at revision 66 after 76 entries of the log, a is at revision 61 after 76 entries of the log',
     ],
     [
-      'that while writes go on, where one had more entries and is at an older revision still',
+      'reports a member with more entries but an older revision during writes',
       [round(at(66, 76), at(67, 77), at(62, 77)), round(at(68, 78), at(69, 79), at(64, 79))],
       'b and c are at revision 68 after 78 entries of the log, a is at revision 64 after 79 entries of the log',
     ],
     [
-      'that each one is a life of its own',
+      'reports three members that all differ',
       [round(at(40, 76), at(50, 76), at(61, 76)), round(at(40, 76), at(50, 76), at(61, 76))],
       'b is at revision 40 after 76 entries of the log, c is at revision 50 after 76 entries of the log, a is at revision 61 after 76 entries of the log',
     ],
     [
-      'that one has entries that the leader does not have',
+      'reports a member with entries that the leader does not have',
       [round(at(61, 72), at(21, 27), at(21, 27)), round(at(61, 72), at(21, 27), at(21, 27))],
       'b has applied 72 entries of the log, a is the leader and has only 27 of them',
     ],
     [
-      'nothing by a leader of another term, which may not know yet what is committed',
+      'ignores a leader of a new term, which may not know the commit index yet',
       [
         round({ ...at(61, 72), term: 4 }, at(61, 72), { ...at(60, 71), term: 5 }),
         round(at(61, 72), at(61, 72), at(60, 71)),
@@ -73,18 +73,18 @@ describe('what statuses prove', () => {
       undefined,
     ],
     [
-      'nothing by a member that catches up',
+      'ignores a member that is catching up',
       [round(at(10, 20), at(61, 76), at(61, 76)), round(at(30, 40), at(61, 76), at(61, 76))],
       undefined,
     ],
     [
-      'nothing by a revision that was read before the entry was applied',
+      'ignores a revision that was read before the entry was applied',
       [round(at(61, 77), at(62, 77), at(62, 77)), round(at(62, 77), at(62, 77), at(62, 77))],
       undefined,
     ],
-    ['nothing where there is one round', [OTHER], undefined],
+    ['reports nothing after a single round', [OTHER], undefined],
     [
-      'nothing where none leads',
+      'reports nothing without a leader',
       [SAME, SAME].map((all) => all.map(({ name, status }) => ({ name, status: { ...status, leader: '' } }))),
       undefined,
     ],
@@ -94,18 +94,18 @@ describe('what statuses prove', () => {
   })
 
   it.each([
-    ['no reason where all agree', SAME, false],
-    ['a reason where an older revision has as many entries', OTHER, true],
+    ['is not suspected if all members agree', SAME, false],
+    ['is suspected if an older revision has as many entries', OTHER, true],
     [
-      'a reason in a revision that may have been read too early',
+      'is suspected if a revision may have been read too early',
       round(at(61, 77), at(62, 77), at(62, 77)),
       true,
     ],
-    ['no reason where one lags', round(at(10, 20), at(61, 76), at(61, 76)), false],
-    ['a reason where one is beyond the leader', round(at(61, 72), at(21, 27), at(21, 27)), true],
-  ])('gives %s', (_name, given, expected) => expect(suggestsDivergence(given)).toBe(expected))
+    ['is not suspected if a member only lags', round(at(10, 20), at(61, 76), at(61, 76)), false],
+    ['is suspected if a member is ahead of the leader', round(at(61, 72), at(21, 27), at(21, 27)), true],
+  ])('divergence %s', (_name, given, expected) => expect(suggestsDivergence(given)).toBe(expected))
 
-  it('is never said of one life, however its members lag, and whenever they are asked', () => {
+  it('never reports divergence for members that only lag, whenever they are queried', () => {
     const steps = fc.array(fc.nat({ max: 3 }), { minLength: 6, maxLength: 60 })
     const looks = fc.array(fc.tuple(fc.nat(40), fc.nat(40), fc.nat(40), fc.nat(3), fc.nat(3)), {
       minLength: 2,
@@ -113,14 +113,13 @@ describe('what statuses prove', () => {
     })
     fc.assert(
       fc.property(steps, looks, (grown, asked) => {
-        // The revision that goes with each applied index: some entries change no key.
+        // The revision at each applied index. Some entries change no key.
         const revisions = grown.reduce<number[]>((all, by) => [...all, (all.at(-1) ?? 1) + by], [1])
         const revisionAt = (index: number): number => revisions[Math.min(index, revisions.length - 1)] ?? 1
         let [a, b, c] = [0, 0, 0]
         const rounds = asked.map(([moreB, moreC, moreA, gapB, gapC]) => {
           a = Math.min(a + moreA, revisions.length - 1)
-          // etcd reads the revision first, and the index when more may have been applied since the round
-          // before.
+          // etcd reads the revision before the index, so more entries may have been applied in between.
           const say = (before: number, applied: number, gap: number): Said => ({
             revision: revisionAt(Math.max(before, applied - gap)),
             applied,
@@ -136,7 +135,7 @@ describe('what statuses prove', () => {
     )
   })
 
-  it('is said of every quiet cluster whose members are at different revisions with the same entries', () => {
+  it('reports every idle cluster whose members have different revisions at the same applied index', () => {
     fc.assert(
       fc.property(fc.tuple(fc.nat(), fc.nat(), fc.nat()), fc.nat(), ([x, y, z], applied) => {
         const quiet = round(at(x, applied), at(y, applied), at(z, applied))
@@ -153,29 +152,37 @@ const of = (name: string, hash: string, compactRevision = '1', version = '3.5.30
   version,
 })
 
-describe('hashes of one revision', () => {
+describe('comparing hashes at one revision', () => {
   it.each<[string, MemberHash[], string]>([
-    ['of members that agree', [of('a', '7'), of('b', '7'), of('c', '7')], 'same'],
-    ['of one member', [of('a', '7')], 'same'],
+    ['passes if all members agree', [of('a', '7'), of('b', '7'), of('c', '7')], 'same'],
+    ['passes for a single member', [of('a', '7')], 'same'],
     [
-      'of one that differs',
+      'reports one member that differs',
       [of('a', '7'), of('b', '8'), of('c', '8')],
       'a hashes to 7 at revision 61, b and c hash to 8 at revision 61',
     ],
     [
-      'that are three',
+      'reports three different hashes',
       [of('a', '7'), of('b', '8'), of('c', '9')],
       'a hashes to 7 at revision 61, b hashes to 8 at revision 61, c hashes to 9 at revision 61',
     ],
-    ['of two compactions', [of('a', '7'), of('b', '8', '40'), of('c', '7')], 'unclear'],
     [
-      'that differ beside a compaction under way',
+      'is inconclusive for different compaction revisions',
+      [of('a', '7'), of('b', '8', '40'), of('c', '7')],
+      'unclear',
+    ],
+    [
+      'reports a difference although a third member is compacting',
       [of('a', '7'), of('b', '8', '40'), of('c', '9')],
       'a hashes to 7 at revision 61, c hashes to 9 at revision 61',
     ],
-    ['of two releases', [of('a', '7'), of('b', '8', '1', '3.6.14'), of('c', '7')], 'same'],
     [
-      'that differ within one release',
+      'ignores a difference between releases',
+      [of('a', '7'), of('b', '8', '1', '3.6.14'), of('c', '7')],
+      'same',
+    ],
+    [
+      'reports a difference within one release',
       [of('a', '7'), of('b', '8', '1', '3.6.14'), of('c', '9')],
       'a hashes to 7 at revision 61, c hashes to 9 at revision 61',
     ],
@@ -185,7 +192,7 @@ describe('hashes of one revision', () => {
   })
 })
 
-it('revisions are compared as numbers, also beyond those that a double holds', () => {
+it('revisions are compared numerically, even beyond the precision of a double', () => {
   const revisions = ['9007199254740993', '10', '9', '9007199254740992']
   expect([highestRevision(revisions), lowestRevision(revisions)]).toEqual(['9007199254740993', '9'])
   expect([highestRevision([]), lowestRevision([])]).toEqual(['0', undefined])

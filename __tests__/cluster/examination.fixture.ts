@@ -10,7 +10,7 @@ export const MIB = 1024 * 1024
 
 export const QUICK: Latency = { samples: 500, medianMs: 2, p99Ms: 8, overHeartbeat: 0 }
 
-/** Returns a database with one prefix of these MiB. */
+/** Returns a database with one prefix that holds this many MiB of live data and history. */
 export const holding = (live: number, history: number, prefix = '/jobs/'): DatabaseContents => ({
   revision: 9000,
   compactedRevision: 0,
@@ -29,12 +29,12 @@ export const holding = (live: number, history: number, prefix = '/jobs/'): Datab
 export interface Illness extends Partial<Pick<Examination, 'alarms' | 'unchecked'>> {
   readonly database?: DatabaseContents
   readonly all?: Partial<MemberExamined>
-  /** Of the third member. */
+  /** Overrides for the third member. */
   readonly one?: Partial<MemberExamined>
   readonly speed?: Partial<MemberSpeed>
 }
 
-/** Returns three healthy members, but for this. */
+/** Returns three healthy members with the given overrides. */
 export const examined = ({
   database = holding(10, 5),
   all,

@@ -12,7 +12,7 @@ import {
 
 const bytes = (text: string): string => Buffer.from(text).toString('latin1')
 
-describe('the name of a key', () => {
+describe('key names in messages', () => {
   it.each([
     ['/registry/pods/a', '/registry/pods/a'],
     [bytes('/商店/ä'), '/商店/ä'],
@@ -20,26 +20,26 @@ describe('the name of a key', () => {
     [bytes('a\u202eb'), 'a{U+202E}b'],
     ['::error::x', '{U+003A}:error::x'],
     ['x'.repeat(5000), `${'x'.repeat(200)}...`],
-  ])('is safe to show (%#)', (key, shown) => expect(showKey(key)).toBe(shown))
+  ])('are escaped and truncated for display (%#)', (key, shown) => expect(showKey(key)).toBe(shown))
 
-  it('is listed only for the first twenty', () => {
+  it('are listed only for the first twenty keys', () => {
     const sample = [...'abcdefghijklmnopqrstuvwxyz'].reduce(sampleWithKey, NO_KEYS)
     expect(listSample(sample)).toMatch(/^a, b, .*, t and 6 more$/)
   })
 })
 
-describe('prefixes', () => {
+describe('key prefixes', () => {
   it.each([
     ['/a/', '/a/', '/a0'],
     ['ÿ', '\xc3\xbf', '\xc3\xc0'],
-  ])('%s is a range of bytes', (prefix, from, to) => expect(prefixRange(prefix)).toEqual({ from, to }))
+  ])('%s maps to a byte range', (prefix, from, to) => expect(prefixRange(prefix)).toEqual({ from, to }))
 
-  it('never overlap', () =>
+  it('are reduced to a set that does not overlap', () =>
     expect(widestPrefixes(['/b/c', '/a/', '/b', '/a/x', '/ab'])).toEqual(['/a/', '/ab', '/b']))
 })
 
-describe('the loss', () => {
-  it('is counted by the first two folders, the largest first', () => {
+describe('the summary of data lost in a restore', () => {
+  it('groups keys by their first two path segments, largest group first', () => {
     const counter = lossCounter()
     counter.add('flat', 'back')
     counter.add('app/a', 'gone')
@@ -52,7 +52,7 @@ describe('the loss', () => {
     ])
   })
 
-  it('has twenty lines and exact sums, however many folders there are', () => {
+  it('has twenty lines and exact totals, however many prefixes there are', () => {
     const counter = lossCounter()
     for (let n = 0; n < 12_000; n++) counter.add(`/users/${n}/name`, 'gone')
     const loss = counter.result('9')

@@ -8,7 +8,7 @@ it.each([
   [5000, 5000],
   [600_000, 5000],
 ])(
-  'a request of %i ms gets %i ms for its login, within the limit of the call',
+  "a request timeout of %i ms allows %i ms for the login, within the call's overall timeout",
   (commandTimeoutMs, loginMs) => {
     const { argv, timeoutMs } = endpointHealth({ endpoint: 'https://a:2379', commandTimeoutMs })
     expect(withTimeToLogIn(argv)).toEqual(

@@ -14,5 +14,5 @@ describe('quorum arithmetic', () => {
     expect(faultTolerance(voters)).toBe(tolerance)
   })
 
-  it('no voters tolerate no loss', () => expect(faultTolerance(0)).toBe(0))
+  it('a cluster without voters tolerates no failure', () => expect(faultTolerance(0)).toBe(0))
 })

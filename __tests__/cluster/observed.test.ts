@@ -3,15 +3,15 @@ import { clusterNamed } from '../../src/cluster/observed.js'
 import { readyOf } from '../plan/acts.js'
 import { changed, cluster, planOf, unit } from '../plan/change/worlds.js'
 
-describe('a cluster in a sentence', () => {
+describe('referring to a cluster in messages', () => {
   it.each([
     ['8149bcdbc6aad324', 'cluster 8149bcdbc6aad324'],
     ['', 'a cluster of unknown id'],
     [undefined, 'a cluster of unknown id'],
-  ])('%j is %s', (id, named) => expect(clusterNamed(id)).toBe(named))
+  ])('describes the ID %j as %s', (id, named) => expect(clusterNamed(id)).toBe(named))
 
   const unknown = { cluster: { ...cluster, clusterId: '' } }
-  it('has words in a plan too where its id is not known', () => {
+  it('produces a readable plan summary if the ID is unknown', () => {
     expect(planOf(changed({}, unknown)).summary).toMatch(
       /^nothing to change: a cluster of unknown id already has /,
     )

@@ -9,7 +9,7 @@ import {
   operationWord,
 } from '../../src/cluster/operations.js'
 
-describe('the words of the input operation', () => {
+describe('the values of the operation input', () => {
   it.each<readonly [OperationWord, string, string]>([
     ['deploy', 'deploy', 'do'],
     ['plan', 'deploy', 'plan'],
@@ -18,7 +18,7 @@ describe('the words of the input operation', () => {
     ['plan-backup', 'backup', 'plan'],
     ['restore-keys', 'restore-keys', 'do'],
     ['plan-restore-keys', 'restore-keys', 'plan'],
-  ])('%s asks for %s, to %s it', (word, operation, mode) => {
+  ])('%s selects the operation %s in mode %s', (word, operation, mode) => {
     expect(operationAndMode(word)).toEqual({ operation, mode })
     expect(operationWord(operationAndMode(word))).toBe(word)
   })
@@ -27,15 +27,15 @@ describe('the words of the input operation', () => {
     ['restore', 'restore-keys', 'do'],
     ['plan-restore', 'restore-keys', 'plan'],
     ['destroy', 'destroy', 'do'],
-  ])('%s with restore-keys asks for %s, to %s it', (word, operation, mode) => {
+  ])('%s with restore-keys selects the operation %s in mode %s', (word, operation, mode) => {
     expect(operationAndMode(word, true)).toEqual({ operation, mode })
   })
 
-  it('are no others, not even what every object has', () => {
+  it('exclude unknown values and Object.prototype properties', () => {
     for (const text of ['', 'upgrade', 'constructor', 'Deploy']) expect(isOperationWord(text)).toBe(false)
   })
 
-  it('are all told in action.yml, and there is one for each operation', () => {
+  it('are all documented in action.yml, and cover every operation', () => {
     const yaml = readFileSync('action.yml', 'utf8')
     for (const word of OPERATION_WORDS) expect(yaml).toContain(`\`${word}\``)
     expect(

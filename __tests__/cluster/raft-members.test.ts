@@ -11,18 +11,26 @@ const OLD = { voters: ['a', 'c'], learners: [] }
 
 it.each<[string, RaftMembersSeen | undefined, string]>([
   ['nothing is known', undefined, 'unknown'],
-  ['its log has no snapshot, and is gone through from its beginning', {}, 'yes'],
-  ['the same members, in another order', { now: RIGHT }, 'yes'],
+  ['the member has no snapshot and replays its whole log', {}, 'yes'],
+  ['the same members are in another order', { now: RIGHT }, 'yes'],
   ['a removed member still votes', { now: OLD }, 'no'],
   ['a promoted learner is still a learner', { now: { voters: ['a'], learners: ['d', 'e'] } }, 'no'],
-  ['its snapshot is of one moment', { now: RIGHT, snapshot: { raft: OLD, listed: OLD } }, 'yes'],
-  ['its snapshot has old members', { now: RIGHT, snapshot: { raft: OLD, listed: RIGHT } }, 'until-restart'],
+  ['the snapshot is old but consistent', { now: RIGHT, snapshot: { raft: OLD, listed: OLD } }, 'yes'],
   [
-    'its snapshot has old members, its journal is gone',
+    'the snapshot has stale raft members',
+    { now: RIGHT, snapshot: { raft: OLD, listed: RIGHT } },
+    'until-restart',
+  ],
+  [
+    'the snapshot has stale raft members and the journal is gone',
     { snapshot: { raft: OLD, listed: RIGHT } },
     'until-restart',
   ],
-  ['it began with such a snapshot', { now: OLD, snapshot: { raft: OLD, listed: RIGHT } }, 'no'],
-])('%s', (_, seen, expected) => {
+  [
+    'the member started from a snapshot with stale raft members',
+    { now: OLD, snapshot: { raft: OLD, listed: RIGHT } },
+    'no',
+  ],
+])('judgeRaftAgreement compares raft with the member list if %s', (_, seen, expected) => {
   expect(judgeRaftAgreement(seen, LISTED)).toBe(expected)
 })

@@ -10,10 +10,10 @@ it.each([
   ['invalid database', true],
   ['no space left on device', false],
   ['snapshot missing hash but --skip-hash-check=false', false],
-])('tells whether "%s" means a damaged database', (said, isDamaged) => {
+])('decides whether "%s" means a damaged database', (said, isDamaged) => {
   expect(isDamagedSnapshotError(said)).toBe(isDamaged)
 })
 
-it('shows nothing of a record that etcd quotes', () => {
+it('removes the database record that etcd quotes in an error', () => {
   expect(withoutQuotedRecord(OF_STATUS)).toBe('cannot unmarshal value')
 })

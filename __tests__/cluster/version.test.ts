@@ -14,7 +14,7 @@ describe('parseVersion', () => {
     (text) => expect(parseVersion(text)).toBeUndefined(),
   )
 
-  it('reads back whatever was written', () =>
+  it('round-trips any version through formatVersion', () =>
     fc.assert(
       fc.property(version, (v) => {
         expect(parseVersion(formatVersion(v))).toEqual(v)
@@ -28,7 +28,7 @@ describe('compareVersions', () => {
     ['3.6.0', '3.5.33', 1],
     ['4.0.0', '3.99.99', 1],
     ['3.5.30', '3.5.30', 0],
-  ] as const)('%s against %s', (a, b, sign) => {
+  ] as const)('orders %s and %s', (a, b, sign) => {
     const [left, right] = [parseVersion(a), parseVersion(b)]
     expect(left && right && Math.sign(compareVersions(left, right))).toBe(sign)
   })
