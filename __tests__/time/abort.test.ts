@@ -13,9 +13,9 @@ describe('pause', () => {
   })
 
   it.each([
-    ['before it began', 0],
+    ['before it starts', 0],
     ['while it waits', 10],
-  ])('ends with the reason of an abort %s', async (_, afterMs) => {
+  ])('rejects with the reason of an abort %s', async (_, afterMs) => {
     const controller = new AbortController()
     if (afterMs === 0) controller.abort(reason)
     else setTimeout(() => controller.abort(reason), afterMs)
@@ -24,7 +24,7 @@ describe('pause', () => {
 })
 
 describe('untilAborted', () => {
-  it('gives what the work comes to, also its failure', async () => {
+  it('passes on the result or the error of the work', async () => {
     const { signal } = new AbortController()
     const failure = new Error('no')
     expect(await untilAborted(Promise.resolve(7), signal)).toBe(7)
@@ -33,7 +33,7 @@ describe('untilAborted', () => {
     await expect(untilAborted(Promise.reject(failure))).rejects.toBe(failure)
   })
 
-  it('does not wait for work once it is aborted, and nobody minds how that ends', async () => {
+  it('stops waiting on abort, and ignores a later failure of the work', async () => {
     const controller = new AbortController()
     let fail: (error: Error) => void = () => {}
     const waiting = untilAborted(new Promise((_, reject) => (fail = reject)), controller.signal)
@@ -45,7 +45,7 @@ describe('untilAborted', () => {
 })
 
 describe('waitAtMost', () => {
-  it('does not wait longer than it is told, and does not hide a failure', async () => {
+  it('returns after the time limit at the latest, and passes on a failure', async () => {
     await waitAtMost(never, 10)
     await waitAtMost(Promise.resolve(), 60_000)
     await expect(waitAtMost(Promise.reject(reason), 60_000)).rejects.toBe(reason)

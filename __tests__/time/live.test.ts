@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { formatByteProgress } from '../../src/time/format.js'
 import { type Live, makeActivityReporter, makeDownloadLogger } from '../../src/time/live.js'
 
-/** What is told while `work` has a few ticks of time, by a clock that goes 1000 ms a tick of its own. */
+/** Returns the distinct progress messages during `work`. Each tick advances a fake clock by 1000 ms. */
 const toldDuring = async (work: (live: Live, tick: () => Promise<void>) => Promise<void>) => {
   let now = 0
   const told: string[] = []
@@ -21,7 +21,7 @@ const toldDuring = async (work: (live: Live, tick: () => Promise<void>) => Promi
 }
 
 describe('makeActivityReporter', () => {
-  it('tells the title of a part that says nothing itself, and for how long', async () => {
+  it('reports the phase title and its duration if no activity is set', async () => {
     expect(
       await toldDuring(async (_, tick) => {
         await tick()
@@ -30,7 +30,7 @@ describe('makeActivityReporter', () => {
     ).toEqual(['Plan 1000', 'Plan 2000'])
   })
 
-  it('tells what is waited for, from when that began', async () => {
+  it('reports the current activity and the time since it started', async () => {
     const told = await toldDuring(async (live, tick) => {
       await tick()
       live.set('etcd-1: restarting')
@@ -48,7 +48,7 @@ describe('makeActivityReporter', () => {
     ])
   })
 
-  it('tells what goes on side by side together', async () => {
+  it('reports concurrent activities together', async () => {
     const told = await toldDuring(async (live, tick) => {
       live.set('to a', 'a')
       live.set('to b', 'b')
@@ -60,7 +60,7 @@ describe('makeActivityReporter', () => {
     expect(told).toEqual(['to a; to b 1000', 'to b 2000'])
   })
 
-  it('is silent afterwards, also of what was never cleared, and passes failures on', async () => {
+  it('forgets uncleared activities when a phase ends, and passes failures on', async () => {
     const told: string[] = []
     const live = makeActivityReporter((text) => void told.push(text), { everyMs: 2 })
     await expect(
@@ -80,10 +80,12 @@ describe('formatByteProgress', () => {
     [12_340_000, undefined, '12.3 MB'],
     [0, 0, '0.0 MB'],
   ]
-  it.each(cases)('of %s and %s', (bytes, total, text) => expect(formatByteProgress(bytes, total)).toBe(text))
+  it.each(cases)('formats %s of %s bytes', (bytes, total, text) =>
+    expect(formatByteProgress(bytes, total)).toBe(text),
+  )
 })
 
-it('writes a line every five seconds, not for every piece', () => {
+it('logs download progress every five seconds, not for every chunk', () => {
   const lines: string[] = []
   let now = 0
   const tell = makeDownloadLogger(

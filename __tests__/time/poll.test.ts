@@ -8,18 +8,18 @@ const counter = () => {
 }
 
 describe('pollUntil', () => {
-  it('returns the result that it waits for, and tells of those before', async () => {
+  it('returns the awaited result, and reports the earlier ones to onWaiting', async () => {
     const before: number[] = []
     const onWaiting = (looks: number) => void before.push(looks)
     expect(await pollUntil(counter(), (looks) => looks === 3, { ...PATIENT, onWaiting })).toBe(3)
     expect(before).toEqual([1, 2])
   })
 
-  it('looks once even without any time', async () => {
+  it('polls once even with a zero timeout', async () => {
     expect(await pollUntil(counter(), () => false, { ...PATIENT, timeoutMs: 0 })).toBe(1)
   })
 
-  it('ends with the reason of a cancel', async () => {
+  it('rejects with the abort reason', async () => {
     const reason = new Error('cancelled')
     const signal = AbortSignal.abort(reason)
     await expect(pollUntil(counter(), () => false, { ...PATIENT, signal })).rejects.toBe(reason)
@@ -27,7 +27,7 @@ describe('pollUntil', () => {
 })
 
 describe('pollEach', () => {
-  it('asks only those that are left', async () => {
+  it('polls only the items that are not done yet', async () => {
     const asked: number[] = []
     const isDone = (needs: number) => {
       asked.push(needs)
@@ -37,7 +37,7 @@ describe('pollEach', () => {
     expect(asked).toEqual([1, 3, 2, 3, 2, 3])
   })
 
-  it('returns those that are left when the time is up', async () => {
+  it('returns the unfinished items on timeout', async () => {
     const isDone = (name: string) => Promise.resolve(name === 'a')
     expect(await pollEach(['a', 'b'], isDone, { ...PATIENT, timeoutMs: 0 })).toEqual(['b'])
   })
