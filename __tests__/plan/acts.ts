@@ -13,7 +13,7 @@ const ALONG: readonly StageKind[] = [
 ]
 const ALONG_IN_PREPARE: readonly string[] = ['make-directories', 'note-bootstrap']
 
-/** What is done on one host, by the kind of its stage or, where it is prepared, by the act. */
+/** One action on one host. `kind` is the stage's kind, or the item's `act` in a stage that prepares hosts. */
 export interface Act {
   readonly kind: string
   readonly member: string
@@ -22,7 +22,7 @@ export interface Act {
   readonly cutOff?: boolean
 }
 
-/** The items of all stages of a plan in order, without those that go along with others. */
+/** Returns the items of all stages in order, except those that only accompany others. */
 export const actsOf = (plan: Plan): readonly Act[] =>
   stagesOf(plan)
     .filter(({ kind }) => !ALONG.includes(kind))
@@ -31,13 +31,13 @@ export const actsOf = (plan: Plan): readonly Act[] =>
     )
     .filter(({ kind }) => !ALONG_IN_PREPARE.includes(kind))
 
-/** `roll etcd-10.0.0.2 unit,process` */
+/** Formats an action like `roll etcd-10.0.0.2 unit,process`. */
 export const shortly = ({ kind, member, parts }: Act): string =>
   `${kind} ${member}${kind === 'roll' ? ` ${parts.join(',')}` : ''}`
 
 export const stagesOf = (plan: Plan): readonly Stage[] => (plan.kind === 'ready' ? plan.stages : [])
 
-/** A finding with whom it is about in a word. */
+/** A finding whose subject is reduced to one name. */
 export type ReportSummary = Omit<Finding, 'about'> & { readonly member: string }
 
 export const told = ({ about, ...finding }: Finding): ReportSummary => ({
@@ -48,13 +48,13 @@ export const told = ({ about, ...finding }: Finding): ReportSummary => ({
 export const findingsOf = (plan: Plan): readonly ReportSummary[] =>
   plan.kind === 'blocked' ? plan.findings.map(told) : []
 
-/** The plan, which has to be one that may be done. */
+/** Returns the plan, and throws if it is blocked. */
 export const readyOf = (plan: Plan): ReadyPlan => {
   if (plan.kind === 'blocked') throw new Error(`it is blocked: ${JSON.stringify(plan)}`)
   return plan
 }
 
-/** The plan, which has to be one that may not be done. */
+/** Returns the plan, and throws unless it is blocked. */
 export const blockedOf = (plan: Plan): BlockedPlan => {
   if (plan.kind === 'ready') throw new Error(`it may be done: ${plan.summary}`)
   return plan

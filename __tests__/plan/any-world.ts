@@ -44,7 +44,7 @@ const anyLinks = fc.array(
   { maxLength: 2 },
 )
 
-/** Three such hosts, with any links between them, and a cluster that answers or none. */
+/** Three random hosts with random links between them, and a cluster that may or may not answer. */
 export const anyWorld: fc.Arbitrary<Observed> = fc.record({
   hosts: fc.tuple(anyHost(0), anyHost(1), anyHost(2)),
   links: fc.oneof({ weight: 3, arbitrary: fc.constant([]) }, anyLinks),
@@ -54,7 +54,7 @@ export const anyWorld: fc.Arbitrary<Observed> = fc.record({
 const mostlyBare = (index: number): fc.Arbitrary<HostObserved> =>
   fc.oneof(fc.constant(w.bareHost(w.members[index]!)), anyHost(index))
 
-/** Like `anyWorld`, but close to one that is fit for a bootstrap, which that hardly ever is. */
+/** Like `anyWorld`, but close to a state that allows a bootstrap, which `anyWorld` rarely generates. */
 export const nearlyBlankWorld: fc.Arbitrary<Observed> = fc
   .tuple(mostlyBare(0), mostlyBare(1), mostlyBare(2))
   .map((hosts) => w.world(hosts))

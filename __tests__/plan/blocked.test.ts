@@ -13,7 +13,7 @@ import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
 describe('blockedFailure', () => {
-  it('names every difference of an unfinished bootstrap that runs, what state things are in and what to do', () => {
+  it('lists the differences, the state and the next step for a running unfinished bootstrap', () => {
     const marked = w.but(w.runningHost, { bootstrapMarker: w.marker })
     const broken = (member: Member) => ({ ...marked(member), ...w.files({ key: undefined })(marked(member)) })
     const observed = w.world(w.hostsOf(marked, broken, w.waitingHost))
@@ -28,7 +28,7 @@ describe('blockedFailure', () => {
 `)
   })
 
-  it('names the member whose journal may tell why', () => {
+  it('identifies the member whose journal may show the cause', () => {
     const down = w.butService(w.runningHost, { activeState: 'failed', subState: 'failed' })
     const observed = w.world(w.hostsOf(w.runningHost, down, down))
     expect(blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).facts.member).toBe(
@@ -36,7 +36,7 @@ describe('blockedFailure', () => {
     )
   })
 
-  it('keeps what is wrong with a host and what to do about it together', () => {
+  it("prints each host's problem together with its fix", () => {
     const observed = w.world(w.hostsOf(w.but(w.bareHost, { init: 'init' })))
     const plan = blockedOf(makePlan(w.desired, observed, { now: w.now }))
     expect(findingsOf(plan)).toEqual([finding('no-systemd', w.names[0]!)])
@@ -61,14 +61,14 @@ const planOf = (observed: Observed, desired: Desired = w.desired) =>
 
 describe('a cluster whose members hold different data', () => {
   it.each<[string, Observed]>([
-    ['that is as asked otherwise', changed({}, diverged)],
-    ['that is to be rolled', changed({ 0: runs('3.6.13') }, diverged)],
+    ['it otherwise matches the inputs', changed({}, diverged)],
+    ['it needs a rolling change', changed({ 0: runs('3.6.13') }, diverged)],
     [
-      'whose unit differs in a comment',
+      'a unit differs only in a comment',
       changed({ 1: unit('Description=', '# once\nDescription=') }, diverged),
     ],
-    ['with a member that is down', changed({ 2: down }, diverged)],
-  ])('is not touched: one %s', (_name, observed) => {
+    ['a member is down', changed({ 2: down }, diverged)],
+  ])('is refused even if %s', (_name, observed) => {
     const plan = planOf(observed)
     expect(planKind(plan)).toBe('blocked')
     expect(actsOf(plan)).toEqual([])
@@ -82,17 +82,17 @@ describe('a cluster whose members hold different data', () => {
     ])
   })
 
-  it('is refused in these words', async () => {
+  it('has the expected wording for the refusal', async () => {
     const plan = planOf(changed({}, diverged))
     expect(plan.summary).toMatchInlineSnapshot(`"the members hold different data"`)
     await expectWording('diverged', findingsOf(plan))
   })
 
-  it('is planned for as any other where nobody knows of it', () => {
+  it('is planned normally if no divergence was observed', () => {
     expect(planKind(planOf(changed({}, { cluster })))).toBe('none')
   })
 
-  it('is told to be another one than expected first', () => {
+  it('is refused for an unexpected cluster ID before the divergence is reported', () => {
     const desired = { ...w.desired, health: { ...w.desired.health, expectClusterId: 'abc' } }
     const plan = planOf(changed({}, diverged), desired)
     expect(findingsOf(plan)).toMatchObject([
@@ -108,7 +108,7 @@ it.each([
   ['restore', 'plan-restore'],
   ['restore-keys', 'plan-restore-keys'],
   ['destroy', 'plan-destroy'],
-] as const)('an outdated approval of %s leads to %s', (operation, plan) => {
+] as const)('an outdated approval for %s advises running %s again', (operation, plan) => {
   const empty = { kind: 'ready', stages: [], units: [], summary: '' } as const
   const asked = { ...w.desired, operation, expectPlan: 'b'.repeat(64) }
   expect(refusedDigestFailure(empty, 'a'.repeat(64), asked).facts.next).toContain(

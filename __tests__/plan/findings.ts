@@ -11,7 +11,7 @@ export const mentioning = (...facts: readonly string[]): unknown =>
 export const finding = (kind: string, member: string, ...facts: readonly string[]): unknown =>
   expect.objectContaining({ kind, member, problem: mentioning(...facts) })
 
-/** Matches an entry of `findingsOf` by its rule, its subject, and the facts in its remedy. */
+/** Matches an entry of `findingsOf` by its rule, its subject, and the facts in its advice. */
 export const advice = (kind: string, member: string, ...facts: readonly string[]): unknown =>
   expect.objectContaining({ kind, member, next: mentioning(...facts) })
 

@@ -13,7 +13,7 @@ import * as w from './world.js'
 const UNIT = '/etc/systemd/system/etcd.service'
 const second = w.members[1]!
 
-/** The second host, where somebody's unit gives all settings by variables: as asked for, but for these. */
+/** The second host, with a hand-written unit that sets everything by variables. `others` overrides values. */
 const byVariables =
   (others: Readonly<Record<string, string>> = {}, flags: readonly string[] = []) =>
   (host: HostObserved): Partial<HostObserved> => {
@@ -45,8 +45,8 @@ const byVariables =
     }
   }
 
-describe('a member that was given its settings by variables', () => {
-  it('is the one that is asked for, and gets a unit that says so by flags', () => {
+describe('a member that is configured by environment variables', () => {
+  it('is accepted, and gets a unit with the equivalent flags', () => {
     const plan = planOf(changed({ 1: byVariables() }))
     expect(findingsOf(plan)).toEqual([])
     expect(actsOf(plan).map(shortly)).toEqual([`staging ${second.name}`, `roll ${second.name} unit`])
@@ -56,21 +56,21 @@ describe('a member that was given its settings by variables', () => {
     ['data-dir', '/data', ['/var/lib/etcd', '(data-dir)']],
     ['wal-dir', '/wal', ['none', '(wal-dir)']],
     ['name', 'old', [second.name, 'name=']],
-  ])('is refused where it runs with another %s', (flag, value, facts) => {
+  ])('is refused if it runs with another %s', (flag, value, facts) => {
     const plan = planOf(changed({ 1: byVariables({ [flag]: value }) }))
     expect(findingsOf(plan)).toContainEqual(
       finding('identity-flag-differs', second.name, `--${flag}=${value}`, ...facts),
     )
   })
 
-  it('is refused where a config file is read in their place, whatever flags stand beside it', () => {
+  it('is refused if it uses --config-file, whatever other flags it has', () => {
     const flags = memberFlags(w.desired, second).map(({ name, value }) => `--${name}=${value}`)
     const plan = planOf(changed({ 1: byVariables({}, [...flags, '--config-file=/etc/etcd.yml']) }))
     expect(findingsOf(plan)).toContainEqual(finding('config-file', second.name, '/etc/etcd.yml'))
   })
 })
 
-it('a unit that names the same directories by variables is nothing to found a cluster over: its disk may be lost', () => {
+it('refuses a bootstrap over a unit that sets the same directories by variables, as its disk may be lost', () => {
   const lost = (host: HostObserved): HostObserved => ({
     ...host,
     ...byVariables()(host),

@@ -20,13 +20,13 @@ const SECRET = 'hunter2'
 const UNITS: Readonly<Record<string, string>> = {
   'in a variable': `[Service]\nUser=etcd\nGroup=etcd\nEnvironment=PASSWORD=${SECRET}\nExecStart=/usr/bin/etcd --name=a\n`,
   'in a variable on a later line': `[Service]\nUser=etcd\nGroup=etcd\nEnvironment="A=1" \\\n  "B=${SECRET}"\nExecStart=/usr/bin/etcd\n`,
-  'in one that is put out of force': `[Service]\nUser=etcd\nGroup=etcd\n#Environment=PASSWORD=${SECRET}\nExecStart=/usr/bin/etcd\n`,
-  'with blanks around the =': `[Service]\nUser=etcd\nGroup=etcd\nEnvironment = PASSWORD=${SECRET}\nExecStart=/usr/bin/etcd\n`,
+  'in a commented-out variable': `[Service]\nUser=etcd\nGroup=etcd\n#Environment=PASSWORD=${SECRET}\nExecStart=/usr/bin/etcd\n`,
+  'in a variable with spaces around the =': `[Service]\nUser=etcd\nGroup=etcd\nEnvironment = PASSWORD=${SECRET}\nExecStart=/usr/bin/etcd\n`,
   'in a credential': `[Service]\nUser=etcd\nGroup=etcd\nSetCredential=pw:${SECRET}\nExecStart=/usr/bin/etcd\n`,
   'in another command': `[Service]\nUser=etcd\nGroup=etcd\nExecStartPre=/usr/bin/login -p ${SECRET}\nExecStart=/usr/bin/etcd\n`,
   'in a flag': `[Service]\nUser=etcd\nGroup=etcd\nExecStart=/usr/bin/etcd --discovery-password=${SECRET}\n`,
-  'in a shell': `[Service]\nUser=etcd\nGroup=etcd\nExecStart=/bin/sh -c 'PASSWORD=${SECRET} exec etcd'\n`,
-  'beside the flags': `[Service]\nUser=etcd\nGroup=etcd\nExecStart=/usr/bin/env PASSWORD=${SECRET} /usr/bin/etcd\n`,
+  'in a shell command': `[Service]\nUser=etcd\nGroup=etcd\nExecStart=/bin/sh -c 'PASSWORD=${SECRET} exec etcd'\n`,
+  'in an argument of env': `[Service]\nUser=etcd\nGroup=etcd\nExecStart=/usr/bin/env PASSWORD=${SECRET} /usr/bin/etcd\n`,
 }
 
 const withUnit =
@@ -63,7 +63,7 @@ it.each([
   `data-dir: /srv\ndiscovery: https://x/${SECRET}`,
   `listen-client-urls: https://me:${SECRET}@10.0.0.1:2379`,
   `advertise-client-urls: "${SECRET}`,
-])('a secret in the config file of another etcd is in no record: %s', (lines) => {
+])('a secret in the config file of another etcd does not appear in the recorded facts: %s', (lines) => {
   const config = { path: '/etc/etcd.yml', lines }
   const other = { pid: 9, unit: 'etcd-main.service', argv: ['etcd', '--config-file=/etc/etcd.yml'], config }
   const observed = changed({ 0: () => ({ foreignEtcd: [other] }) })
@@ -72,8 +72,8 @@ it.each([
   expect(hides).toBe(true)
 })
 
-describe.each(Object.entries(UNITS))('a secret %s', (_, text) => {
-  it('is in no plan of a bootstrap', () => {
+describe.each(Object.entries(UNITS))('a secret in a hand-written unit, %s', (_, text) => {
+  it('does not appear in any output of a bootstrap plan', () => {
     const marked = w.but(w.waitingHost, { bootstrapMarker: w.marker })
     const written = w.but(marked, withUnit(text)(w.waitingHost(w.members[1]!)))
     const hosts = w.hostsOf(marked, written, marked)
@@ -84,7 +84,7 @@ describe.each(Object.entries(UNITS))('a secret %s', (_, text) => {
     expect(everything(plan, observed)).not.toContain(SECRET)
   })
 
-  it('is in no plan of a change', () => {
+  it('does not appear in any output of a change plan', () => {
     const observed = changed({ 1: withUnit(text) })
     const plan = planOf(observed)
     expect(planKind(plan)).toBe('change')
@@ -92,7 +92,7 @@ describe.each(Object.entries(UNITS))('a secret %s', (_, text) => {
     expect(everything(plan, observed)).not.toContain(SECRET)
   })
 
-  it('is in no plan that is blocked, where a process runs with it', () => {
+  it('does not appear in any output of a blocked plan if a process runs with it', () => {
     const argv = ['/usr/bin/etcd', `--discovery-password=${SECRET}`, SECRET]
     const running = w.runningHost(w.members[1]!)
     const host = { ...running, ...withUnit(text)(running), process: { ...running.process!, argv } }

@@ -11,13 +11,13 @@ const listed = w.cluster.members.map((row, at) => ({
 }))
 
 describe('a member that is listed with another spelling of its peer URL', () => {
-  it('has its name in hosts when it is missing for the quorum', () => {
+  it('is reported under its name in hosts when the quorum lacks it', () => {
     const of = { clusterId: w.cluster.clusterId, memberId: listed[0]!.id }
     const observed = w.world([], { offlineData: [{ member: w.names[0]!, of, members: listed }] })
     expect(findSurvivors({ members }, observed)?.missing).toEqual(w.names.slice(1))
   })
 
-  it('shows that a unit which names it belongs to the cluster', () => {
+  it('still identifies a unit with that peer URL as part of the cluster', () => {
     const unit = w.publicFile(
       `[Service]\nExecStart=/usr/bin/etcd --initial-cluster=a=${members[0]!.peerUrl}\n`,
     )

@@ -39,7 +39,7 @@ describe('the target of a phase', () => {
     ['members', { members: request.members, leaving: request.leaving, prune: true }],
     ['release', { release: request.release }],
     ['directories', { layout: request.layout, moveData: true }],
-  ] as const)('has only the requested %s if the phase owns that', (part, fields) =>
+  ] as const)('takes only the requested %s if the phase owns that part', (part, fields) =>
     expect(targetFor((one) => one === part, request, observed)).toEqual({ ...current, ...fields }),
   )
 })
@@ -66,7 +66,7 @@ describe('before a new layout', () => {
   })
 })
 
-test('a finding has the remedy run exactly if it advises one', () => {
+test('a finding has remedy "run" exactly if it advises a run', () => {
   const refusal = blockedOf(planOf({ ownLayout: true }))
   expect(planJson(refusal).findings[0]).toMatchObject({ remedy: 'run', advice: { set: { layout: '' } } })
   expect(remedyOf({ kind: 'not-in-hosts' })).toBe('manual')

@@ -35,7 +35,7 @@ describe('subjectName', () => {
 })
 
 describe('the failure of a blocked plan', () => {
-  it('is about a member where one is down, and never about the cluster as if that were one', () => {
+  it('identifies a member that is down, but never treats the cluster as a member', () => {
     const failureOf = (about: About) =>
       blockedFailure(
         blocked('no', {
@@ -49,16 +49,26 @@ describe('the failure of a blocked plan', () => {
 
 describe('planKind', () => {
   it.each<readonly [string, Observed, PlanKind, string]>([
-    ['bare hosts', w.freshWorld, 'bootstrap', 'bootstrap'],
+    ['is bootstrap for blank hosts', w.freshWorld, 'bootstrap', 'bootstrap'],
     [
-      'a bootstrap whose notes are still there',
+      'is bootstrap while marker files remain',
       changed({ 0: () => ({ bootstrapMarker: w.marker }) }),
       'bootstrap',
       'bootstrap',
     ],
-    ['a cluster as asked', w.convergedWorld, 'none', 'none'],
-    ['what an earlier run left unconfirmed', changed({ 0: () => ({ unconfirmed: true }) }), 'change', 'roll'],
-    ['one host with data', w.world(w.hostsOf(w.runningHost, w.bareHost, w.bareHost)), 'blocked', 'blocked'],
+    ['is none for a converged cluster', w.convergedWorld, 'none', 'none'],
+    [
+      'is change for a change that an earlier run left unconfirmed',
+      changed({ 0: () => ({ unconfirmed: true }) }),
+      'change',
+      'roll',
+    ],
+    [
+      'is blocked if only one host has data',
+      w.world(w.hostsOf(w.runningHost, w.bareHost, w.bareHost)),
+      'blocked',
+      'blocked',
+    ],
   ])('%s', (_, observed, kind, word) => {
     const plan = shownPlan(makePlan(w.desired, observed, { now: w.now }))
     expect(planKind(plan)).toBe(kind)

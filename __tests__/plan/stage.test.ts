@@ -23,12 +23,12 @@ const CASES: readonly [name: string, world: Observed, stages: readonly string[]]
     ['fetch: 1 2 3', 'prepare: 1 2 3', 'bootstrap: 1 2 3', 'guard: 1 2 3', 'verify: 1 2 3', 'confirm: 1 2 3'],
   ],
   [
-    'a bootstrap whose members all run: the notes are there for all, and every unit is to ask for its log',
+    'a bootstrap whose members all run, which still writes markers and adds the WAL check to every unit',
     w.world(w.hostsOf(w.waitingHost, w.waitingHost, w.waitingHost)),
     ['prepare: 1 2 3', 'guard: 1 2 3', 'verify: 1 2 3', 'confirm: 1 2 3'],
   ],
   [
-    'notes that were not taken away',
+    'remaining bootstrap markers',
     w.world(w.hostsOf(w.runningHost, marked, w.runningHost), { cluster: w.cluster }),
     ['verify: 1 2 3', 'confirm: 2'],
   ],
@@ -39,12 +39,12 @@ const CASES: readonly [name: string, world: Observed, stages: readonly string[]]
     ['fetch: 1 2 3', 'snapshot: 2', 'staging: 1 2 3', 'roll: 2 3 1', 'prune: 1 2 3', 'verify: 1 2 3'],
   ],
   [
-    'a correction, and a certificate',
+    'a host correction and a certificate renewal',
     changed({ 0: service({ unitFileState: 'disabled' }), 2: w.files({ certificate: undefined }) }),
     ['correct: 1', 'certificates: 3', 'verify: 1 2 3'],
   ],
   [
-    'a certificate beside a member that is down',
+    'a certificate renewal while a member is down',
     changed({ 0: down, 2: () => ({ handshake: { kind: 'served', serial: 'abc' } }) }),
     ['staging: 1', 'roll: 1', 'late-certificates: 3', 'verify: 1 2 3'],
   ],
@@ -54,7 +54,7 @@ const CASES: readonly [name: string, world: Observed, stages: readonly string[]]
     ['revert-leftovers: 2', 'verify: 1 2 3'],
   ],
   [
-    'a change that was left unconfirmed, and another one of the same member',
+    'an unconfirmed change and a new change of the same member',
     left(1, running('3.6.14', '3.6.13', '3.6.14')),
     [
       'revert-leftovers: 2',
@@ -80,7 +80,7 @@ describe('the stages of a plan', () => {
     ).toEqual(stages)
   })
 
-  it('are in the order of the table of contents, each once', () => {
+  it('follow the fixed stage order, each at most once', () => {
     const contents = stageKindsOf('deploy')
     for (const [, world] of CASES) {
       const kinds = stagesOf(planOf(world)).map(({ kind }) => kind)
@@ -88,7 +88,7 @@ describe('the stages of a plan', () => {
     }
   })
 
-  it('say what becomes of a change that was left unconfirmed', () => {
+  it('explain what happens to an unconfirmed change', () => {
     const reasons = CASES.flatMap(([, world]) => stagesOf(planOf(world)))
       .filter(({ kind }) => kind === 'revert-leftovers')
       .flatMap(({ items }) => items.map(({ reason }) => reason))
@@ -98,7 +98,7 @@ describe('the stages of a plan', () => {
     ])
   })
 
-  it('keep their digest where nothing but what is left unconfirmed is added: the host reverts that on its own', () => {
+  it('keep their digest if only an unconfirmed change is added, since the host rolls that back anyway', () => {
     const digest = (world: Observed) => digestFor(planOf(world), w.desired)
     const before = changed({ 0: service({ unitFileState: 'disabled' }) })
     expect(digest(left(1, before))).toBe(digest(before))

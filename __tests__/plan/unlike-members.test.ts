@@ -1,4 +1,4 @@
-/** Members that another tool has set up may differ in everything. A plan must speak of each one's own. */
+/** Adopted members may differ in every setting, so a plan must use each member's own values. */
 import { expect, test } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import { judgeQuorum } from '../../src/plan/change/quorum.js'
@@ -16,7 +16,7 @@ const layouts = Object.fromEntries(
 )
 const unlike: Desired = { ...w.desired, layout: layouts[w.names[0]!]!, layouts }
 
-test("defrag names the directory of the member that lacks space, not the first member's", () => {
+test("defrag reports the directory of the member that lacks space, not the first member's", () => {
   const airy = statuses(0).map((status) => ({ ...status, dbSize: 5e8, dbSizeInUse: 1e8 }))
   const observed = changed(
     { 1: ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 0 } }) },
@@ -26,7 +26,7 @@ test("defrag names the directory of the member that lacks space, not the first m
   expect(found?.problem).toMatch(/^\/srv\/kv1 has/)
 })
 
-test('the advice to start members names the service of each', () => {
+test('the advice to start members uses the service name of each', () => {
   const observed = changed({ 1: down, 2: down })
   const changes = observed.hosts.map((host, index) => ({
     member: w.members[index],
@@ -38,7 +38,7 @@ test('the advice to start members names the service of each', () => {
   expect(findings.map(({ next }) => /systemctl start (\w+)/.exec(next)?.[1])).toEqual(['kv1', 'kv2'])
 })
 
-test('each database is held against the quota of its own member', () => {
+test('each database is compared with the quota of its own member', () => {
   const quotas = ['8000', '2000', '2000']
   const withQuotas = Object.fromEntries(
     w.names.map((name, index) => [name, { ...w.desired.layout, adopted: { quotaBytes: quotas[index] } }]),

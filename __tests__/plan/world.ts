@@ -91,28 +91,28 @@ const directory = (more: Partial<DirectoryFact> = {}): DirectoryFact => ({
   ...more,
 })
 
-/** What there is of each kind of file. */
+/** The facts for each kind of file. */
 type Files = Readonly<Record<FileLabel, FileFact | undefined>>
 
 const byRole = (files: Files): HostObserved['files'] => filesByRole(desired.layout, (label) => files[label])
 
-/** A file that everybody may read. */
+/** A world-readable file. */
 export const publicFile = (text: string): FileFact => ({ mode: '644', owner: 'root', text })
 
-/** The files of a host, some of them changed in every role that they have. */
+/** Changes some of a host's files, in every role that they have. */
 export const files =
   (change: Partial<Files>) =>
   ({ files: now }: Pick<HostObserved, 'files'>): Pick<HostObserved, 'files'> => ({
     files: byRole({ ca: now.ca, certificate: now.serverCertificate, key: now.serverKey, ...change }),
   })
 
-/** How the key of a host is kept, with something of that changed. */
+/** Changes the mode or owner of a host's key. */
 export const key =
   (change: Partial<FileFact>) =>
   (host: Pick<HostObserved, 'files'>): Pick<HostObserved, 'files'> =>
     files({ key: { mode: '600', owner: 'etcd', text: '', ...change } })(host)
 
-/** A host that nothing was ever done to. */
+/** A blank host. */
 export const bareHost = ({ name }: Member): HostObserved => ({
   member: name,
   init: 'systemd',
@@ -169,7 +169,7 @@ export const readyHost = (member: Member): HostObserved => ({
   userExists: true,
 })
 
-/** A host whose member runs as asked for. */
+/** A host whose member runs as requested. */
 export const runningHost = (member: Member): HostObserved => {
   const ready = readyHost(member)
   return {
@@ -214,7 +214,7 @@ export const cluster: ClusterObserved = {
   })),
 }
 
-/** One host after the other, each as its builder says. */
+/** Builds one host with each builder, in order. The remaining hosts are blank. */
 export const hostsOf = (
   ...builders: readonly ((member: Member) => HostObserved)[]
 ): readonly HostObserved[] => members.map((member, index) => (builders[index] ?? bareHost)(member))

@@ -61,9 +61,10 @@ const NOTHING = { pairs: [], renew: [], findings: [], notes: [], warnings: [] }
 const timeless = (texts: readonly string[]) =>
   texts.map((text) => text.replace(/in \d+ days, at [^,]+/, 'soon'))
 
-it('leaves pairs alone that are not due, even if it could sign', () => expect(decide(SIGNS)).toEqual(NOTHING))
+it('does not renew adopted certificates that are not due, even if it can sign', () =>
+  expect(decide(SIGNS)).toEqual(NOTHING))
 
-it('only warns of a due pair if it cannot sign', () => {
+it('only warns about a due certificate if the run cannot sign', () => {
   const { warnings, ...rest } = decide(DUE, hostWith(), [], 'plan')
   expect({ ...rest, warnings: [] }).toEqual(NOTHING)
   expect(timeless(warnings)).toMatchInlineSnapshot(`
@@ -74,7 +75,7 @@ it('only warns of a due pair if it cannot sign', () => {
   `)
 })
 
-it('renews due pairs once, each as it is', () => {
+it('renews due certificates once, and keeps their subject, names, key type and usages', () => {
   const same = {
     subject: [
       ['O', 'them'],
@@ -95,14 +96,14 @@ it.each<[Partial<DesiredCertificates>, object]>([
   [{ sans: ['b'] }, { sans: { dns: ['a', 'b'] } }],
   [{ key: 'rsa-3072' }, { key: 'rsa-3072' }],
   [{ subject: [['CN', 'b']] }, { subject: [['CN', 'b']] }],
-])('renews for the input %j', (given, request) =>
+])('renews adopted certificates for the input %j', (given, request) =>
   expect(decide({ ...SIGNS, ...given }).pairs).toMatchObject([{ request }, { request }]),
 )
 
-it('plans a requested change without the key', () =>
+it('plans a requested certificate change without the CA key', () =>
   expect(decide({ sans: ['b'] }, hostWith(), [], 'plan').pairs).toHaveLength(2))
 
-it('warns of shared and readable keys, and gives each member its own on request', () => {
+it('warns about shared and world-readable keys, and gives each member its own key on request', () => {
   const host = hostWith(PEER, undefined, undefined, '644')
   const others = [{ ...host, member: 'other' }]
   expect(decide(SIGNS, host, others).warnings.slice(0, 2)).toMatchInlineSnapshot(`
@@ -114,7 +115,7 @@ it('warns of shared and readable keys, and gives each member its own on request'
   expect(decide({ ...SIGNS, mode: 'per-member' }, host, others).pairs).toHaveLength(2)
 })
 
-it('renews the pairs of two CAs in one run each', () => {
+it('renews only the certificates of the given CA if server and peer CAs differ', () => {
   const caPem = w.otherCa.certPem
   const host = hostWith(leaf('serverAuth,clientAuth', w.otherCa), caPem)
   const first = decide({ ...SIGNS, ...DUE }, host)
@@ -130,7 +131,7 @@ it('renews the pairs of two CAs in one run each', () => {
   })
 })
 
-it('refuses a change of the CA, and a requested change that it cannot make', () => {
+it('refuses a CA rotation, and a requested certificate change that it cannot make', () => {
   const asked = { ...SIGNS, sans: ['b'] }
   const refused = [
     decide({ caPem: w.otherCa.certPem }),

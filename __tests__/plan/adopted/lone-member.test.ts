@@ -11,8 +11,8 @@ const LOCAL = 'http://localhost:2380'
 
 describe.each([
   ['loopback', LOCAL],
-  ['its address, after an interrupted run', withScheme(w.members[0]!.peerUrl, 'http')],
-])('new members for an only member that accepts peers on loopback, and is listed at %s', (_, listedAt) => {
+  ['its own address, after an interrupted run', withScheme(w.members[0]!.peerUrl, 'http')],
+])('members added to a single member that accepts peers on loopback and is listed at %s', (_, listedAt) => {
   const planWith = (roll: Partial<Desired['roll']>): Plan => {
     const more = { 'listen-peer-urls': LOCAL, 'initial-advertise-peer-urls': LOCAL }
     const [asked, alone] = situation({}, { members: w.members.slice(0, 1), more })
@@ -29,7 +29,7 @@ describe.each([
     expect(findingsOf(planWith({})).map(({ kind }) => kind)).toEqual(['downtime-not-allowed'])
   })
 
-  it('join after its restart', () => {
+  it('join after the existing member is restarted', () => {
     const kinds = stepsIn(readyOf(planWith({ allowDowntime: true }))).flatMap(({ stages }) =>
       stages.map(({ kind }) => kind),
     )

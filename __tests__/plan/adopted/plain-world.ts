@@ -1,4 +1,4 @@
-/** Clusters of another tool with plain HTTP, as a look finds them, and their steps toward TLS. */
+/** Observations of adopted clusters with plain HTTP, and their migration steps toward TLS. */
 import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import { type Member, withScheme } from '../../../src/cluster/member.js'
 import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster/observed-host.js'
@@ -27,7 +27,7 @@ export const options = { now: w.now }
 type Settings = Readonly<Record<string, string>>
 export type Situation = readonly [Desired, Observed]
 
-/** How another tool has set the members up. */
+/** How the other tool has configured the members. */
 export interface Made {
   readonly form?: 'flags' | 'variables' | 'config file' | 'bash -c'
   readonly clients?: 'https'
@@ -116,7 +116,7 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
   )
 }
 
-/** Returns the inputs and the hosts as a look finds them. */
+/** Returns the desired state and the observed state. */
 export const situation = (inputs: Partial<Desired>, made: Made = {}): Situation => {
   const members = (made.members ?? w.members).map((member) => ({
     ...member,

@@ -43,7 +43,7 @@ const TLS = [
   'ETCD_PEER_TRUSTED_CA_FILE=/tls/ca.crt',
 ]
 
-/** A service of another tool. `started` is the line of its process, if the unit has another one by now. */
+/** An adopted service. `started` is the command line of its process, if the unit has been edited since. */
 interface Service {
   readonly line?: string
   readonly started?: string
@@ -121,7 +121,7 @@ const three = (made: Service) => members.map((member) => adoptedHost(member, mad
 const planFor = (hosts: readonly HostObserved[], inputs?: Partial<Desired>) =>
   makePlan(...situation(hosts, inputs), { now })
 
-describe('a restart after an edit', () => {
+describe('the restart operation after a manual edit of an adopted service', () => {
   const restartOf = (hosts: readonly HostObserved[], holdsData = true) => {
     const [inputs, seen] = situation(hosts, { operation: 'restart' })
     const boots = hosts.map(({ member }) => ({
@@ -160,7 +160,7 @@ describe('a restart after an edit', () => {
     ['by its name', configured('', 'other'), true],
     ['no longer be where', configured('listen-peer-urls: https://10.9.9.9:2380'), true],
     ['not on its disk', configured('unsafe-no-fsync: true'), true],
-  ])('is refused: %s', (words, hosts, holdsData) => {
+  ])('refuses an unsafe edit with a message that contains "%s"', (words, hosts, holdsData) => {
     const refused = findingsOf(restartOf(hosts, holdsData).plan).filter(({ kind }) => kind === 'edit-refused')
     expect(refused.map(({ problem }) => problem)).toEqual(members.map(() => mentioning(words)))
   })
@@ -179,14 +179,14 @@ describe('a restart after an edit', () => {
 
 describe('the layout of a service', () => {
   test.each<[string, Service, object]>([
-    ['flags and variables', {}, { dataDir: '/srv/kv', caDir: '/tls', adopted: { clientPair: 'server' } }],
-    ['our drop-in', { dropIn: DROP_IN }, { adopted: { program: OURS } }],
+    ['its flags and variables', {}, { dataDir: '/srv/kv', caDir: '/tls', adopted: { clientPair: 'server' } }],
+    ["this action's drop-in", { dropIn: DROP_IN }, { adopted: { program: OURS } }],
     [
       'a config file',
       { line: '/usr/bin/etcd --config-file=/etc/kv.yml', config: 'data-dir: /d\nwal-dir: /log' },
       { dataDir: '/d', walDir: '/log', caDir: '' },
     ],
-  ])('follows from %s, whether it runs or not', (_, made, expected) => {
+  ])('is derived from %s, whether or not the service runs', (_, made, expected) => {
     const { layout } = adoptedHost(members[0]!, made).adopted!
     expect(layout).toMatchObject({ serviceName: 'kv', serviceUser: 'kv', ...expected })
     expect(adoptedHost(members[0]!, { ...made, isStopped: true }).adopted?.layout).toEqual(layout)
@@ -196,7 +196,7 @@ describe('the layout of a service', () => {
 describe('an adopted cluster', () => {
   const edited = { line: `${LINE} --snapshot-count=7`, started: LINE }
 
-  test('without TLS is advised no input that would be refused', () => {
+  test('without TLS gets no advice to set an input that would be refused', () => {
     const config =
       'data-dir: /srv/kv\nlisten-client-urls: http://127.0.0.1:2379\nlisten-metrics-urls: http://0.0.0.0:2381'
     const hosts = three({ line: '/usr/bin/etcd --config-file /etc/kv.yml', config })
@@ -209,14 +209,14 @@ describe('an adopted cluster', () => {
     expect(refused).toMatchObject({ findings: hosts.map(() => ({ next: 'leave hardening out' })) })
   })
 
-  test('that a script starts is promised no drop-in', () => {
+  test('started by a script gets a note that no drop-in can apply version', () => {
     const { notes } = readyOf(planFor(three({ line: '/usr/bin/start-kv', started: LINE })))
     expect(notes).toContainEqual(mentioning('no drop-in can apply version'))
   })
 
   test.each<[string, Service, string]>([
     ['no sandbox', {}, 'without a sandbox; layout: own'],
-    ['no guard', {}, 'lost their disks; layout: own'],
+    ['no check for a lost WAL', {}, 'lost their disks; layout: own'],
     [
       'plain HTTP',
       { line: `${LINE} --listen-client-urls=https://10.0.0.1:2379,http://127.0.0.1:2379` },
@@ -224,7 +224,7 @@ describe('an adopted cluster', () => {
     ],
     ['a risky flag', { line: `${LINE} --unsafe-no-fsync` }, 'remove it where it is set'],
     [
-      'a risky key',
+      'a risky setting in its config file',
       { line: '/usr/bin/etcd --config-file /etc/kv.yml', config: 'data-dir: /srv/kv\nunsafe-no-fsync: true' },
       'loses writes',
     ],
@@ -233,11 +233,19 @@ describe('an adopted cluster', () => {
       { line: `${LINE} --listen-metrics-urls=http://0.0.0.0:2381` },
       'port 2381 can read the metrics',
     ],
-    ['a flag that weakens it', { line: `${LINE} --enable-pprof` }, '--enable-pprof=true shows the memory'],
-    ['an edit that was not applied', edited, 'a restart would apply them: --snapshot-count'],
-    ['a newer program below our drop-in', { dropIn: DROP_IN, installed: '3.5.33' }, 'set version to 3.5.33'],
     [
-      'another line below our drop-in',
+      'a flag that weakens security',
+      { line: `${LINE} --enable-pprof` },
+      '--enable-pprof=true shows the memory',
+    ],
+    ['an edit that was not applied', edited, 'a restart would apply them: --snapshot-count'],
+    [
+      "a newer binary that this action's drop-in overrides",
+      { dropIn: DROP_IN, installed: '3.5.33' },
+      'set version to 3.5.33',
+    ],
+    [
+      "an edited command line that this action's drop-in overrides",
       { ...edited, dropIn: DROP_IN },
       'hides later edits of its settings (--snapshot-count: (none) -> 7)',
     ],
@@ -247,21 +255,21 @@ describe('an adopted cluster', () => {
     expect(warnings).toContainEqual(mentioning(warning))
   })
 
-  describe('whose drop-in has not closed plain HTTP', () => {
+  describe('whose drop-in failed to close the plain HTTP listener', () => {
     const [secure, both] = ['https://10.0.0.1:2379', 'https://10.0.0.1:2379,http://127.0.0.1:2379']
     const line = `${LINE} --listen-client-urls https://\${IP}:2379,http://127.0.0.1:2379`
     const dropIn = `# local-http-listener: false\n[Service]\nExecStart=\nExecStart=${line} --listen-client-urls=${secure}\n`
     const argv = `${LINE} --listen-client-urls ${both} --listen-client-urls=${secure}`.split(' ')
     const hosts = three({ line, dropIn, host: { process: { pid: 7, exeSha256: '', argv } } })
 
-    test('is told so, and stays as it is', () => {
+    test('gets a warning and no change', () => {
       const { stages, warnings } = readyOf(planFor(hosts))
       expect(stages).toEqual([])
       expect(warnings).toContainEqual(mentioning('every user of the host'))
       expect(warnings).toContainEqual(mentioning('deploy with local-http-listener again'))
     })
 
-    test('is restarted if the input is still set, and no longer warned of', () => {
+    test('is restarted, without the warning, if local-http-listener is still set', () => {
       const etcd = { ...desired.etcd, localHttpListener: false }
       const { stages, warnings } = readyOf(planFor(hosts, { ...giving('local-http-listener'), etcd }))
       expect(stages.map(({ kind }) => kind)).toContain('roll')
@@ -270,12 +278,16 @@ describe('an adopted cluster', () => {
   })
 
   test.each<[string, Service, string | undefined]>([
-    ['a flag was added', edited, '--snapshot-count'],
-    ['a flag was removed', { started: edited.line }, '--snapshot-count'],
-    ['a variable was added', { added: 'ETCD_ENABLE_PPROF=true' }, 'ETCD_ENABLE_PPROF'],
-    ['only the bootstrap was edited', { added: 'ETCD_INITIAL_CLUSTER_STATE=existing' }, undefined],
-    ['a variable stands for flags', { line: `${LINE} $ARGS`, started: edited.line }, undefined],
-  ])('is restarted only if it would start as it runs: %s', (_, made, named) => {
+    ['refused if a flag was added', edited, '--snapshot-count'],
+    ['refused if a flag was removed', { started: edited.line }, '--snapshot-count'],
+    ['refused if a variable was added', { added: 'ETCD_ENABLE_PPROF=true' }, 'ETCD_ENABLE_PPROF'],
+    [
+      'allowed if only a bootstrap setting was edited',
+      { added: 'ETCD_INITIAL_CLUSTER_STATE=existing' },
+      undefined,
+    ],
+    ['allowed if the flags come from a variable', { line: `${LINE} $ARGS`, started: edited.line }, undefined],
+  ])('is upgraded only without unapplied edits: %s', (_, made, named) => {
     const problems = findingsOf(planFor(three(made), UPGRADE)).map(({ problem }) => problem)
     expect(problems).toEqual(named ? members.map(() => mentioning('edited after', named)) : [])
   })
@@ -312,7 +324,7 @@ describe('an adopted cluster', () => {
     )
   })
 
-  test('is refused in these words', async () => {
+  test('has the expected wording for its refusals', async () => {
     const pod = { runBy: 'the static pod /etc/kubernetes/manifests/etcd.yaml' }
     const plans = [
       planFor(three(edited), UPGRADE),
@@ -326,22 +338,32 @@ describe('an adopted cluster', () => {
   })
 })
 
-describe('after the first look, the hosts are searched', () => {
+describe('after the first observation', () => {
   const theirs = butService(runningHost, { unit: publicFile(`[Service]\nExecStart=${LINE}\n`) })
   const elsewhere = but(theirs, { binaries: {} })
   const beside = { foreignEtcd: [{ pid: 9, unit: 'kv.service', argv: ['etcd'] }] }
 
   test.each<[string, (typeof bareHost)[], Partial<Desired>, boolean]>([
-    ['blank hosts', [], {}, false],
-    ['our cluster, even beside another', [runningHost, but(bareHost, beside)], {}, false],
-    ["another tool's unit", [theirs], {}, true],
-    ['another service', [but(bareHost, beside)], {}, true],
-    ['a take-over by inputs', [theirs], giving('service-user'), false],
-    ['a take-over that is half done', [runningHost, theirs], {}, false],
-    ['an input that a drop-in fulfils', [theirs], giving('local-http-listener'), true],
-    ['layout: own', [theirs], { ...giving('service-user'), ownLayout: true }, true],
-    ['a member of ours beside one at other places', [runningHost, elsewhere], {}, true],
-  ])('or not: %s', (_, hosts, inputs, isSearched) => {
+    ['no for blank hosts', [], {}, false],
+    [
+      "no for this action's cluster, even beside another etcd",
+      [runningHost, but(bareHost, beside)],
+      {},
+      false,
+    ],
+    ["yes for another tool's unit", [theirs], {}, true],
+    ['yes for etcd under another service name', [but(bareHost, beside)], {}, true],
+    ['no for a takeover by inputs', [theirs], giving('service-user'), false],
+    ['no for a half-finished takeover', [runningHost, theirs], {}, false],
+    ['yes for an input that a drop-in can apply', [theirs], giving('local-http-listener'), true],
+    ['yes for layout: own', [theirs], { ...giving('service-user'), ownLayout: true }, true],
+    [
+      "yes for one of this action's members beside a member with other paths",
+      [runningHost, elsewhere],
+      {},
+      true,
+    ],
+  ])('the hosts are searched for an existing cluster: %s', (_, hosts, inputs, isSearched) => {
     expect(
       placesToSearchFor({ ...desired, ...giving(), ...inputs }, world(hostsOf(...hosts)), {}) !== undefined,
     ).toBe(isSearched)

@@ -26,13 +26,13 @@ describe('members that all run and have no quorum', () => {
   test.each([
     ['https', 'http'],
     ['http', 'https'],
-  ] as const)('are told that they listen with %s and are listed with %s', (runs, listed) =>
+  ] as const)('get advice if they listen for peers with %s but are listed with %s', (runs, listed) =>
     expect(findings(runs, [listed, listed, listed])).toEqual(
       w.names.map((name) => advice('peer-scheme-differs', name, `write ${listed}:// again`)),
     ),
   )
 
-  test('are not told to start, nor blamed for the one peer URL of an interrupted run', () =>
+  test('get advice to check the journal if only one peer URL differs after an interrupted run', () =>
     expect(findings('http', ['https']).map(({ kind, next }) => [kind, next])).toEqual(
       w.names.map(() => ['no-quorum', mentioning('its service runs, so check its journal')]),
     ))
@@ -50,7 +50,7 @@ describe('local-http-listener with members that listen on every address', () => 
       readWith({ ...deploy, hosts: 'a.example.com', 'local-http-listener': 'true' }).desired.etcd,
     ).toMatchObject({ localHttpListener: true }))
 
-  test("keeps another tool's listener at a port of its own", () => {
+  test("keeps an adopted cluster's plain HTTP listener on a separate port", () => {
     const more = { 'listen-client-urls': 'http://0.0.0.0:2379,http://127.0.0.1:4001' }
     const after = afterRun(situation({ ...inputs, tls: 'only' }, { members, more }))
     expect(firstMemberHas(after)['listen-client-urls']).toBe(
@@ -59,7 +59,7 @@ describe('local-http-listener with members that listen on every address', () => 
   })
 
   test.each(['a.example.com', 'localhost', '10.0.0.1 listen=0.0.0.0'])(
-    'is refused in our layout for %s',
+    "is refused in this action's layout for %s",
     (line) => {
       const one = membersIn(line)
       const plan = makePlan({ ...w.desired, ...inputs, members: one }, w.world(one.map(w.bareHost)), options)
@@ -72,7 +72,7 @@ describe('a single member with its peer URL on loopback', () => {
   const members = [{ ...w.members[0]!, peerUrl: 'https://localhost:2380' }]
   const roll = { ...w.desired.roll, allowDowntime: true }
 
-  test('gets our layout with the word that the refusal names', () => {
+  test("can move to this action's layout with the peer= option that the refusal advises", () => {
     const planFor = (hosts: string) =>
       planOf({ ownLayout: true, roll, members: membersIn(hosts) }, { ...SECURED, members })
     expect(findingsOf(planFor('10.0.0.1'))).toEqual([
@@ -81,13 +81,13 @@ describe('a single member with its peer URL on loopback', () => {
     expect(readyOf(planFor('10.0.0.1 peer=localhost')).summary).toContain('in a new layout')
   })
 
-  test('hears of its open peer port in the first plan of tls', () =>
+  test('gets a warning about its open peer port in the first plan with tls', () =>
     expect(
       readyOf(planOf({ tls: 'only', etcdUser: 'root', roll }, { members, form: 'variables' })).warnings,
     ).toContainEqual(mentioning('add --peer-cert-allowed-cn=etcd ')))
 })
 
-test("another tool's member that binds only its address is asked there until it listens on all", () => {
+test('an adopted member that binds only its own address is queried there until it listens on all addresses', () => {
   const members = membersIn('10.0.0.1 listen=0.0.0.0')
   const detoursIf = (more: Record<string, string>) =>
     situation({ ownLayout: true, members }, { members, more })[0].members[0]!.detours
@@ -95,14 +95,14 @@ test("another tool's member that binds only its address is asked there until it 
   expect(detoursIf({ 'listen-client-urls': 'http://0.0.0.0:2379' })).toEqual(members[0]!.detours)
 })
 
-test('a run without tls says that an earlier one has not finished', () => {
+test('a run without tls warns about an unfinished TLS migration', () => {
   const [{ tls, ...asked }, observed] = afterStep(situation({ tls: 'both' }))
   expect(readyOf(makePlan(asked, observed, options)).warnings).toContainEqual(
     mentioning('other members still reach it by plain HTTP, and tls: both ends that'),
   )
 })
 
-test('tls: both says that it does not bring plain HTTP back, and only where that is off', () => {
+test('tls: both notes that it does not re-enable plain HTTP, but only if plain HTTP is off', () => {
   const notesAfter = (tls: 'both' | 'only') => {
     const [asked, observed] = afterRun(situation({ tls }))
     return readyOf(makePlan({ ...asked, tls: 'both' }, observed, options)).notes?.join() ?? ''

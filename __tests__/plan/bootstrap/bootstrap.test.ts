@@ -21,7 +21,7 @@ const allSteps = (name: string): string[] =>
   ['create-user', 'install-release', 'place-certificates', 'write-unit'].map((kind) => `${kind} ${name}`)
 
 describe('a fresh bootstrap', () => {
-  it('makes each host ready, in order, then starts all members at once', () => {
+  it('prepares each host in order, then starts all members at once', () => {
     expect(stepsOf(w.freshWorld)).toEqual([
       ...w.names.flatMap(allSteps),
       ...[first, second, third].map(started),
@@ -45,12 +45,12 @@ describe('a fresh bootstrap', () => {
 `)
   })
 
-  it('makes no user for root', () => {
+  it('creates no user if the service user is root', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, serviceUser: 'root' } }
     expect(stepsOf(w.freshWorld, desired)).not.toContain(`create-user ${first}`)
   })
 
-  it('asks 3.4 for no etcdutl', () => {
+  it('does not require etcdutl for etcd 3.4', () => {
     const desired = { ...w.desired, release: { ...w.desired.release, version: '3.4.23' } }
     const old = w.but(w.bareHost, {
       binaries: { etcd: { sha256: 'aa', version: '3.4.23' }, etcdctl: { sha256: 'bb', version: '' } },
@@ -60,7 +60,7 @@ describe('a fresh bootstrap', () => {
     expect(steps).toContain(`install-release ${second}`)
   })
 
-  it('leaves out what is right already', () => {
+  it('skips the preparation of hosts that are already prepared', () => {
     expect(stepsOf(w.world(w.hostsOf(w.readyHost, w.bareHost, w.readyHost)))).toEqual([
       ...allSteps(second),
       ...[first, second, third].map(started),
@@ -69,13 +69,13 @@ describe('a fresh bootstrap', () => {
 })
 
 describe('an unfinished bootstrap', () => {
-  it('leaves members alone that run, and goes on with the others', () => {
+  it('leaves running members alone, and starts the others', () => {
     expect(stepsOf(w.world(w.hostsOf(w.waitingHost, marked, marked)))).toEqual([
       ...[second, third].map(started),
     ])
   })
 
-  it('starts a member again that stopped', () => {
+  it('starts a member that has stopped', () => {
     const stopped = w.but(w.butService(w.waitingHost, { activeState: 'failed', mainPid: 0 }), {
       process: undefined,
       listeners: [],
@@ -83,7 +83,7 @@ describe('an unfinished bootstrap', () => {
     expect(stepsOf(w.world(w.hostsOf(w.waitingHost, w.waitingHost, stopped)))).toEqual([started(third)])
   })
 
-  it('leaves a unit alone that lacks only what counts at the next start, of members that run', () => {
+  it('does not rewrite the unit of a running member for a line that matters only at the next start', () => {
     const older = (member: (typeof w.members)[number]) => {
       const unit = w.waitingHost(member).service.unit!
       const text = unit.text.replace(/^UnsetEnvironment=.*\n/m, '')
@@ -93,7 +93,7 @@ describe('an unfinished bootstrap', () => {
     expect(stepsOf(w.world(w.hostsOf(older, older, older)))).toEqual([])
   })
 
-  it('writes the unit anew where the inputs were mended, and restarts the member that waits with the old one', () => {
+  it('rewrites the units if the inputs changed, and restarts the member that waits with the old unit', () => {
     const desired = {
       ...w.desired,
       etcd: { ...w.desired.etcd, args: [{ name: 'snapshot-count', value: '10000' }] },
@@ -104,7 +104,7 @@ describe('an unfinished bootstrap', () => {
     ])
   })
 
-  it('has no step left where all run and only the markers are to be taken away', () => {
+  it('has no steps if all members run and only the marker files remain', () => {
     const done = w.but(w.runningHost, { bootstrapMarker: w.marker })
     expect(stepsOf(w.world(w.hostsOf(done, done, done), { cluster: w.cluster }))).toEqual([])
     expect(stepsOf(w.world(w.hostsOf(w.runningHost, done, w.runningHost), { cluster: w.cluster }))).toEqual(
@@ -112,7 +112,7 @@ describe('an unfinished bootstrap', () => {
     )
   })
 
-  it('does not touch members that have become a cluster, but names what differs', () => {
+  it('does not change members that already form a cluster, but lists the differences', () => {
     const done = w.but(w.runningHost, { bootstrapMarker: w.marker })
     const desired = { ...w.desired, release: { ...w.desired.release, version: '3.6.15' } }
     const plan = makePlan(desired, w.world(w.hostsOf(done, done, done), { cluster: w.cluster }), {
@@ -132,24 +132,24 @@ const MIB = 1024 * 1024
 const bare = w.bareHost(w.members[0]!)
 const place = (of: DirectoryFact, change: Partial<DirectoryFact>): DirectoryFact => ({ ...of, ...change })
 
-describe('preflight', () => {
+describe('the bootstrap preflight', () => {
   const cases: readonly [name: string, change: Partial<HostObserved>, kind: string, ...facts: string[]][] = [
     ['no systemd', { init: 'openrc-init' }, 'no-systemd', 'openrc-init'],
-    ['a machine without releases', { machine: 'riscv64' }, 'unsupported-architecture', 'riscv64'],
+    ['an architecture without etcd releases', { machine: 'riscv64' }, 'unsupported-architecture', 'riscv64'],
     ['a masked unit', { service: { ...bare.service, loadState: 'masked' } }, 'unit-masked', 'etcd.service'],
-    ['a clock ahead', { clockSkewMs: 3_600_000 }, 'clock-skew', '60 min 0 s ahead'],
-    ['a clock behind', { clockSkewMs: -7000 }, 'clock-skew', '7.0 s behind'],
+    ['a clock that is ahead', { clockSkewMs: 3_600_000 }, 'clock-skew', '60 min 0 s ahead'],
+    ['a clock that is behind', { clockSkewMs: -7000 }, 'clock-skew', '7.0 s behind'],
     [
-      'a client port taken',
+      'a client port in use',
       { listeners: [{ port: 2379, pid: 17, command: 'nginx' }] },
       'port-in-use',
       '2379',
       'nginx',
       'pid 17',
     ],
-    ['a peer port taken', { listeners: [{ port: 2380, pid: 0, command: '' }] }, 'port-in-use', '2380'],
+    ['a peer port in use', { listeners: [{ port: 2380, pid: 0, command: '' }] }, 'port-in-use', '2380'],
     [
-      'the metrics port taken',
+      'a metrics port in use',
       { listeners: [{ port: 2381, pid: 9, command: '' }] },
       'port-in-use',
       '2381',
@@ -162,7 +162,7 @@ describe('preflight', () => {
       '/var/lib/etcd',
     ],
     [
-      'little room for binaries',
+      'too little space for binaries',
       { binDir: place(bare.binDir, { availableBytes: 20.5 * MIB }) },
       'no-space',
       '/opt/kube/bin',
@@ -170,7 +170,7 @@ describe('preflight', () => {
       '200 MiB',
     ],
     [
-      'little room for data',
+      'too little space for data',
       { dataDir: place(bare.dataDir, { availableBytes: 511 * MIB }) },
       'no-space',
       '/var/lib/etcd',
@@ -178,7 +178,7 @@ describe('preflight', () => {
       '512 MiB',
     ],
     [
-      'no room for temporary files',
+      'no space for temporary files',
       { tempDir: place(bare.tempDir, { availableBytes: 0 }) },
       'no-space',
       'temporary',
@@ -204,7 +204,7 @@ describe('preflight', () => {
       'x.service',
     ],
   ]
-  it.each(cases)('finds %s, and that alone', (_, change, kind, ...facts) => {
+  it.each(cases)('reports %s, and nothing else', (_, change, kind, ...facts) => {
     const found = bootstrapFindings(w.desired, w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, change)))).map(
       told,
     )
@@ -212,7 +212,7 @@ describe('preflight', () => {
     expect(found[0]!.next).not.toBe('')
   })
 
-  it('words ports and directories that are in use', () =>
+  it('has the expected wording for ports and directories in use', () =>
     expectWording(
       'bootstrap',
       cases
@@ -222,19 +222,22 @@ describe('preflight', () => {
 
   const fine: readonly [name: string, change: Partial<HostObserved>][] = [
     ['a bare host', {}],
-    ['a clock off within what the way takes', { clockSkewMs: 6000, clockErrorMs: 1000 }],
+    ['a clock offset within the measurement error', { clockSkewMs: 6000, clockErrorMs: 1000 }],
     ['a listener on another port', { listeners: [{ port: 22, pid: 1, command: 'sshd' }] }],
-    ['a directory with lost+found alone', { dataDir: place(bare.dataDir, { exists: true, empty: true }) }],
     [
-      'what a first start of ours left behind',
+      'a data directory that contains only lost+found',
+      { dataDir: place(bare.dataDir, { exists: true, empty: true }) },
+    ],
+    [
+      'files left by the first start of this bootstrap',
       { bootstrapMarker: w.marker, dataDir: place(bare.dataDir, { exists: true, empty: false }) },
     ],
   ]
-  it.each(fine)('finds nothing on %s', (_, change) => {
+  it.each(fine)('accepts %s', (_, change) => {
     expect(bootstrapFindings(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))).toEqual([])
   })
 
-  it('looks at wal-dir where there is one', () => {
+  it('checks wal-dir if it is set', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
     const full = w.but(w.bareHost, { walDir: place(bare.dataDir, { empty: false, availableBytes: MIB }) })
     expect(bootstrapFindings(desired, w.world(w.hostsOf(full))).map(told)).toEqual([
@@ -243,16 +246,16 @@ describe('preflight', () => {
     ])
   })
 
-  it('asks for no room for binaries that are there', () => {
+  it('requires no space for binaries that are already installed', () => {
     const full = w.but(w.readyHost, { binDir: place(bare.binDir, { availableBytes: 0 }) })
     expect(bootstrapFindings(w.desired, w.world(w.hostsOf(full)))).toEqual([])
   })
 
-  it('lets a member that runs keep its ports and data', () => {
+  it('accepts the ports and data of a member that is already running', () => {
     expect(bootstrapFindings(w.desired, w.world(w.hostsOf(w.waitingHost)))).toEqual([])
   })
 
-  it('names both ends of a link that fails, and no others', async () => {
+  it('reports both ends of each failed link, and no other links', async () => {
     const link = (outcome: Observed['links'][number]['outcome']) => ({
       from: w.names[0]!,
       to: w.names[2]!,
@@ -287,7 +290,7 @@ describe('makePlan', () => {
     ])
   })
 
-  it('does not ask a converged cluster for free ports, room or empty directories', () => {
+  it('does not require free ports, space or empty directories from a converged cluster', () => {
     const full = w.but(w.runningHost, {
       dataDir: place(w.runningHost(w.members[0]!).dataDir, { availableBytes: 0 }),
     })

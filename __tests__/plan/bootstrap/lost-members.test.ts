@@ -16,12 +16,12 @@ const stopped = w.but(
   w.butService(w.runningHost, { activeState: 'inactive', subState: 'dead', mainPid: 0 }),
   { process: undefined, listeners: [] },
 )
-/** Its unit asks for a log, and there is none. */
+/** Its unit requires a WAL, and there is none. */
 const lost = w.but(stopped, { hasMemberData: false })
 const refusedByHost = w.butService(lost, { startRefused: 'assert' })
 const marked = w.but(lost, { bootstrapMarker: w.marker })
 const unlinked = w.but(w.runningHost, { hasMemberData: false })
-/** As an older deploy left it: nothing tells that there was a log. */
+/** A host as an older deploy left it, without any sign that it once had a WAL. */
 const unguarded = w.but(w.readyHost, {})
 const elsewhere = (member: Member): HostObserved => {
   const host = lost(member)
@@ -34,7 +34,7 @@ const findingsIn = (observed: Observed) => findingsOf(makePlan(w.desired, observ
 const sentence = (observed: Observed): string =>
   blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).message
 
-describe('hosts that have lost the data of their members', () => {
+describe('hosts that have lost their member data', () => {
   const LOST = 'log-missing'
   const DELETED = 'log-deleted-while-running'
   const NONE =
@@ -43,52 +43,57 @@ describe('hosts that have lost the data of their members', () => {
     '2 of 3 hosts hold no data of their members, and the 1 that does is fewer than the quorum of 2; no new cluster is bootstrapped in its place'
   const one = '1 of 3 hosts holds no data of its member; the 2 that do are enough for the quorum of 2'
   const cases: readonly [name: string, observed: Observed, summary: string, kinds: readonly string[]][] = [
-    ['all of them', w.world(hosts(lost, lost, lost)), NONE, [LOST, LOST, LOST]],
+    ['all hosts lost it', w.world(hosts(lost, lost, lost)), NONE, [LOST, LOST, LOST]],
     [
-      'all, with the note of a bootstrap that was seen healthy',
+      'all hosts lost it, and still have the marker of a bootstrap that became healthy',
       w.world(hosts(marked, marked, marked)),
       NONE,
       [LOST, LOST, LOST],
     ],
-    ['all, one of them reinstalled', w.world(hosts(lost, w.bareHost, lost)), NONE, [LOST, 'no-data', LOST]],
     [
-      'a majority, the rest stopped',
+      'all hosts lost it, and one was reinstalled',
+      w.world(hosts(lost, w.bareHost, lost)),
+      NONE,
+      [LOST, 'no-data', LOST],
+    ],
+    [
+      'a majority lost it, and the other member is stopped',
       w.world(hosts(stopped, refusedByHost, lost)),
       two,
       ['has-data', LOST, LOST],
     ],
     [
-      'a majority, the rest waits for it',
+      'a majority lost it, and the other member waits for a quorum',
       w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: undefined }), lost, lost)),
       two,
       ['has-data', LOST, LOST],
     ],
     [
-      'a majority, with the note on all',
+      'a majority lost it, and all have the bootstrap marker',
       w.world(hosts(w.but(stopped, { bootstrapMarker: w.marker }), marked, marked)),
       two,
       ['data-of-this-bootstrap', LOST, LOST],
     ],
     [
-      'a majority of units that ask for no log',
+      'a majority lost it, and their units do not require a WAL',
       w.world(hosts(stopped, unguarded, unguarded)),
       two,
       ['has-data', 'no-data', 'no-data'],
     ],
     [
-      'one under its own process',
+      'it was deleted under one running member',
       w.world(hosts(w.runningHost, w.runningHost, unlinked), answers),
       one,
       ['has-data', 'has-data', DELETED],
     ],
     [
-      'all under their own processes',
+      'it was deleted under all running members',
       w.world(hosts(unlinked, unlinked, unlinked), answers),
       NONE,
       [DELETED, DELETED, DELETED],
     ],
   ]
-  it.each(cases)('%s', (_, observed, summary, kinds) => {
+  it.each(cases)('block the deploy if %s', (_, observed, summary, kinds) => {
     expect(judgeSituation(w.desired, observed).kind).toBe('mixed')
     const text = sentence(observed)
     expect(text.startsWith(summary)).toBe(true)
@@ -96,13 +101,13 @@ describe('hosts that have lost the data of their members', () => {
     expect(text).toContain(describeStateBeforeStep())
   })
 
-  it('get advice that fits what is left', () =>
+  it('get advice that fits the remaining data', () =>
     expectWording(
       'lost-members',
       cases.flatMap(([, observed]) => findingsIn(observed)),
     ))
 
-  it('are judged by whose data the others hold', () => {
+  it('are counted according to the member IDs in the remaining data', () => {
     const of = (memberId: string, clusterId = w.cluster.clusterId) =>
       w.but(stopped, { dataOf: { clusterId, memberId } })
     const [first] = w.cluster.members
@@ -130,7 +135,7 @@ describe('hosts that have lost the data of their members', () => {
     })
   })
 
-  it('are never told to delete data, nor to stop a member unless its log is gone and a snapshot is taken', () => {
+  it('never get advice to delete data, or to stop a member unless its WAL is gone and a snapshot was taken', () => {
     for (const { kind, next } of cases.flatMap(([, observed]) => findingsIn(observed))) {
       // A unit holds no data.
       const rest = next.replace('delete /etc/systemd/system/etcd.service', '')
@@ -141,15 +146,15 @@ describe('hosts that have lost the data of their members', () => {
 
   it.each([
     [
-      'a unit that asks for a log elsewhere',
+      'the unit requires a WAL in another directory',
       w.world(hosts(elsewhere, elsewhere, elsewhere)),
       'another etcd is on the hosts',
     ],
-  ])('not %s', (_, observed, summary) => {
+  ])('are not reported if %s', (_, observed, summary) => {
     expect(sentence(observed).startsWith(summary)).toBe(true)
   })
 
-  it('not hosts that were made ready and never started', () => {
+  it('are not reported for hosts that were prepared and never started', () => {
     const ready = w.but(w.readyHost, { bootstrapMarker: w.marker })
     expect(judgeSituation(w.desired, w.world(hosts(ready, ready, w.bareHost))).kind).toBe('fresh')
     expect(judgeSituation(w.desired, w.world(hosts(w.waitingHost, ready, ready))).kind).toBe('unfinished')
@@ -159,15 +164,15 @@ describe('hosts that have lost the data of their members', () => {
 describe('an unfinished bootstrap that was about to be confirmed', () => {
   const confirmed = w.but(w.runningHost, { bootstrapMarker: w.marker })
   it.each([
-    ['the unit asks for a log on one host', hosts(confirmed, w.waitingHost, w.waitingHost)],
-    ['on all', hosts(confirmed, confirmed, confirmed)],
-  ])('goes on where %s', (_, all) => {
+    ['the unit on one host already requires a WAL', hosts(confirmed, w.waitingHost, w.waitingHost)],
+    ['the units on all hosts already require a WAL', hosts(confirmed, confirmed, confirmed)],
+  ])('continues if %s', (_, all) => {
     const plan = makePlan(w.desired, w.world(all), { now: w.now })
     expect(planKind(plan)).toBe('bootstrap')
     expect(actsOf(plan)).toEqual([])
   })
 
-  it('goes on where it was confirmed on some hosts only', () => {
+  it('continues if it was confirmed on only some hosts', () => {
     const before = (member: Member): HostObserved => {
       const host = confirmed(member)
       const unit = w.readyHost(member).service.unit

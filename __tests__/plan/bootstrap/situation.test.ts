@@ -11,7 +11,7 @@ import { expectWording, finding } from '../findings.js'
 import * as w from '../world.js'
 
 const foreign = [{ pid: 99, unit: 'etcd3.service', argv: ['etcd', '--data-dir=/data/etcd3'] }]
-/** Of the service itself, begun after it was asked for its main process. */
+/** A process of the service itself, started after its main process ID was read. */
 const newer = [{ pid: 98, unit: 'etcd.service', argv: ['etcd'] }]
 const marked = w.but(w.readyHost, { bootstrapMarker: w.marker })
 const stopped = w.but(w.butService(w.waitingHost, { activeState: 'failed', mainPid: 0 }), {
@@ -32,77 +32,105 @@ const answering: Observed['links'] = [{ from: w.names[0]!, to: w.names[1]!, outc
 
 describe('judgeSituation', () => {
   const cases: readonly [name: string, observed: Observed, kind: string][] = [
-    ['nothing anywhere', w.freshWorld, 'fresh'],
+    ['blank hosts are fresh', w.freshWorld, 'fresh'],
     [
-      'markers but no data: killed before the first start',
+      'markers without data, from a run killed before the first start, are fresh',
       w.world(hosts(marked, marked, w.bareHost)),
       'fresh',
     ],
     [
-      'the marker of something else but no data',
+      "another bootstrap's marker without data is fresh",
       w.world(hosts(w.but(w.bareHost, { bootstrapMarker: w.otherMarker }))),
       'fresh',
     ],
-    ['some started, all marked', w.world(hosts(w.waitingHost, marked, marked)), 'unfinished'],
-    ['some stopped again, all marked', w.world(hosts(stopped, w.waitingHost, marked)), 'unfinished'],
-    ['all started, none confirmed', w.world(hosts(startedOnce, startedOnce, startedOnce)), 'unfinished'],
-    ['data everywhere, nobody answers', w.world(hosts(member, member, member)), 'existing'],
-    ['a cluster that answers', w.convergedWorld, 'existing'],
     [
-      'killed while markers were taken away',
+      'all hosts marked and some members started is unfinished',
+      w.world(hosts(w.waitingHost, marked, marked)),
+      'unfinished',
+    ],
+    [
+      'all hosts marked and some members stopped again is unfinished',
+      w.world(hosts(stopped, w.waitingHost, marked)),
+      'unfinished',
+    ],
+    [
+      'all members started and none confirmed is unfinished',
+      w.world(hosts(startedOnce, startedOnce, startedOnce)),
+      'unfinished',
+    ],
+    [
+      'data on all hosts is an existing cluster even if no member answers',
+      w.world(hosts(member, member, member)),
+      'existing',
+    ],
+    ['a cluster that answers is an existing cluster', w.convergedWorld, 'existing'],
+    [
+      'partly deleted markers mean an existing cluster',
       w.world(hosts(w.runningHost, startedOnce, startedOnce)),
       'existing',
     ],
     [
-      'a cluster in another data directory',
+      'a cluster in another data directory is an existing cluster',
       w.world(hosts(elsewhere, elsewhere, elsewhere), { cluster: w.cluster }),
       'existing',
     ],
-    ['data on one host', w.world(hosts(member)), 'mixed'],
-    ['a member that runs on one host', w.world(hosts(w.runningHost)), 'mixed'],
-    ['another etcd', w.world(hosts(w.but(w.bareHost, { foreignEtcd: foreign }))), 'mixed'],
-    ['an etcd in our unit and no marker', w.world(hosts(w.but(w.bareHost, { foreignEtcd: newer }))), 'mixed'],
+    ['data on only one host is a mixed state', w.world(hosts(member)), 'mixed'],
+    ['a running member on only one host is a mixed state', w.world(hosts(w.runningHost)), 'mixed'],
     [
-      'markers but no data yet: the first start goes on',
+      'another etcd on a host is a mixed state',
+      w.world(hosts(w.but(w.bareHost, { foreignEtcd: foreign }))),
+      'mixed',
+    ],
+    [
+      'an etcd in the service without a marker is a mixed state',
+      w.world(hosts(w.but(w.bareHost, { foreignEtcd: newer }))),
+      'mixed',
+    ],
+    [
+      'markers without data are fresh while the first start is in progress',
       w.world(hosts(marked, marked, w.but(marked, { foreignEtcd: newer }))),
       'fresh',
     ],
-    ['our service with other data', w.world(hosts(elsewhere)), 'mixed'],
-    ['a unit with other data', w.world(hosts(oldUnit)), 'mixed'],
+    ['the service running with another data directory is a mixed state', w.world(hosts(elsewhere)), 'mixed'],
+    ['a unit with another data directory is a mixed state', w.world(hosts(oldUnit)), 'mixed'],
     [
-      'a process but no data and no marker',
+      'a process without data or a marker is a mixed state',
       w.world(hosts(w.but(w.runningHost, { hasMemberData: false }))),
       'mixed',
     ],
     [
-      'probes of our own that answered',
+      "hosts on which only this action's own probes answered are fresh",
       { ...w.freshWorld, links: answering.map((link) => ({ ...link, outcome: 'probed' as const })) },
       'fresh',
     ],
-    ['a peer port that answers', { ...w.freshWorld, links: answering }, 'mixed'],
     [
-      'an unfinished bootstrap of other members',
+      'a peer port that answers on a blank host is a mixed state',
+      { ...w.freshWorld, links: answering },
+      'mixed',
+    ],
+    [
+      'an unfinished bootstrap of other members is a mixed state',
       w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker }), marked, marked)),
       'mixed',
     ],
     [
-      'data without a marker beside an unfinished bootstrap',
+      'data without a marker beside an unfinished bootstrap is a mixed state',
       w.world(hosts(member, w.waitingHost, marked)),
       'mixed',
     ],
     // The hosts without data may have lost it: they never had a marker, or the cluster was up before.
     [
-      'data with a marker beside a host without one',
+      'data with a marker beside a host without a marker is a mixed state',
       w.world(hosts(w.waitingHost, marked, w.readyHost)),
       'mixed',
     ],
     [
-      'a majority that lost its data, the rest still ready',
+      'a majority without data beside a member that has become ready is a mixed state',
       w.world(hosts(startedOnce, marked, marked)),
       'mixed',
     ],
     [
-      'a host without data that the cluster knows as started',
+      'a host without data that the cluster lists as started is a mixed state',
       w.world(hosts(startedOnce, startedOnce, marked), { cluster: w.cluster }),
       'mixed',
     ],
@@ -112,7 +140,7 @@ describe('judgeSituation', () => {
     if (kind === 'mixed') expect(planKind(makePlan(w.desired, observed, { now: w.now }))).toBe('blocked')
   })
 
-  it('goes on with a majority that is up where the last member was never started', () => {
+  it('a running majority is an unfinished bootstrap if the last member never started', () => {
     const listed = w.cluster.members.map((row, index) =>
       index === 2 ? { ...row, name: '', clientUrls: [] } : row,
     )
@@ -123,14 +151,14 @@ describe('judgeSituation', () => {
   })
 })
 
-describe('what a mixed situation says', () => {
+describe('the refusal for hosts in a mixed state', () => {
   const sentence = (observed: Observed): string =>
     blockedFailure(blockedOf(makePlan(w.desired, observed, { now: w.now }))).message
 
   const findingsIn = (observed: Observed) => findingsOf(makePlan(w.desired, observed, { now: w.now }))
   const [one, two, three] = w.names as [string, string, string]
 
-  it('names each host and what is on it', () => {
+  it('lists each host and what was found on it', () => {
     const observed = w.world(hosts(member, w.bareHost, w.but(w.bareHost, { foreignEtcd: foreign })))
     expect(findingsIn(observed)).toEqual([
       finding('has-data', one, '/var/lib/etcd'),
@@ -140,20 +168,20 @@ describe('what a mixed situation says', () => {
     expect(sentence(observed)).toContain(describeStateBeforeStep())
   })
 
-  it('names hosts that were only prepared', () => {
+  it('lists hosts that were only prepared', () => {
     expect(findingsIn(w.world(hosts(startedOnce, marked, marked)))).toContainEqual(
       finding('prepared-without-data', two),
     )
   })
 
-  it('tells a lost disk from a host of another cluster', () => {
+  it('distinguishes a lost disk from a host that is not a member', () => {
     const others = { ...w.cluster, members: w.cluster.members.slice(0, 2) }
     const findings = findingsIn(w.world(hosts(w.runningHost, w.readyHost, member), { cluster: others }))
     expect(findings).toContainEqual(finding('no-data', two, 'is member 8e9e05c521646941'))
     expect(findings).toContainEqual(finding('has-data', three, 'is not a member'))
   })
 
-  it('names the cluster of each host where there are several', () => {
+  it('reports the cluster of each host if there are several clusters', () => {
     const elsewhere = [{ member: w.names[2]!, clusterId: 'abc' }]
     const observed = { ...w.convergedWorld, cluster: { ...w.cluster, elsewhere } }
     expect(judgeSituation(w.desired, observed).kind).toBe('mixed')
@@ -165,7 +193,7 @@ describe('what a mixed situation says', () => {
     expect(findingsIn(observed)).toContainEqual(finding('has-data', three, 'cluster abc'))
   })
 
-  it('says how to go on after an unfinished bootstrap that was asked for otherwise', async () => {
+  it('explains how to continue an unfinished bootstrap that had different inputs', async () => {
     const observed = w.world(hosts(w.but(w.waitingHost, { bootstrapMarker: w.otherMarker })))
     const findings = findingsIn(observed).filter(({ member }) => member === one)
     expect(findings).toEqual([
@@ -177,7 +205,7 @@ describe('what a mixed situation says', () => {
     await expectWording('situation-bootstrap', findings)
   })
 
-  it('says where a peer port answers', async () => {
+  it('reports the host whose peer port answers', async () => {
     const findings = findingsIn({ ...w.freshWorld, links: answering }).filter(({ member }) => member === two)
     expect(findings).toEqual([finding('other-etcd', two, 'https://10.0.0.2:2380', one)])
     await expectWording('situation-peer-port', findings)
@@ -196,52 +224,64 @@ describe('cluster-state and expect-cluster-id', () => {
   const unfinished = w.world(hosts(w.waitingHost, marked, marked))
   const cases: readonly [name: string, desired: Desired, observed: Observed, kind: PlanKind, says: string][] =
     [
-      ['new on bare hosts', asked({ clusterState: 'new' }), w.freshWorld, 'bootstrap', 'bootstrap 3 members'],
       [
-        'new goes on with its own',
+        'new bootstraps blank hosts',
+        asked({ clusterState: 'new' }),
+        w.freshWorld,
+        'bootstrap',
+        'bootstrap 3 members',
+      ],
+      [
+        'new continues an unfinished bootstrap',
         asked({ clusterState: 'new' }),
         unfinished,
         'bootstrap',
         'finish the bootstrap',
       ],
       [
-        'new on a cluster',
+        'new refuses an existing cluster',
         asked({ clusterState: 'new' }),
         w.convergedWorld,
         'blocked',
         'cluster-state is new, but',
       ],
       [
-        'existing on bare hosts',
+        'existing refuses blank hosts',
         asked({ clusterState: 'existing' }),
         w.freshWorld,
         'blocked',
         'but there is no cluster',
       ],
       [
-        'existing, unfinished',
+        'existing refuses an unfinished bootstrap',
         asked({ clusterState: 'existing' }),
         unfinished,
         'blocked',
         'was never finished',
       ],
       [
-        'existing on a cluster',
+        'existing accepts an existing cluster',
         asked({ clusterState: 'existing' }),
         w.convergedWorld,
         'none',
         'nothing to change',
       ],
       [
-        'an id, no cluster',
+        'an expected ID refuses blank hosts',
         asked({ expectClusterId: 'abc' }),
         w.freshWorld,
         'blocked',
         'expect-cluster-id is set to cluster abc',
       ],
-      ['another id', asked({ expectClusterId: 'abc' }), w.convergedWorld, 'blocked', 'a different cluster'],
       [
-        'the id',
+        'an expected ID refuses a cluster with another ID',
+        asked({ expectClusterId: 'abc' }),
+        w.convergedWorld,
+        'blocked',
+        'a different cluster',
+      ],
+      [
+        'an expected ID accepts the cluster with that ID',
         asked({ expectClusterId: w.cluster.clusterId }),
         w.convergedWorld,
         'none',

@@ -52,7 +52,7 @@ describe('an adopted cluster whose CA was reissued', () => {
     expect(warnings.join()).not.toContain('reissued')
   })
 
-  it('is told to restart after the file was replaced', () => {
+  it('gets advice to restart after the CA file was replaced', () => {
     const plan = readyOf(
       planWith(adopted, ({ process }) => ({ process: { ...process!, caChangedSince: true } })),
     )
@@ -68,7 +68,7 @@ describe("a reissued CA in this action's layout", () => {
     expect(planKind(planWith(own, caFile(due)))).toBe('change')
   })
 
-  it('is refused afterwards, even if the certificates are still valid', () => {
+  it('is refused after the old CA expires, even if the certificates are still valid', () => {
     expect(findingsOf(planWith(own, caFile(expired)))).toEqual(
       w.names.map((name) => advice('issuer-not-trusted', name, 'stop etcd on all hosts', 'ca.pem')),
     )

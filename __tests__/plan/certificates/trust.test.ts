@@ -40,8 +40,8 @@ const roll = (part: string) => [
   ...[1, 2, 0].map((index) => `roll ${w.names[index]} ${part}`),
 ]
 
-describe('a change of the CA', () => {
-  it('for another one is refused while the certificates come from the old one', async () => {
+describe('a CA rotation', () => {
+  it('refuses to replace the CA while the certificates come from the old CA', async () => {
     const plan = planOf(hosts(old, 'old'), asking(young, young))
     expect(plan).toMatchObject({ kind: 'blocked' })
     const inUse = findingsOf(plan).filter(({ kind }) => kind === 'ca-still-in-use')
@@ -49,26 +49,26 @@ describe('a change of the CA', () => {
     await expectWording('trust', inUse)
   })
 
-  it('for a bundle with the old one rolls the bundle, and leaves certificates as they are', () => {
+  it('first rolls out a bundle of both CAs, and keeps the certificates', () => {
     const plan = planOf(hosts(old, 'old'), asking(old + young, young))
     expect(actsOf(plan).map(shortly)).toEqual(roll('ca'))
     expect(readyOf(plan).notes).toHaveLength(3)
     expect(readyOf(plan).notes?.[0]).toContain('its certificate stays in this run')
   })
 
-  it('goes on with certificates of the new one, without a restart, once every member trusts the bundle', () => {
+  it('issues certificates from the new CA, without a restart, once every member trusts the bundle', () => {
     const plan = planOf(hosts(old + young, 'old'), asking(old + young, young))
-    // The leader last.
+    // The leader goes last.
     const [one, ...followers] = w.names
     expect(actsOf(plan).map(shortly)).toEqual([...followers, one].map((name) => `certificates ${name}`))
   })
 
-  it('does not go on before the members have read the bundle', () => {
+  it('issues no certificates before the members have loaded the bundle', () => {
     const plan = planOf(hosts(old + young, 'old', false), asking(old + young, young))
     expect(actsOf(plan).map(shortly)).toEqual(roll('process'))
   })
 
-  it('ends with the new one alone, and says whom that shuts out', () => {
+  it('ends with only the new CA, and notes which clients are then rejected', () => {
     const plan = planOf(hosts(old + young, 'young'), asking(young, young))
     expect(actsOf(plan).map(shortly)).toEqual(roll('ca'))
     expect(readyOf(plan).notes).toEqual([
@@ -76,22 +76,22 @@ describe('a change of the CA', () => {
     ])
   })
 
-  it('may not end while a certificate still comes from the old one', () => {
+  it('cannot drop the old CA while a certificate still comes from it', () => {
     expect(planKind(planOf(hosts(old + young, 'old'), asking(young, young)))).toBe('blocked')
   })
 
-  it('is done where all is done', () => {
+  it('has nothing to change once it is complete', () => {
     expect(planKind(planOf(hosts(young, 'young'), asking(young, young)))).toBe('none')
   })
 })
 
-describe('a certificate that has to be new', () => {
+describe('a missing certificate', () => {
   const without = w.files({ certificate: undefined })
-  it('waits for nobody where all trust its CA', () => {
+  it('is issued immediately if all members trust its CA', () => {
     expect(actsOf(planOf(changed({ 0: without }))).map(shortly)).toEqual([`certificates ${w.names[0]}`])
   })
 
-  it('cannot be had while another member does not trust its CA yet', async () => {
+  it('is refused while another member does not trust its CA', async () => {
     const plan = planOf(changed({ 0: without, 1: w.files({ ca: w.publicFile(young) }) }))
     const findings = findingsOf(plan).filter(({ kind }) => kind === 'issuer-not-trusted')
     expect(findings).toContainEqual(advice('issuer-not-trusted', w.names[0]!, 'ca-cert', 'ca-key'))

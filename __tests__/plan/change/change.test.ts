@@ -15,8 +15,8 @@ import { type Change, changed, cluster, down, planOf, running, statuses, unit } 
 
 const [one, two, three] = w.names as [string, string, string]
 
-describe('one fact of one member changed', () => {
-  it.each(MUTATIONS)('%s', (_, change, steps) => {
+describe('a single difference on one member', () => {
+  it.each(MUTATIONS)('gets the expected steps: %s', (_, change, steps) => {
     const plan = planOf(changed({ 1: change }))
     expect(findingsOf(plan)).toEqual([])
     expect(actsOf(plan).map(shortly)).toEqual(steps.map((step) => step.replace('@', two)))
@@ -34,7 +34,7 @@ describe('one fact of one member changed', () => {
     })
   })
 
-  it('is refused in these words', async () => {
+  it('has the expected wording for each refusal', async () => {
     const wordedElsewhere = ['unit-masked', 'other-etcd', 'no-space']
     await expectWording(
       'change',
@@ -44,7 +44,7 @@ describe('one fact of one member changed', () => {
     )
   })
 
-  it('gives exactly its own steps on any of them, alone and together', () => {
+  it('gets the same steps on any member, alone or combined with a difference on another member', () => {
     const index = fc.integer({ min: 0, max: 2 })
     fc.assert(
       fc.property(fc.constantFrom(...MUTATIONS), index, ([, change, steps], at) => {
@@ -58,11 +58,11 @@ describe('one fact of one member changed', () => {
     const restarts = MUTATIONS.filter(([, change, steps]) => steps.length === 2 && change !== down)
     fc.assert(
       fc.property(fc.constantFrom(...hot), fc.constantFrom(...restarts), ([, a, first], [, b, second]) => {
-        // A certificate cannot be renewed while a member does not trust its CA: tried elsewhere.
+        // A certificate cannot be renewed while a member does not trust its CA. Other tests cover that.
         fc.pre(!first[0]!.startsWith('certificates') || !second[1]!.endsWith('ca'))
         const plan = planOf(changed({ 0: a, 2: b }))
         fc.pre(plan.kind !== 'blocked' && !plan.notes?.some((note) => note.includes('stays in this run')))
-        // Beside one that is down no certificate is exchanged: tried elsewhere, too.
+        // No certificate is replaced while a member is down. Other tests cover that too.
         fc.pre(
           !first[0]!.startsWith('certificates') ||
             !actsOf(plan).some((act) => 'turn' in act && act.turn === 'first'),
@@ -89,18 +89,18 @@ describe('a converged cluster', () => {
     })
   })
 
-  it('has nothing to change where the service started another process while its host was looked at', () => {
+  it('has nothing to change if the service started a new process during the observation', () => {
     const newer = [{ pid: 4712, unit: 'etcd.service', argv: ['/opt/kube/bin/etcd'] }]
     expect(planKind(planOf(changed({ 1: () => ({ foreignEtcd: newer }) })))).toBe('none')
   })
 
-  it('has its bootstrap finished where a marker was left', () => {
+  it('finishes its bootstrap if a marker file remains', () => {
     const plan = planOf(changed({ 2: () => ({ bootstrapMarker: w.marker }) }))
     expect(planKind(plan)).toBe('bootstrap')
     expect(stagesOf(plan).map(({ kind }) => kind)).toEqual(['verify', 'confirm'])
   })
 
-  it('plans nothing wherever makePlan sees nothing', () => {
+  it('gets an empty plan from makePlan too', () => {
     expect(planKind(makePlan(w.desired, changed({}), { now: w.now }))).toBe('none')
   })
 })
@@ -136,7 +136,7 @@ describe('an upgrade', () => {
     })
   })
 
-  it('says that there is no way back from another minor', () => {
+  it('notes that a minor upgrade cannot be undone without allow-downgrade', () => {
     const plan = planOf(running('3.5.33', '3.5.33', '3.5.33'))
     expect(readyOf(plan).upgrade?.minor).toBe(true)
     expect(readyOf(plan).notes).toContain(
@@ -144,7 +144,7 @@ describe('an upgrade', () => {
     )
   })
 
-  it('goes on where it was interrupted', () => {
+  it('continues after an interruption', () => {
     const plan = planOf(running('3.6.14', '3.5.33', '3.6.14'))
     expect(actsOf(plan).map(shortly)).toEqual([`snapshot ${two}`, `staging ${two}`, `roll ${two} release`])
   })
@@ -154,20 +154,20 @@ describe('an upgrade', () => {
     ['auto', 'unit', false],
     ['never', 'release', false],
     ['auto', 'release', true],
-  ] as const)('with snapshot %s and another %s: snapshot %s', (when, what, taken) => {
+  ] as const)('with snapshot: %s and a changed %s takes a snapshot: %s', (when, what, taken) => {
     const desired = { ...w.desired, snapshot: { ...w.desired.snapshot, when } }
     const world = what === 'unit' ? changed({ 0: unit('Restart=always', 'Restart=no') }) : running('3.6.13')
     const plan = planOf(world, desired)
     expect(actsOf(plan).some(({ kind }) => kind === 'snapshot')).toBe(taken)
   })
 
-  it('is refused with the path that works', () => {
+  it('is refused if it cannot be done directly, with a supported upgrade path', () => {
     expect(findingsOf(planOf(running('3.5.16', '3.5.16', '3.5.16'), to('3.6.2')))).toMatchObject([
       advice('release-unreachable', 'version', `3.5.16 -> ${BEST_PATCH['3.5']} -> ${BEST_PATCH['3.6']}`),
     ])
   })
 
-  it('is refused with a flag that the release does not know, and so is the flag alone', () => {
+  it('is refused for a flag that the release does not know, as is setting that flag alone', () => {
     const args = { etcd: { ...w.desired.etcd, args: [{ name: 'enable-v2', value: 'true' }] } }
     for (const plan of [
       planOf(running('3.5.33', '3.5.33', '3.5.33'), to('3.6.14', args)),
@@ -178,7 +178,7 @@ describe('an upgrade', () => {
     }
   })
 
-  it('asks the member that runs, not the file that was exchanged under it', () => {
+  it('uses the version of the running process, not of a binary that was replaced under it', () => {
     const swapped: Change = ({ process }) => ({ process: { ...process!, exeSha256: 'old' } })
     const plan = planOf(
       changed({ 0: swapped }, { cluster: { ...cluster, statuses: statuses(1, ['3.6.12']) } }),
@@ -188,17 +188,17 @@ describe('an upgrade', () => {
   })
 })
 
-describe('membership', () => {
+describe('a member list that differs from hosts', () => {
   it.each([
-    ['a member less', w.cluster.members.slice(1), one, 'not-a-member'],
+    ['a host is not a member', w.cluster.members.slice(1), one, 'not-a-member'],
     [
-      'a member more',
+      'a member is not in hosts',
       [...w.cluster.members, { ...w.cluster.members[0]!, id: 'ff', name: 'x', peerUrls: ['https://x:1'] }],
       'x (ff)',
       'not-in-hosts',
     ],
-    ['a learner', w.cluster.members.map((row) => ({ ...row, isLearner: true })), one, 'learner'],
-  ])('is not changed by a roll: %s', (_, members, member, kind) => {
+    ['a member is a learner', w.cluster.members.map((row) => ({ ...row, isLearner: true })), one, 'learner'],
+  ])('blocks a rolling change if %s', (_, members, member, kind) => {
     const plan = planOf(changed({}, { cluster: { ...cluster, members } }))
     expect(plan).toMatchObject({ kind: 'blocked' })
     expect(findingsOf(plan)).toContainEqual(
@@ -207,8 +207,8 @@ describe('membership', () => {
   })
 })
 
-describe('files', () => {
-  it('are shown as they will differ', () => {
+describe('the files in a plan', () => {
+  it('are shown with a diff', () => {
     const { files } = readyOf(planOf(changed({ 1: unit('RestartSec=15', 'RestartSec=1') })))
     expect(files).toEqual([
       {
@@ -221,7 +221,7 @@ describe('files', () => {
     ])
   })
 
-  it('hide what a hand-written unit has in its environment', () => {
+  it('hide the environment of a hand-written unit', () => {
     const plan = planOf(changed({ 1: unit('[Service]', '[Service]\nEnvironment=PASSWORD=hunter2') }))
     expect(actsOf(plan)).not.toEqual([])
     expect(JSON.stringify(plan)).not.toContain('hunter2')
@@ -246,7 +246,7 @@ describe('diffLines', () => {
     expect(diffLines(before, after)).toEqual(lines)
   })
 
-  it('has every line of both sides, each as often as it is there', () => {
+  it('accounts for every added and removed line', () => {
     const text = fc
       .array(fc.constantFrom('a', 'b', 'c'), { maxLength: 8 })
       .map((lines) => lines.map((line) => `${line}\n`).join(''))
@@ -264,7 +264,7 @@ describe('diffLines', () => {
     )
   })
 
-  it('does not take for ever over a text that is no unit', () => {
+  it('truncates the diff of a very large text', () => {
     const lines = diffLines('x\n'.repeat(5000), 'y\n'.repeat(5000))
     expect(lines).toHaveLength(201)
     expect(lines.at(-1)).toBe('... 9800 more lines')

@@ -6,29 +6,33 @@ const serialOf = (pem: string): string =>
   new X509Certificate(pem).serialNumber.toLowerCase().replace(/^0+/, '')
 const GUARD = 'AssertPathExists=/var/lib/etcd/member/wal\n'
 
-/** One fact changed of one member, and the steps that follow from it: `@` stands for that member. */
+/** A single difference on one member, and the steps that it causes. `@` stands for that member. */
 export const MUTATIONS: readonly [name: string, change: Change, steps: readonly string[]][] = [
-  ['an open key', w.key({ mode: '640' }), ['correct @']],
-  ["somebody else's key", w.key({ owner: 'root' }), ['correct @']],
-  ['an open data directory', (host) => ({ dataDir: { ...host.dataDir, mode: '755' } }), ['correct @']],
+  ['a group-readable key', w.key({ mode: '640' }), ['correct @']],
+  ['a key with another owner', w.key({ owner: 'root' }), ['correct @']],
   [
-    "somebody else's data directory",
+    'a world-readable data directory',
+    (host) => ({ dataDir: { ...host.dataDir, mode: '755' } }),
+    ['correct @'],
+  ],
+  [
+    'a data directory with another owner',
     (host) => ({ dataDir: { ...host.dataDir, owner: 'root' } }),
     ['correct @'],
   ],
   ['a disabled unit', service({ unitFileState: 'disabled' }), ['correct @']],
   ['a comment in the unit', unit('[Service]', '# mine\n[Service]'), ['correct @']],
-  // What counts at the next start only.
-  ['a unit that starts without a log', unit(GUARD, ''), ['correct @']],
-  ['a unit that asks for a log elsewhere', unit('member/wal\n', 'wal\n'), ['correct @']],
-  ['no such line, and a comment', unit(GUARD, '# mine\n'), ['correct @']],
+  // Lines that matter only at the next start.
+  ['a unit without the WAL check', unit(GUARD, ''), ['correct @']],
+  ['a unit whose WAL check has another path', unit('member/wal\n', 'wal\n'), ['correct @']],
+  ['a unit without the WAL check and with a comment', unit(GUARD, '# mine\n'), ['correct @']],
   [
-    'no such line, and another setting',
+    'a unit without the WAL check and with another setting',
     unit(`${GUARD}\n[Service]`, '\n[Service]\nNice=1'),
     ['staging @', 'roll @ unit'],
   ],
   [
-    'no such line where it is stopped',
+    "a stopped member's unit without the WAL check",
     (host) => ({ ...unit(GUARD, '')(host), ...down({ ...host, ...unit(GUARD, '')(host) }) }),
     ['correct @', 'staging @', 'roll @ process'],
   ],
@@ -38,7 +42,7 @@ export const MUTATIONS: readonly [name: string, change: Change, steps: readonly 
     ['tools @'],
   ],
   [
-    'another etcdctl',
+    'another etcdctl version',
     ({ binaries }) => ({ binaries: { ...binaries, etcdctl: { sha256: 'x', version: '3.5.16' } } }),
     ['tools @'],
   ],
@@ -46,18 +50,18 @@ export const MUTATIONS: readonly [name: string, change: Change, steps: readonly 
   ['no key', w.files({ key: undefined }), ['certificates @']],
   ['a broken certificate', w.files({ certificate: w.publicFile('x') }), ['certificates @']],
   [
-    'the CA as certificate',
+    "the CA certificate in place of the member's certificate",
     w.files({ certificate: w.publicFile(w.desired.certificates.caPem) }),
     ['certificates @'],
   ],
   [
-    'another certificate on the wire',
+    'a served certificate that differs from the file',
     () => ({ handshake: { kind: 'served', serial: 'abc' } }),
     ['certificates @'],
   ],
-  ['no handshake', () => ({ handshake: { kind: 'broken' } }), ['certificates @']],
+  ['a failing TLS handshake', () => ({ handshake: { kind: 'broken' } }), ['certificates @']],
   [
-    'the same certificate on the wire',
+    'a served certificate that matches the file',
     ({ files }) => ({ handshake: { kind: 'served', serial: serialOf(files.serverCertificate!.text) } }),
     [],
   ],
@@ -65,23 +69,23 @@ export const MUTATIONS: readonly [name: string, change: Change, steps: readonly 
   ['another CA', w.files({ ca: w.publicFile(w.otherCa.certPem) }), ['staging @', 'roll @ ca']],
   ['no CA', w.files({ ca: undefined }), ['staging @', 'roll @ ca']],
   [
-    'a CA that was not read yet',
+    'a CA file that changed after the process started',
     ({ process }) => ({ process: { ...process!, caChangedSince: true } }),
     ['staging @', 'roll @ process'],
   ],
-  ['a flag', unit('--snapshot-count=50000', '--snapshot-count=1'), ['staging @', 'roll @ unit']],
-  // What runs has the right one.
+  ['a changed flag', unit('--snapshot-count=50000', '--snapshot-count=1'), ['staging @', 'roll @ unit']],
+  // The running process has the right directory.
   [
-    'another data directory in the unit alone',
+    'another data directory in the unit only',
     unit('--data-dir=/var/lib/etcd', '--data-dir=/data'),
     ['staging @', 'roll @ unit'],
   ],
   [
-    'a flag more',
+    'an additional flag',
     unit('--client-cert-auth=true', '--client-cert-auth=true --pre-vote=false'),
     ['staging @', 'roll @ unit'],
   ],
-  ['a setting', unit('Restart=always', 'Restart=no'), ['staging @', 'roll @ unit']],
+  ['a changed systemd setting', unit('Restart=always', 'Restart=no'), ['staging @', 'roll @ unit']],
   [
     'a setting in another section',
     unit('After=network.target', 'After=network.target\n[Service]'),
@@ -93,14 +97,14 @@ export const MUTATIONS: readonly [name: string, change: Change, steps: readonly 
     ['staging @', 'roll @ unit'],
   ],
   ['no unit', service({ unit: undefined, unitFileState: '' }), ['correct @', 'staging @', 'roll @ unit']],
-  ['a unit not reloaded', service({ needsReload: true }), ['staging @', 'roll @ process']],
+  ['a unit that systemd has not reloaded', service({ needsReload: true }), ['staging @', 'roll @ process']],
   [
-    'an older process',
+    'a process that runs an older binary',
     ({ process }) => ({ process: { ...process!, exeSha256: 'ff' } }),
     ['staging @', 'roll @ process'],
   ],
   [
-    'an older command line',
+    'a process with an outdated command line',
     ({ process }) => ({ process: { ...process!, argv: [...process!.argv, '--pre-vote=false'] } }),
     ['staging @', 'roll @ process'],
   ],
@@ -116,16 +120,24 @@ export const MUTATIONS: readonly [name: string, change: Change, steps: readonly 
     ['staging @', 'roll @ release'],
   ],
   [
-    'an older patch',
+    'an older patch version',
     ({ binaries }) => ({ binaries: { ...binaries, etcd: { sha256: 'aa', version: '3.6.13' } } }),
     ['staging @', 'roll @ release'],
   ],
-  // What counts at the bootstrap only.
-  ['another initial cluster', unit('--initial-cluster=', '--initial-cluster=old=https://10.9.9.9:2380,'), []],
-  ['another initial state', unit('--initial-cluster-state=new', '--initial-cluster-state=existing'), []],
-  ['another token', unit('--initial-cluster-token=etcd-cluster-0', '--initial-cluster-token=x'), []],
+  // Flags that matter only at the bootstrap.
+  ['another initial-cluster', unit('--initial-cluster=', '--initial-cluster=old=https://10.9.9.9:2380,'), []],
   [
-    'a process that began with another initial cluster',
+    'another initial-cluster-state',
+    unit('--initial-cluster-state=new', '--initial-cluster-state=existing'),
+    [],
+  ],
+  [
+    'another initial-cluster-token',
+    unit('--initial-cluster-token=etcd-cluster-0', '--initial-cluster-token=x'),
+    [],
+  ],
+  [
+    'a process that started with another initial-cluster',
     ({ process }) => ({
       process: {
         ...process!,
@@ -138,7 +150,9 @@ export const MUTATIONS: readonly [name: string, change: Change, steps: readonly 
   ],
 ]
 
-/** One fact changed of one member that no roll may put right, with the facts in the problem and the remedy. */
+/**
+ * Differences on one member that a rolling change must refuse, with the facts in the problem and the advice.
+ */
 export const REFUSED: readonly [
   name: string,
   change: Change,
@@ -160,21 +174,21 @@ export const REFUSED: readonly [
     ['data-dir', '/data'],
   ],
   [
-    'a process with a log elsewhere',
+    'a process with another WAL directory',
     ({ process }) => ({ process: { ...process!, argv: [...process!.argv, '--wal-dir=/wal'] } }),
     'identity-flag-differs',
     ['--wal-dir=/wal', '(wal-dir)'],
     ['/var/lib/etcd', '/wal'],
   ],
   [
-    'another name',
+    'another member name',
     ({ process }) => ({ process: { ...process!, argv: [...process!.argv, '--name=old'] } }),
     'identity-flag-differs',
     ['--name=old', 'etcd-10.0.0.2', 'name='],
     ['name=NAME'],
   ],
   [
-    'another user',
+    'another service user',
     unit('User=etcd', 'User=db'),
     'service-user-differs',
     ['db', 'etcd'],
@@ -188,14 +202,14 @@ export const REFUSED: readonly [
     ['systemctl unmask etcd'],
   ],
   [
-    'an etcd outside',
+    'an etcd outside the service',
     () => ({ foreignEtcd: [{ pid: 7, unit: 'x.service', argv: [] }] }),
     'other-etcd',
     ['pid 7', 'x.service'],
     ['leave it running'],
   ],
   [
-    'flags of a drop-in',
+    'flags set by a drop-in',
     ({ process, service }) => ({
       process: { ...process!, argv: [...process!.argv, '--pre-vote=false'] },
       service: { ...service, dropIns: ['/etc/systemd/system/etcd.service.d/a.conf'] },
@@ -205,7 +219,7 @@ export const REFUSED: readonly [
     ['etcd-args'],
   ],
   [
-    'a full disk where something is to be installed',
+    'a full disk when binaries must be installed',
     (host) => ({ binaries: {}, binDir: { ...host.binDir, availableBytes: 1 } }),
     'no-space',
     ['/opt/kube/bin', ' 0 MiB'],

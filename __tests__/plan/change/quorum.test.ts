@@ -15,7 +15,7 @@ const older = runs('3.6.13')
 /** The third member does not answer, though its service runs. */
 const silent = { cluster: { ...cluster, statuses: statuses(0).slice(0, 2) } }
 
-/** The first `count` members alone. */
+/** The inputs for only the first `count` members. */
 const few = (count: number, allowDowntime: boolean): Desired => ({
   ...w.desired,
   members: w.members.slice(0, count),
@@ -30,7 +30,7 @@ const fewSeen = (count: number, observed: Observed): Observed => ({
     statuses: observed.cluster.statuses?.slice(0, count) ?? [],
   },
 })
-/** Units name all members at the bootstrap, which no longer matters. */
+/** The units list all three members in initial-cluster, which is ignored after the bootstrap. */
 const restartAll = (count: number): Observed =>
   fewSeen(
     count,
@@ -53,13 +53,13 @@ describe('a member that is down', () => {
     ])
   })
 
-  it('is alone restarted where nothing else differs', () => {
+  it('is the only member restarted if nothing else differs', () => {
     const plan = planOf(changed({ 1: down }))
     expect(actsOf(plan).map(shortly)).toEqual([`staging ${two}`, `roll ${two} process`])
     expect(actsOf(plan)[1]).toMatchObject({ reason: 'etcd.service is failed (failed)', turn: 'first' })
   })
 
-  it('together with another one is more than the quorum allows', () => {
+  it('blocks restarts if a second member is down, because there is no quorum', () => {
     const plan = planOf(changed({ 1: down, 2: down }, { cluster: undefined }))
     expect(plan.summary).toMatchInlineSnapshot(`"restarting members now is not safe"`)
     expect(findingsOf(plan)).toContainEqual({
@@ -71,7 +71,7 @@ describe('a member that is down', () => {
     })
   })
 
-  it('though its service runs keeps the others from being restarted, but not from what takes no restart', () => {
+  it('blocks restarts of the others even if its service runs, but not changes that need no restart', () => {
     const findings = findingsOf(planOf(changed({ 0: older }, silent)))
     expect(findings).toMatchObject([{ kind: 'restart-while-member-down', member: three, down: true }])
     const why = [{ member: three, reason: '/opt/kube/bin/etcdctl: not found' }]
@@ -85,20 +85,20 @@ describe('a member that is down', () => {
     expect(planKind(planOf(changed({}, silent)))).toBe('none')
   })
 
-  it('cannot be told where nobody answers', () => {
+  it('cannot be identified if no member answers, so restarts are blocked', () => {
     expect(planKind(planOf(changed({ 0: older }, { cluster: undefined })))).toBe('blocked')
-    // No restart, and perhaps just what is missing.
+    // A new certificate needs no restart, and may be what brings the cluster back.
     expect(
       planKind(planOf(changed({ 0: w.files({ certificate: undefined }) }, { cluster: undefined }))),
     ).toBe('change')
   })
 })
 
-describe('one and two voters', () => {
+describe('clusters with one or two voters', () => {
   it.each([
     [1, '1 voter, quorum 1: writes stop once, for as long as a restart takes: some seconds'],
     [2, '2 voters, quorum 2: writes stop 2 times, each time for as long as a restart takes: some seconds'],
-  ])('%i: restarts stop writes, so they have to be allowed', (count, note) => {
+  ])('require allow-downtime for restarts (%i voters)', (count, note) => {
     const refused = planOf(restartAll(count), few(count, false))
     expect(refused).toMatchObject({ kind: 'blocked' })
     expect(findingsOf(refused)[0]).toMatchObject({
@@ -108,18 +108,18 @@ describe('one and two voters', () => {
     const plan = planOf(restartAll(count), few(count, true))
     expect(planKind(plan)).toBe('change')
     expect(readyOf(plan).quorum?.note).toContain(note)
-    // How long at the most, from health-timeout.
+    // The upper bound comes from health-timeout.
     expect(readyOf(plan).quorum?.note).toContain('up to 1 min 0 s (health-timeout) more')
   })
 
-  it.each([1, 2])('%i: what is down is not started where nobody answers', (count) => {
+  it.each([1, 2])('refuse to restart a failed member if no member answers (%i voters)', (count) => {
     const world = fewSeen(count, changed({ 0: down }, { cluster: undefined }))
     const plan = planOf(world, few(count, true))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)[0]).toEqual(finding('no-quorum', one))
   })
 
-  it('take what restarts nothing without a word', () => {
+  it('accept a change without a restart even without allow-downtime', () => {
     const world = fewSeen(1, changed({ 0: w.files({ certificate: undefined }) }))
     expect(actsOf(planOf(world, few(1, false))).map(shortly)).toEqual([`certificates ${one}`])
   })
@@ -131,7 +131,7 @@ const findingsOfLast = (states: Hosts) => {
   return findingsOf(makePlan(desired, observed, { now: w.now })).filter(({ member }) => member === last)
 }
 
-it('words what keeps members from being restarted', () =>
+it('the findings that block restarts have the expected wording', () =>
   expectWording('quorum', [
     ...findingsOfLast(['healthy', 'damaged', 'otherCa']),
     ...findingsOf(planOf(changed({ 1: down, 2: down }, { cluster: undefined }))),
@@ -142,9 +142,9 @@ it('words what keeps members from being restarted', () =>
 
 it.each<[string, Hosts]>([
   ['without a quorum', ['healthy', 'damaged', 'otherCa']],
-  ['where data are lost too', ['healthy', 'wiped', 'otherCa']],
-  ['where another member has to be replaced', ['healthy', 'healthy', 'healthy', 'damaged', 'otherCa']],
-])('a member that all others reject for its CA is told what helps: %s', (_, states) => {
+  ['if data was also lost', ['healthy', 'wiped', 'otherCa']],
+  ['if another member must be replaced', ['healthy', 'healthy', 'healthy', 'damaged', 'otherCa']],
+])('a member that all others reject because of its CA gets advice on the fix %s', (_, states) => {
   expect(findingsOfLast(states)).toMatchObject([
     { kind: 'different-ca', next: mentioning('/etc/kubernetes/ssl/ca.pem', 'systemctl restart etcd') },
   ])

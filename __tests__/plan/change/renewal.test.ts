@@ -21,7 +21,7 @@ const both =
     changes.reduce<Partial<HostObserved>>((all, change) => ({ ...all, ...change({ ...host, ...all }) }), {})
 
 const broken: Change = () => ({ handshake: { kind: 'broken' } })
-/** Restarted since: its process waits for peers who do not take it. */
+/** The member has restarted since, and waits for peers that reject it. */
 const waiting = service({ activeState: 'activating', subState: 'start' })
 const ended = both(service({ activeState: 'activating', subState: 'auto-restart', mainPid: 0 }), () => ({
   process: undefined,
@@ -36,14 +36,17 @@ const moreNames: Desired = {
   certificates: { ...w.desired.certificates, sans: ['etcd.example.com'] },
 }
 
-describe('members that are cut off by their certificates', () => {
+describe('members that are isolated by bad certificates', () => {
   it.each([
-    ['no pairs, and their services run', all(broken)],
-    ['no pairs, and they were restarted since', all(both(waiting, broken))],
-    ['no pairs, and they ended for it', all(ended)],
-    ['no key', all(w.files({ key: undefined }))],
-    ['certificates of a CA that nobody has', all(w.files({ certificate: w.publicFile(w.otherCa.certPem) }))],
-  ])('get new ones before any question of quorum: %s', (_name, changes) => {
+    ['handshakes fail, and the services run', all(broken)],
+    ['handshakes fail, and the members have restarted since', all(both(waiting, broken))],
+    ['etcd exits because key and certificate do not match', all(ended)],
+    ['the keys are missing', all(w.files({ key: undefined }))],
+    [
+      'the certificates come from an untrusted CA',
+      all(w.files({ certificate: w.publicFile(w.otherCa.certPem) })),
+    ],
+  ])('get new certificates without a quorum if %s', (_name, changes) => {
     const plan = planOf(changed(changes, none))
     expect(planKind(plan)).toBe('change')
     expect(actsOf(plan).map(shortly)).toEqual(renewals(one, two, three))
@@ -52,10 +55,10 @@ describe('members that are cut off by their certificates', () => {
     expect(digestFor(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
   })
 
-  it('get them where they connect from addresses that none of them takes, also once they were moved', () => {
+  it('get new certificates if peers reject their source addresses, even after an address change', () => {
     const from = '10.0.0.150'
     const sans = { ...w.desired, certificates: { ...w.desired.certificates, sans: [from] } }
-    // It keeps the flag that it was founded with.
+    // The member keeps the flag with which it was bootstrapped.
     const moved: Change = ({ process }) => ({
       process: process && {
         ...process,
@@ -71,25 +74,25 @@ describe('members that are cut off by their certificates', () => {
     )
   })
 
-  it('are two of three: the third one is left as it is, and whatever else differs, too', () => {
+  it('are renewed first if they are two of three, and the third member is not changed yet', () => {
     const changes = { 0: broken, 1: both(waiting, broken), 2: runs('3.6.13') }
     expect(stepsOf(changed(changes, none))).toEqual(renewals(one, two))
   })
 
-  it('is one of three: it goes first, waits for nobody, and is not restarted', () => {
+  it('are renewed first, without a restart, if they are one of three', () => {
     const seen = { cluster: { ...cluster, statuses: statuses(0).slice(0, 2) } }
     expect(stepsOf(changed({ 2: both(waiting, broken) }, seen))).toEqual(renewals(three))
     expect(stepsOf(changed({ 2: broken }, seen), moreNames)).toEqual(renewals(three, two, one))
   })
 
-  it('keep the others from being restarted no longer than that takes', () => {
+  it('are renewed before the other members are restarted in the same run', () => {
     const seen = { cluster: { ...cluster, statuses: statuses(0, ['3.6.13', '3.6.13']).slice(0, 2) } }
     const steps = stepsOf(changed({ 0: runs('3.6.13'), 2: broken }, seen))
     expect(steps[0]).toBe(`certificates ${three}`)
     expect(steps).toContain(`roll ${one} release`)
   })
 
-  it('are started with them where they were stopped by a hand', () => {
+  it('get new certificates even if they were stopped by hand', () => {
     const stopped = both(
       down,
       service({ activeState: 'inactive', subState: 'dead' }),
@@ -98,17 +101,17 @@ describe('members that are cut off by their certificates', () => {
     expect(stepsOf(changed(all(stopped), none))).toEqual(renewals(one, two, three))
   })
 
-  it('are none of those that lost their data', () => {
+  it('are not renewed if one of them has lost its data', () => {
     const lost: Change = both(broken, () => ({ hasMemberData: false }))
     expect(planKind(planOf(changed({ 0: broken, 1: broken, 2: lost }, none)))).toBe('blocked')
   })
 })
 
-describe('a certificate that somebody takes', () => {
-  it('is not exchanged beside a member that is down, and it is said', () => {
+describe('the renewal of a certificate that peers still accept', () => {
+  it('is refused while another member is down', () => {
     const seen = { cluster: { ...cluster, statuses: statuses(0).slice(0, 2) } }
     const plan = planOf(changed({}, seen), moreNames)
-    // The silent one is to get one too, and is the only one that is down.
+    // The member that does not answer is renewed too, and no other member is down.
     expect(actsOf(plan).map(shortly)).toEqual(renewals(two, three, one))
     const beside = planOf(changed({ 0: () => ({ handshake: { kind: 'served', serial: 'abc' } }) }, seen))
     expect(findingsOf(beside)).toMatchObject([
@@ -116,7 +119,7 @@ describe('a certificate that somebody takes', () => {
     ])
   })
 
-  it('waits for the roll that brings the member up that is down', () => {
+  it('follows the restart of a member that is down', () => {
     const seen = { cluster: { ...cluster, statuses: statuses(0).slice(0, 2) } }
     const steps = stepsOf(
       changed({ 0: () => ({ handshake: { kind: 'served', serial: 'abc' } }), 2: down }, seen),
@@ -124,42 +127,54 @@ describe('a certificate that somebody takes', () => {
     expect(steps).toEqual([`staging ${three}`, `roll ${three} process`, `late-certificates ${one}`])
   })
 
-  it('is not exchanged where no quorum is there', () => {
+  it('is refused without a quorum', () => {
     const plan = planOf(changed({}, none), moreNames)
     expect(findingsOf(plan)).toContainEqual(finding('no-quorum', one))
     expect(plan.summary).toMatchInlineSnapshot(`"replacing certificates now is not safe"`)
   })
 
-  it('goes to followers first, and to the leader last', () => {
+  it('handles followers first and the leader last', () => {
     const seen = (leader: number) => ({ cluster: { ...cluster, statuses: statuses(leader) } })
     expect(stepsOf(changed({}, seen(1)), moreNames)).toEqual(renewals(one, three, two))
     expect(planJson(readyOf(planOf(changed({}, seen(1)), moreNames))).first).toBeUndefined()
   })
 
-  it('is not made where a clock is off, which is named', () => {
+  it('is refused if a clock is wrong, and the finding identifies the host', () => {
     const plan = planOf(changed({ 1: () => ({ clockSkewMs: -2 * HOUR }) }), moreNames)
     expect(findingsOf(plan)).toContainEqual(finding('clock-skew', two, '120 min', 'behind'))
   })
 })
 
-describe('who is cut off', () => {
+describe('isCutOff', () => {
   const hosts = w.convergedWorld.hosts
   const [host] = hosts as [HostObserved]
   it.each<[string, Partial<HostObserved>, Date, number, boolean]>([
-    ['as it should be', {}, w.now, 0, false],
-    ['ended by all clocks', {}, late, 0, true],
-    ['ended by the runner alone', {}, late, -20 * YEAR, false],
-    ['ended by the hosts alone', {}, w.now, 20 * YEAR, false],
-    ['not begun by any clock', {}, new Date(0), 0, true],
-    ['no pair', { handshake: { kind: 'broken' } }, w.now, 0, true],
-    ['another one on the wire', { handshake: { kind: 'served', serial: 'abc' } }, w.now, 0, false],
-    ['no text', w.files({ certificate: w.publicFile('x') })(host), w.now, 0, true],
+    ['is false for a valid certificate', {}, w.now, 0, false],
+    ['is true for a certificate that has expired by all clocks', {}, late, 0, true],
+    ["is false for a certificate that has expired only by the runner's clock", {}, late, -20 * YEAR, false],
+    ["is false for a certificate that has expired only by the hosts' clocks", {}, w.now, 20 * YEAR, false],
+    ['is true for a certificate that is not yet valid by any clock', {}, new Date(0), 0, true],
+    ['is true if the handshake fails', { handshake: { kind: 'broken' } }, w.now, 0, true],
+    [
+      'is false if the member serves another certificate than its file',
+      { handshake: { kind: 'served', serial: 'abc' } },
+      w.now,
+      0,
+      false,
+    ],
+    [
+      'is true for an unreadable certificate',
+      w.files({ certificate: w.publicFile('x') })(host),
+      w.now,
+      0,
+      true,
+    ],
   ])('%s', (_name, change, now, clockSkewMs, expected) => {
     const others = hosts.map((other) => ({ ...other, clockSkewMs }))
     expect(isCutOff({ ...host, ...change, clockSkewMs }, others, now)).toBe(expected)
   })
 
-  it('is not told of who may have read another CA than the one on its disk', () => {
+  it('is false if the peers may have loaded a different CA than the one on their disks', () => {
     const untrusted = hosts.map((other) => ({
       ...other,
       ...w.files({ ca: w.publicFile(w.otherCa.certPem) })(other),

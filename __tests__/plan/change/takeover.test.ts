@@ -56,9 +56,9 @@ const each = (kind: string): readonly string[] => [1, 2, 3].map((number) => `${k
 const stepsOf = (desired: Desired): readonly string[] =>
   actsOf(planOf(observed, desired)).map((step) => shortly(step).replace('etcd-10.0.0.', ''))
 
-/** The first plan of a take-over by inputs, without `layout: own`. */
+/** The first plan of a takeover by inputs, without `layout: own`. */
 describe('a cluster that kubeasz installed', () => {
-  it('is restarted once, expected in its own form: six lines are new in its unit', () => {
+  it("is restarted once, with six new unit lines, if the inputs match kubeasz's settings", () => {
     expect(stepsOf(asTheDocument)).toEqual([...each('correct'), ...each('staging'), ...rolls])
     const plan = planOf(observed, asTheDocument)
     expect(actsOf(plan)[0]?.reason).toContain('etcd-key.pem has mode 0644, expected 0600')
@@ -69,7 +69,7 @@ describe('a cluster that kubeasz installed', () => {
     )
   })
 
-  it('gets the safe form too, but for the user that runs it', () => {
+  it('can get the secure defaults while it keeps root as the service user', () => {
     const safe = { ...w.desired, layout: asTheDocument.layout }
     expect(stepsOf(safe)).toEqual([
       ...each('correct'),
@@ -79,7 +79,7 @@ describe('a cluster that kubeasz installed', () => {
     ])
   })
 
-  it('is refused where another user is asked for', () => {
+  it('is refused if another service user is requested', () => {
     const plan = planOf(observed)
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual(

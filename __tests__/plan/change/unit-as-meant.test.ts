@@ -37,10 +37,10 @@ const CASES: readonly [
   list: string,
   token: string,
 ][] = [
-  ['a founder', host, FOUNDER, 'new', 'etcd-10.0.0.1=', 'etcd-cluster-0'],
-  ['a founder, nobody answers', host, undefined, 'new', 'etcd-10.0.0.1=', 'etcd-cluster-0'],
+  ['an original member', host, FOUNDER, 'new', 'etcd-10.0.0.1=', 'etcd-cluster-0'],
+  ['an original member when no member answers', host, undefined, 'new', 'etcd-10.0.0.1=', 'etcd-cluster-0'],
   [
-    'a founder whose unit says existing',
+    'an original member whose unit has the state existing',
     withUnit(existing),
     FOUNDER,
     'existing',
@@ -48,16 +48,23 @@ const CASES: readonly [
     'etcd-cluster-0',
   ],
   [
-    'one that joined, whose unit says existing',
+    'an added member whose unit has the state existing',
     withUnit(existing),
     JOINED,
     'existing',
     'etcd-10.0.0.1=',
     'etcd-cluster-0',
   ],
-  ['one that joined, whose unit says new', host, JOINED, 'existing', 'etcd-10.0.0.1=', 'etcd-cluster-0'],
   [
-    'one that joined, without a unit',
+    'an added member whose unit has the state new',
+    host,
+    JOINED,
+    'existing',
+    'etcd-10.0.0.1=',
+    'etcd-cluster-0',
+  ],
+  [
+    'an added member without a unit',
     withUnit(() => undefined),
     JOINED,
     'existing',
@@ -65,7 +72,7 @@ const CASES: readonly [
     'etcd-cluster-0',
   ],
   [
-    'a unit of a cluster that was made otherwise',
+    'a cluster that was bootstrapped with other values',
     withUnit(old),
     undefined,
     'new',
@@ -73,7 +80,7 @@ const CASES: readonly [
     'old-token',
   ],
   [
-    'a unit beside no data',
+    'a host with a unit but no data',
     { ...withUnit((text) => existing(old(text))), hasMemberData: false },
     undefined,
     'new',
@@ -81,7 +88,7 @@ const CASES: readonly [
     'etcd-cluster-0',
   ],
   [
-    'a unit without a command',
+    'a unit without ExecStart',
     withUnit(() => '[Service]\n'),
     undefined,
     'new',
@@ -90,15 +97,15 @@ const CASES: readonly [
   ],
 ]
 
-describe('the unit of a member that is there', () => {
-  it.each(CASES)('%s', (_, observed, cluster, state, list, token) => {
+describe('the unit for an existing member', () => {
+  it.each(CASES)('has the right initial-cluster flags for %s', (_, observed, cluster, state, list, token) => {
     const text = unitForExistingMember(w.desired, member, observed, cluster)
     const flags = flagsIn(parseExecStart(text)!)
     expect(flags.get('--initial-cluster-state')).toEqual([state])
     expect(flags.get('--initial-cluster')?.[0]?.startsWith(list)).toBe(true)
     expect(flags.get('--initial-cluster-token')).toEqual([token])
     expect(text).toContain('\nAssertPathExists=/var/lib/etcd/member/wal\n')
-    // All else is as asked for.
+    // All other lines match the inputs.
     const rest = (unit: string) => unit.split('\n').filter((line) => !line.includes('--initial-'))
     expect(rest(text)).toEqual(rest(wanted))
   })

@@ -7,7 +7,7 @@ import * as w from '../world.js'
 
 export type Change = (host: HostObserved) => Partial<HostObserved>
 
-/** What every member says of itself: the version asked for, led by the one with this index. */
+/** The status of every member. By default all run the requested version; `leader` is an index. */
 export const statuses = (leader = 0, versions: readonly string[] = []): readonly MemberStatus[] =>
   w.names.map((member, index) => ({
     member,
@@ -18,7 +18,7 @@ export const statuses = (leader = 0, versions: readonly string[] = []): readonly
 
 export const cluster: ClusterObserved = { ...w.cluster, statuses: statuses() }
 
-/** The converged world with some hosts changed, by their index. */
+/** The observed state of a converged cluster, with changes to hosts by index. */
 export const changed = (changes: Readonly<Record<number, Change>>, more: Partial<Observed> = {}): Observed =>
   w.world(
     w.convergedWorld.hosts.map((host, index) => ({ ...host, ...changes[index]?.(host) })),
@@ -32,7 +32,7 @@ export const service =
   (change: Partial<HostObserved['service']>): Change =>
   (host) => ({ service: { ...host.service, ...change } })
 
-/** The unit with one text replaced by another; throws where it does not hold it. */
+/** Replaces a text in the unit, and throws if the unit does not contain it. */
 export const unit =
   (from: string, to: string): Change =>
   (host) => {
@@ -41,7 +41,7 @@ export const unit =
     return { service: { ...host.service, unit: { ...before, text: before.text.replace(from, () => to) } } }
   }
 
-/** It runs another release, as its disk says too. */
+/** The member runs this release, and has it on disk. */
 export const runs =
   (version: string): Change =>
   (host) => ({
@@ -53,7 +53,7 @@ export const runs =
     process: { ...host.process!, exeSha256: version },
   })
 
-/** All members run these releases. */
+/** The members run these releases, in order. */
 export const running = (...versions: readonly string[]): Observed =>
   changed(Object.fromEntries(versions.map((version, index) => [index, runs(version)])), {
     cluster: { ...cluster, statuses: statuses(0, versions) },

@@ -29,15 +29,15 @@ const alarmed = { ...cluster, alarms: [{ memberId: cluster.members[2]!.id, alarm
 const refusedWith = (said: string) => [{ members: w.names, user: 'etcd', reason: `etcdserver: ${said}` }]
 const refused = refusedWith('permission denied')
 
-describe('a running cluster', () => {
+describe('a change to a running cluster', () => {
   it.each([
     [
-      'a clock that is off where its member is restarted',
+      'a wrong clock on a member that must restart',
       changed({ 1: both(runs('3.6.13'), off) }),
       finding('clock-skew', w.names[1]!),
     ],
     [
-      'a clock that is off where a certificate is renewed',
+      'a wrong clock on a member whose certificate is renewed',
       changed({ 1: both(renewal, off) }),
       finding('clock-skew', w.names[1]!),
     ],
@@ -47,21 +47,21 @@ describe('a running cluster', () => {
       finding('alarm', w.names[2]!, 'NOSPACE'),
     ],
     [
-      'authentication before a restart',
+      'denied permission before a restart',
       changed({ 0: restart }, { refused }),
       finding('authentication', w.names.join(', '), 'the user etcd'),
     ],
     [
-      'a database near the quota that is asked for',
+      'a database near the requested quota',
       changed({ 0: restart }, { cluster: { ...cluster, statuses: sized(7_000_000_000) } }),
       finding('near-quota', w.names[1]!, '6.5 GiB', '80 %', '8 GiB'),
     ],
     [
-      'authentication that lets nobody tell anything',
+      'a member that denies all status requests',
       changed({ 0: restart }, { silent: [{ member: w.names[0]!, reason: 'etcdserver: permission denied' }] }),
       finding('authentication', w.names[0]!),
     ],
-  ])('is left alone: %s', (_, observed, expected) => {
+  ])('is blocked by %s', (_, observed, expected) => {
     const plan = planOf(observed)
     expect(plan).toMatchObject({
       kind: 'blocked',
@@ -75,13 +75,13 @@ describe('a running cluster', () => {
     ['user name is empty', { 1: renewal }, 'set etcd-user and etcd-password'],
     ['user name not found', {}, 'etcdctl user add etcd'],
     ['authentication failed, invalid user ID or password', { 0: restart }, 'etcd-password its password'],
-  ])('cannot be judged, whatever is to do, if etcd says: %s', (said, changes, next) => {
+  ])('is blocked, whatever the change, if etcd answers "%s"', (said, changes, next) => {
     const plan = planOf(changed(changes, { refused: refusedWith(said) }), 'plan')
     expect(plan.summary).toContain('cannot be checked')
     expect(findingsOf(plan)).toMatchObject([{ kind: 'authentication', next: expect.stringContaining(next) }])
   })
 
-  it('is told in these words what blocks the whole cluster', () =>
+  it('has the expected wording for cluster-wide refusals', () =>
     expectWording(
       'agreement',
       [
@@ -92,49 +92,49 @@ describe('a running cluster', () => {
     ))
   it.each([
     [
-      'a full disk, and a certificate to renew',
+      'a full disk, when only a certificate is renewed',
       changed({ 1: both(renewal, full) }),
       'change',
       /would block a restart/,
     ],
     [
-      'a full disk, and modes to correct',
+      'a full disk, when only file modes are corrected',
       changed({ 1: both(correction, full) }),
       'change',
       /would block a restart/,
     ],
     [
-      'a clock that is off, and modes to correct',
+      'a wrong clock, when only file modes are corrected',
       changed({ 1: both(correction, off) }),
       'change',
       /its clock is/,
     ],
     [
-      'a full disk on another host than the one restarted',
+      'a full disk on a host that is not restarted',
       changed({ 0: restart, 1: full }),
       'change',
       /would block a restart/,
     ],
-    ['a clock that is off, and nothing to do', changed({ 1: off }), 'none', /its clock is/],
+    ['a wrong clock, when there is nothing to change', changed({ 1: off }), 'none', /its clock is/],
     [
-      'an alarm, and a certificate to renew',
+      'an alarm, when only a certificate is renewed',
       changed({ 1: renewal }, { cluster: alarmed }),
       'change',
       /no member can be restarted until .* NOSPACE/,
     ],
     [
-      'authentication, and a certificate to renew',
+      'a missing etcd user, when only a certificate is renewed',
       changed({ 1: renewal }, { refused: refusedWith('user name not found') }),
       'change',
       /no member can be restarted until .*role root/,
     ],
     [
-      'authentication, and nothing to do',
+      'denied permission, when there is nothing to change',
       changed({}, { refused }),
       'none',
       /no member can be restarted until/,
     ],
-  ] as const)('goes on: %s', (_, observed, kind, note) => {
+  ] as const)('continues with a note despite %s', (_, observed, kind, note) => {
     const plan = planOf(observed)
     expect(planKind(plan)).toBe(kind)
     expect(readyOf(plan).notes).toContainEqual(expect.stringMatching(note))
@@ -147,7 +147,7 @@ describe('a running cluster', () => {
     ])
   })
 
-  it('hears of no member that is down where authentication is what keeps it silent', () => {
+  it('does not report members as down if they only deny permission', () => {
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' }))
     const { findings } = blockedOf(planOf(changed({ 0: restart }, { cluster: undefined, silent })))
     expect(new Set(findings.map(({ kind }) => kind))).toEqual(new Set(['authentication']))
@@ -155,7 +155,7 @@ describe('a running cluster', () => {
 })
 
 describe('plan and deploy', () => {
-  it('say the same of any host', () => {
+  it('produce the same plan for random host faults', () => {
     const faults = fc.constantFrom<Change>(
       ...[restart, renewal, correction, full, off],
       ...[() => ({ userExists: false }), () => ({ init: 'init' }), () => ({ hasMemberData: false })],
@@ -176,7 +176,7 @@ describe('plan and deploy', () => {
         const deploy = planOf(observed)
         if (deploy.kind === 'blocked') blocked++
         expect(planOf(observed, 'plan')).toEqual(deploy)
-        // Whatever is done, no member is restarted on a disk or by a clock like these.
+        // No plan restarts a member with a full disk or a wrong clock.
         for (const step of actsOf(deploy)) {
           if (step.kind !== 'roll') continue
           const of = observed.hosts.find(({ member }) => member === step.member)!

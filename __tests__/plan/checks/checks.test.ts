@@ -24,7 +24,7 @@ const asked = (work: Work, change: (host: HostObserved) => Partial<HostObserved>
   return { desired: w.desired, observed: w.world([host]), host, works: new Set([work]) }
 }
 
-/** A fault of a host, what is said of it, and the works that it stops: all others go on. */
+/** A host fault, its finding, and the kinds of work that it blocks. All other work continues. */
 const FAULTS: readonly [
   name: string,
   change: (host: HostObserved) => Partial<HostObserved>,
@@ -37,9 +37,14 @@ const FAULTS: readonly [
     ['disk-not-mounted', '/var/lib'],
     ['bootstrap'],
   ],
-  ['another init', () => ({ init: 'runit' }), ['no-systemd', 'runit'], ['bootstrap', 'restart', 'correct']],
   [
-    'a machine without a release',
+    'an init system other than systemd',
+    () => ({ init: 'runit' }),
+    ['no-systemd', 'runit'],
+    ['bootstrap', 'restart', 'correct'],
+  ],
+  [
+    'an architecture without etcd releases',
     () => ({ machine: 'riscv64' }),
     ['unsupported-architecture', 'riscv64'],
     ['bootstrap', 'install'],
@@ -69,19 +74,19 @@ const FAULTS: readonly [
     ['bootstrap', 'restart', 'renew', 'correct'],
   ],
   [
-    'a user with the id of another one',
+    'a service user with the UID of root',
     () => ({ userExists: true, account: { uid: '0', nameOfUid: 'root', groupExists: true } }),
     ['uid-shared', 'etcd', 'root', '(0)'],
     ['bootstrap', 'restart', 'renew', 'correct'],
   ],
   [
-    'a user with the id of another one that is not root',
+    'a service user with the UID of another non-root user',
     () => ({ userExists: true, account: { uid: '998', nameOfUid: 'db', groupExists: true } }),
     ['uid-shared', 'etcd', 'db', '(998)'],
     ['bootstrap', 'restart', 'renew', 'correct'],
   ],
   [
-    'a user that is gone',
+    'a missing service user',
     () => ({ userExists: false }),
     ['user-missing', 'etcd'],
     ['restart', 'renew', 'correct'],
@@ -117,35 +122,35 @@ const FAULTS: readonly [
     ['install'],
   ],
   [
-    'no room for our own notes',
+    'a full state directory',
     ({ tempDir }) => ({ stateDir: place({ availableBytes: 0 })(tempDir) }),
     ['no-space', 'state directory', ' 0 MiB'],
     ['bootstrap', 'restart'],
   ],
 ]
 
-describe('a host that is asked before something is done there', () => {
-  it.each(FAULTS)('%s', (_, change, [kind, ...facts], stops) => {
+describe('the host checks', () => {
+  it.each(FAULTS)('block only the affected kinds of work for %s', (_, change, [kind, ...facts], stops) => {
     for (const work of WORKS) {
       const found = checkHost(asked(work, change))
       expect(found, work).toMatchObject(stops.includes(work) ? [{ kind, problem: mentioning(...facts) }] : [])
     }
   })
 
-  it('is never advised to change the UID of root', () => {
+  it('never advise changing the UID of root', () => {
     const account = { uid: '0', nameOfUid: 'root', groupExists: true }
     expect(checkHost(asked('restart', () => ({ account })))).toMatchObject([
       { kind: 'uid-shared', next: expect.not.stringContaining('root') },
     ])
   })
 
-  it('formats each finding', () =>
+  it('have the expected wording for each finding', () =>
     expectWording(
       'checks',
       FAULTS.flatMap(([, change, , stops]) => stops.flatMap((work) => checkHost(asked(work, change)))),
     ))
 
-  it('words a file system that two directories share', async () => {
+  it('have the expected wording for a file system that two directories share', async () => {
     const shared = place({ availableBytes: 300 * MIB, mount: mount() })
     const work = asked('restart', ({ dataDir, binDir }) => ({
       dataDir: shared(dataDir),
@@ -154,42 +159,45 @@ describe('a host that is asked before something is done there', () => {
     await expectWording('checks-shared', checkHost({ ...work, works: new Set(['restart', 'install']) }))
   })
 
-  it.each(['bootstrap', 'restart'] as const)('leaves Kubernetes its CA file in a %s', (work) => {
-    const [ours, other] = [w.testCa.certPem, w.otherCa.certPem]
-    const kinds = (present: string, wanted: string, theirs = '/etc/kubernetes/ssl/kubelet.pem') => {
-      const planned = asked(work, (host) => ({
-        ...w.files({ ca: w.publicFile(present) })(host),
-        kubernetesCertificates: [theirs],
-      }))
-      const certificates = { ...w.desired.certificates, caPem: wanted }
-      return checkHost({ ...planned, desired: { ...w.desired, certificates } }).map(({ kind }) => kind)
-    }
-    expect(kinds(other, ours)).toEqual(['ca-file-shared'])
-    expect(kinds(other, ours + other)).toEqual(['ca-file-shared'])
-    expect(kinds(ours + other, ours)).toEqual(['ca-file-shared'])
-    expect(kinds(ours, ours)).toEqual([])
-    expect(kinds(other, ours, '/former/ca-dir/kubelet.pem')).toEqual([])
-  })
+  it.each(['bootstrap', 'restart'] as const)(
+    'refuse to change a CA file that Kubernetes uses, in a %s',
+    (work) => {
+      const [ours, other] = [w.testCa.certPem, w.otherCa.certPem]
+      const kinds = (present: string, wanted: string, theirs = '/etc/kubernetes/ssl/kubelet.pem') => {
+        const planned = asked(work, (host) => ({
+          ...w.files({ ca: w.publicFile(present) })(host),
+          kubernetesCertificates: [theirs],
+        }))
+        const certificates = { ...w.desired.certificates, caPem: wanted }
+        return checkHost({ ...planned, desired: { ...w.desired, certificates } }).map(({ kind }) => kind)
+      }
+      expect(kinds(other, ours)).toEqual(['ca-file-shared'])
+      expect(kinds(other, ours + other)).toEqual(['ca-file-shared'])
+      expect(kinds(ours + other, ours)).toEqual(['ca-file-shared'])
+      expect(kinds(ours, ours)).toEqual([])
+      expect(kinds(other, ours, '/former/ca-dir/kubelet.pem')).toEqual([])
+    },
+  )
 
-  it('has nothing to answer for where all is well, and every finding says what to do', () => {
+  it('pass a healthy host, and give advice with every finding', () => {
     for (const work of WORKS) expect(checkHost(asked(work, () => ({})))).toEqual([])
     for (const [, change, , [work]] of FAULTS)
       for (const { next } of checkHost(asked(work!, change))) expect(next).not.toBe('')
   })
 
-  it('stops no work by a check that does not name it', () => {
+  it('each have a unique name and block at least one kind of work', () => {
     for (const { stops } of CHECKS) expect(stops.length).toBeGreaterThan(0)
     expect(new Set(CHECKS.map(({ name }) => name)).size).toBe(CHECKS.length)
   })
 
-  it('is told of what would stop its next restart, whoever does it', () => {
+  it('add a note about a problem that would block the next restart', () => {
     const full = asked('renew', ({ dataDir }) => ({ dataDir: place({ availableBytes: MIB })(dataDir) }))
     expect(checkHost(full)).toEqual([])
     expect(restartNotes(full)).toEqual([mentioning('/var/lib/etcd', ' 1 MiB', '192 MiB')])
   })
 })
 
-describe('a way that others can change', () => {
+describe('a parent directory that other users can change', () => {
   const WORKS: readonly Work[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
   const [member] = w.members
   const exposed = (change: Partial<ExposedFact> = {}): ExposedFact => ({
@@ -205,7 +213,7 @@ describe('a way that others can change', () => {
     return checkHost(of).filter(({ kind }) => kind === 'unsafe-directory')
   }
 
-  it.each(WORKS)('stops the work "%s"', (work) => {
+  it.each(WORKS)('blocks the work "%s"', (work) => {
     expect(find([exposed()], work)).toEqual([
       {
         kind: 'unsafe-directory',
@@ -215,7 +223,7 @@ describe('a way that others can change', () => {
     ])
   })
 
-  it('is worded', () =>
+  it('has the expected wording for its finding', () =>
     expectWording(
       'unsafe-directory',
       [
@@ -226,24 +234,24 @@ describe('a way that others can change', () => {
       ].flatMap((fact) => find([fact])),
     ))
 
-  it('is named by its input where it is one of our own directories, and once where it leads to several', () => {
+  it('is reported with the name of its input, and only once if several directories share it', () => {
     const ca = exposed({ of: 'ca', path: w.desired.layout.caDir })
     expect(find([ca])[0]?.problem).toEqual(mentioning('ca-dir /etc/kubernetes/ssl', 'drwxrwxr-x'))
     expect(find([exposed({ of: 'state' }), exposed({ of: 'bin' })])).toHaveLength(1)
     expect(find([exposed({ of: 'unit' })])[0]?.problem).toEqual(mentioning('/srv', 'systemd'))
   })
 
-  it('to snapshots counts where one is taken', () => {
+  it('above the snapshot directory matters only if a snapshot is taken', () => {
     const fact = exposed({ of: 'snapshot' })
     expect(find([fact])).toEqual([])
     expect(find([fact], 'restart', { snapshotOf: 0 })).toHaveLength(1)
   })
 
   test.each([
-    ["is etcd's own directory", exposed({ of: 'wal', how: 'drwx------, owner etcd', isEtcds: true })],
-    ['is for everybody', exposed({ how: 'drwxrwxrwt, owner root' })],
-    ['is for everybody, and not to be passed', exposed({ how: 'drwxrwxrwT, owner root' })],
-  ])('gets no advice to take it away from others where it %s', (_name, fact) => {
+    ['belongs to etcd', exposed({ of: 'wal', how: 'drwx------, owner etcd', isEtcds: true })],
+    ['is sticky and world-writable', exposed({ how: 'drwxrwxrwt, owner root' })],
+    ['is sticky and world-writable, but not searchable', exposed({ how: 'drwxrwxrwT, owner root' })],
+  ])('gets no advice to change its owner or mode if it %s', (_name, fact) => {
     const [finding] = find([fact])
     expect(finding?.next).toMatch(/^leave that directory/)
     expect(finding?.next).not.toMatch(/chown|chmod/)

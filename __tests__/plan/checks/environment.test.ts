@@ -37,33 +37,54 @@ const rolls = unit('--snapshot-count=50000', '--snapshot-count=1')
 const CONFLICT = 'variable-conflicts-with-flag'
 const FATAL: readonly [name: string, row: EnvironmentRow, kind: string, ...facts: string[]][] = [
   [
-    'a variable of a flag',
+    'a variable that duplicates a flag',
     row('unit', 'ETCD_DATA_DIR=/x'),
     CONFLICT,
     'ETCD_DATA_DIR=/x',
     '10.conf, line 2',
     '--data-dir',
   ],
-  ['one with the same value', row('unit', 'ETCD_CLIENT_CERT_AUTH=true'), CONFLICT, '--client-cert-auth'],
-  ['one that is empty', row('unit', 'ETCD_WAL_DIR='), CONFLICT, '--wal-dir'],
-  ['one of systemd itself', row('manager', 'ETCD_NAME=a'), CONFLICT, 'ETCD_NAME=a', 'environment of systemd'],
   [
-    'one in a file',
+    'a variable that duplicates a flag with the same value',
+    row('unit', 'ETCD_CLIENT_CERT_AUTH=true'),
+    CONFLICT,
+    '--client-cert-auth',
+  ],
+  ['an empty variable that duplicates a flag', row('unit', 'ETCD_WAL_DIR='), CONFLICT, '--wal-dir'],
+  [
+    "a conflicting variable in systemd's own environment",
+    row('manager', 'ETCD_NAME=a'),
+    CONFLICT,
+    'ETCD_NAME=a',
+    'environment of systemd',
+  ],
+  [
+    'a conflicting variable in an environment file',
     row('file', 'ETCD_NAME=a', { file: '/etc/default/etcd' }),
     CONFLICT,
     '/etc/default/etcd, line 2',
   ],
-  ['one that was passed on', row('passed', 'ETCD_NAME=a'), CONFLICT, '10.conf, line 2 (PassEnvironment=)'],
   [
-    'a token, whose value is not told',
+    'a conflicting variable from PassEnvironment',
+    row('passed', 'ETCD_NAME=a'),
+    CONFLICT,
+    '10.conf, line 2 (PassEnvironment=)',
+  ],
+  [
+    'a conflicting token variable, whose value is hidden',
     row('unit', 'ETCD_INITIAL_CLUSTER_TOKEN=', { hidden: true }),
     CONFLICT,
     'ETCD_INITIAL_CLUSTER_TOKEN ',
   ],
-  ['a config file', row('unit', 'ETCD_CONFIG_FILE=/etc/e.yml'), 'config-file-variable', '/etc/e.yml'],
-  ['another command', row('start', '/usr/bin/etcd --name=x'), 'drop-in-replaces-command', '10.conf, line 2'],
+  ['ETCD_CONFIG_FILE', row('unit', 'ETCD_CONFIG_FILE=/etc/e.yml'), 'config-file-variable', '/etc/e.yml'],
   [
-    'a file that is not there',
+    'a drop-in that replaces the command',
+    row('start', '/usr/bin/etcd --name=x'),
+    'drop-in-replaces-command',
+    '10.conf, line 2',
+  ],
+  [
+    'a missing environment file',
     row('missing', '', { file: '/etc/gone' }),
     'environment-file-missing',
     '/etc/gone',
@@ -71,19 +92,24 @@ const FATAL: readonly [name: string, row: EnvironmentRow, kind: string, ...facts
   ],
 ]
 
-describe('what a member would fail at', () => {
-  it.each(FATAL)('%s: blocks the roll, and is warned of where none is', (_name, one, kind, ...facts) => {
-    const plan = planOf(changed({ 1: (host) => ({ ...rolls(host), ...having(one) }) }))
-    expect(planKind(plan)).toBe('blocked')
-    expect(findingsOf(plan)).toEqual([finding(kind, 'etcd-10.0.0.2', ...facts)])
+describe('the check for an environment in which etcd would not start', () => {
+  it.each(FATAL)(
+    'blocks a restart for %s, and warns if no restart is planned',
+    (_name, one, kind, ...facts) => {
+      const plan = planOf(changed({ 1: (host) => ({ ...rolls(host), ...having(one) }) }))
+      expect(planKind(plan)).toBe('blocked')
+      expect(findingsOf(plan)).toEqual([finding(kind, 'etcd-10.0.0.2', ...facts)])
 
-    const idle = planOf(changed({ 1: () => having(one) }))
-    expect(planKind(idle)).toBe('none')
-    expect(readyOf(idle).warnings?.[0]).toMatch(/^etcd-10.0.0.2 would not come back from its next restart: /)
-    expect(readyOf(idle).warnings?.[0]).toContain(findingsOf(plan)[0]!.problem)
-  })
+      const idle = planOf(changed({ 1: () => having(one) }))
+      expect(planKind(idle)).toBe('none')
+      expect(readyOf(idle).warnings?.[0]).toMatch(
+        /^etcd-10.0.0.2 would not come back from its next restart: /,
+      )
+      expect(readyOf(idle).warnings?.[0]).toContain(findingsOf(plan)[0]!.problem)
+    },
+  )
 
-  it.each(FATAL)('%s: blocks the bootstrap', (_name, one, kind, ...facts) => {
+  it.each(FATAL)('blocks a bootstrap for %s', (_name, one, kind, ...facts) => {
     const plan = makePlan(
       w.desired,
       w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, having(one)), w.bareHost)),
@@ -96,20 +122,23 @@ describe('what a member would fail at', () => {
   })
 
   it.each<[string, readonly EnvironmentRow[]]>([
-    ['a variable of no flag of ours', [row('unit', 'ETCD_HEARTBEAT_INTERVAL=200')]],
-    ['one that is taken away again', [row('manager', 'ETCD_NAME=a'), row('unset', 'ETCD_NAME')]],
-    ['one in a unit that is about to be replaced', [row('unit', 'ETCD_NAME=a', { file: UNIT, by: UNIT })]],
+    ['a variable for a flag that the unit does not set', [row('unit', 'ETCD_HEARTBEAT_INTERVAL=200')]],
+    ['a variable that is unset again', [row('manager', 'ETCD_NAME=a'), row('unset', 'ETCD_NAME')]],
     [
-      'a file that such a unit names and that is not there',
+      'a variable in a unit that is about to be replaced',
+      [row('unit', 'ETCD_NAME=a', { file: UNIT, by: UNIT })],
+    ],
+    [
+      'a missing environment file in a unit that is about to be replaced',
       [row('missing', '', { file: '/etc/gone', by: UNIT })],
     ],
-    ['a proxy, which the unit takes away', [row('manager', 'HTTPS_PROXY=http://p:1')]],
-  ])('is not %s', (_name, rows) => {
+    ['a proxy variable, which the unit unsets', [row('manager', 'HTTPS_PROXY=http://p:1')]],
+  ])('accepts %s', (_name, rows) => {
     const host = { ...w.bareHost(w.members[0]!), ...having(...rows) }
     expect(environmentFindings(w.desired, w.members[0]!, host)).toEqual([])
   })
 
-  it('is worded', () => {
+  it('has the expected wording for its findings', () => {
     const member = w.members[0]!
     return expectWording(
       'environment',
@@ -119,14 +148,14 @@ describe('what a member would fail at', () => {
     )
   })
 
-  it('is not the same command, started by a drop-in', () => {
+  it('accepts a drop-in that repeats the same command', () => {
     const member = w.members[0]!
     const argv = w.runningHost(member).process!.argv
     const same = row('start', argv.map((word) => `"${word}"`).join(' '))
     expect(environmentFindings(w.desired, member, { ...w.bareHost(member), ...having(same) })).toEqual([])
   })
 
-  it('is what a release goes by and the next one takes no notice of', async () => {
+  it('reports an effective variable that the next release ignores', async () => {
     const check = 'ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK'
     const to = (version: string) => ({ ...w.desired, release: { ...w.desired.release, version } })
     const host = (value: string) => ({
@@ -144,7 +173,7 @@ describe('what a member would fail at', () => {
   })
 })
 
-describe('what members take from their environment', () => {
+describe('the environment variables of members', () => {
   const said = (...hosts: readonly Pick<HostObserved, 'environment'>[]) =>
     environmentRemarks(
       w.desired,
@@ -152,7 +181,7 @@ describe('what members take from their environment', () => {
     )
   const both = (text: string) => having(row('unit', text), row('process', text))
 
-  it('is warned of where it is not the same for all', () => {
+  it('cause a warning if they differ between members', () => {
     expect(said(having(), both('ETCD_HEARTBEAT_INTERVAL=200'), having()).warnings).toEqual([
       'the members do not run with the same ETCD_HEARTBEAT_INTERVAL: etcd-10.0.0.1 without it, ' +
         'etcd-10.0.0.2 200 (the environment of its process), etcd-10.0.0.3 without it; set it for all members in etcd-args, ' +
@@ -161,7 +190,7 @@ describe('what members take from their environment', () => {
   })
 
   it.each(['GODEBUG=http2server=0', 'ETCD_QUOTA_BACKEND_BYTES=5', 'GOMAXPROCS=1'])(
-    'counts %s too',
+    'cause a warning if only one member has %s',
     (text) => {
       expect(said(both(text), having(), having()).warnings).toHaveLength(1)
     },
@@ -180,7 +209,7 @@ describe('what members take from their environment', () => {
     ['tlskex=no256ecc', 'ecdsa-p256', undefined],
     ['tlsauth=pq', 'rsa-2048', /tlsauth=pq .* do not start/],
     ['tlskex=p521', 'rsa-2048', /tlskex=p521 .* do not start/],
-  ] as const)('is held against the keys of certificates: GODEBUG=%s and %s', (text, key, warning) => {
+  ] as const)('are checked against the certificate key type: GODEBUG=%s and %s', (text, key, warning) => {
     const desired = { ...w.desired, certificates: { ...w.desired.certificates, key, issuerPem: large } }
     const host = () => both(`GODEBUG=${text}`)
     const { warnings } = environmentRemarks(desired, changed({ 0: host, 1: host, 2: host }))
@@ -188,7 +217,7 @@ describe('what members take from their environment', () => {
     if (warning) expect(warnings[0]).toMatch(warning)
   })
 
-  it('is held against the key of the CA too', () => {
+  it('are checked against the key type of the CA', () => {
     const host = () => both('GODEBUG=tlsauth=no256ecc')
     const { warnings } = environmentRemarks(w.desired, changed({ 0: host, 1: host, 2: host }))
     expect(warnings.at(-1)).toMatch(
@@ -196,7 +225,7 @@ describe('what members take from their environment', () => {
     )
   })
 
-  it('is noted where it is', () => {
+  it('are listed in a note with their source', () => {
     const one = both('ETCD_LOG_LEVEL=debug')
     expect(said(one, one, one)).toEqual({
       warnings: [],
@@ -206,19 +235,19 @@ describe('what members take from their environment', () => {
     })
   })
 
-  it('is the same where it is true and True', () => {
+  it('treat true and True as equal', () => {
     const [a, b] = [both('ETCD_STRICT_RECONFIG_CHECK=true'), both('ETCD_STRICT_RECONFIG_CHECK=True')]
     expect(said(a, b, a).warnings).toEqual([])
   })
 
-  it('is noted where the next start changes it', () => {
+  it('get a note if the next start changes them', () => {
     const host = having(row('unit', 'GOGC=50'), row('process', 'GOGC=100'))
     expect(said(host, host, host).notes).toContain(
       `etcd-10.0.0.1: its next start changes GOGC: 50 (${DROP_IN}, line 2)`,
     )
   })
 
-  it('is noted where the release takes no notice of it', () => {
+  it('get a note if the release ignores them', () => {
     const host = both('ETCD_ENABLE_V2=true')
     expect(said(host, host, host).notes.at(-1)).toBe(
       `etcd-10.0.0.3: etcd 3.6.14 ignores ETCD_ENABLE_V2=true in ${DROP_IN}, line 2 (removed in 3.6: leave it out)`,
@@ -226,7 +255,7 @@ describe('what members take from their environment', () => {
   })
 
   it.each(['ETCD_INITIAL_CLUSTER_STATE=new', 'NO_PROXY=10.0.0.1', 'HTTPS_PROXY=http://p:1'])(
-    'is no word worth: %s',
+    'cause no note or warning for %s',
     (text) => {
       expect(said(both(text), having(), having())).toEqual({ notes: [], warnings: [] })
     },

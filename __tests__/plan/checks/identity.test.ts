@@ -11,7 +11,7 @@ import { expectWording, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
 const [one] = w.names as [string]
-/** The cluster that answers, with another row for the first host, or none. */
+/** A cluster whose member list has a changed entry for the first host, or no entry. */
 const listed = (row: Partial<MemberListed> | undefined): Partial<Observed> => ({
   cluster: {
     ...cluster,
@@ -24,7 +24,7 @@ const withSnapshot =
   (term: string, index: string): Change =>
   (host) => ({ ...down(host), raftSnapshot: { term, index } })
 type Reach = readonly [term: string, index: string] | undefined
-/** What the second and the third member say of how far they are. */
+/** The raft term and index that the second and third members report. */
 const answering = (...reach: readonly Reach[]): Partial<Observed> => ({
   cluster: {
     ...cluster,
@@ -45,7 +45,7 @@ const REFUSED: readonly [
   ...facts: string[],
 ][] = [
   [
-    'a cluster founded anew by the others: its row was never published',
+    'the others bootstrapped a new cluster in which this member never started',
     down,
     listed({ clientUrls: [] }),
     'data-of-unstarted-member',
@@ -54,20 +54,25 @@ const REFUSED: readonly [
     'cdf818194e3a8c32',
   ],
   [
-    'a place that was added and never started',
+    'a stopped member is listed as added but never started',
     down,
     listed({ name: '', clientUrls: [] }),
     'data-of-unstarted-member',
   ],
-  ['the same while it runs', () => ({}), listed({ clientUrls: [] }), 'data-of-unstarted-member'],
   [
-    'while it waits for others',
+    'a running member is listed as never started',
+    () => ({}),
+    listed({ clientUrls: [] }),
+    'data-of-unstarted-member',
+  ],
+  [
+    'a starting member is listed as never started',
     (host) => ({ service: { ...host.service, activeState: 'activating' } }),
     listed({ clientUrls: [] }),
     'data-of-unstarted-member',
   ],
   [
-    'no place in the cluster',
+    'the member is not in the member list',
     down,
     listed(undefined),
     'data-of-unlisted-member',
@@ -75,14 +80,14 @@ const REFUSED: readonly [
     'https://10.0.0.1:2380',
   ],
   [
-    'its place at another address',
+    'the member is listed at another address',
     down,
     listed({ peerUrls: ['https://10.9.9.9:2380'] }),
     'data-of-unlisted-member',
     'https://10.0.0.1:2380',
   ],
   [
-    'a snapshot of an index that the others never came to',
+    'its raft snapshot has a higher index than the cluster',
     withSnapshot('2', '100001'),
     answering(['2', '40'], ['2', '41']),
     'data-ahead-of-cluster',
@@ -90,14 +95,14 @@ const REFUSED: readonly [
     'term 2, index 41',
   ],
   [
-    'a snapshot of a term that the others never came to',
+    'its raft snapshot has a higher term than the cluster',
     withSnapshot('9', '5'),
     answering(['2', '40'], undefined),
     'data-ahead-of-cluster',
     'term 9, index 5',
   ],
   [
-    'an index beyond what a number holds exactly',
+    'its raft snapshot is ahead by one at an index above 2^53',
     withSnapshot('2', '9007199254740993'),
     answering(['2', '9007199254740992'], undefined),
     'data-ahead-of-cluster',
@@ -106,14 +111,22 @@ const REFUSED: readonly [
 ]
 
 const TAKEN: readonly [name: string, change: Change, more: Partial<Observed>][] = [
-  ['a member that is in the cluster and stopped', down, {}],
-  ['a snapshot that the others have passed', withSnapshot('2', '40'), answering(['3', '40'], ['3', '41'])],
-  ['a snapshot, and others that see no leader', withSnapshot('2', '100001'), answering(undefined, undefined)],
-  ['a snapshot, and others of an older release of ours', withSnapshot('2', '100001'), {}],
+  ['a stopped member that is in the member list', down, {}],
+  [
+    'a raft snapshot that the cluster has passed',
+    withSnapshot('2', '40'),
+    answering(['3', '40'], ['3', '41']),
+  ],
+  [
+    'a raft snapshot if the other members see no leader',
+    withSnapshot('2', '100001'),
+    answering(undefined, undefined),
+  ],
+  ['a raft snapshot if the observation has no raft positions', withSnapshot('2', '100001'), {}],
 ]
 
-describe('data that the running cluster does not contain', () => {
-  it.each(REFUSED)('is refused: %s', (_, change, more, kind, ...facts) => {
+describe('member data that does not belong to the running cluster', () => {
+  it.each(REFUSED)('is refused if %s', (_, change, more, kind, ...facts) => {
     const observed = changed({ 0: change }, more)
     const plan = makePlan(w.desired, observed, { now: w.now })
     expect(plan).toMatchObject({ kind: 'blocked' })
@@ -126,7 +139,7 @@ describe('data that the running cluster does not contain', () => {
     expect(blockedFailure(blockedOf(plan)).facts.state).toBe(describeStateBeforeStep())
   })
 
-  it('is worded', () =>
+  it('has the expected wording for its findings', () =>
     expectWording(
       'identity',
       REFUSED.flatMap(([, change, more]) =>
@@ -136,18 +149,18 @@ describe('data that the running cluster does not contain', () => {
       ),
     ))
 
-  it.each(TAKEN)('is not: %s', (_, change, more) => {
+  it.each(TAKEN)('is not reported for %s', (_, change, more) => {
     expect(actsOf(planOf(changed({ 0: change }, more))).map(({ kind }) => kind)).toEqual(['staging', 'roll'])
   })
 
-  it('is not the data of members that run, whatever their snapshots say', () => {
+  it('is not reported for running members, whatever their raft snapshots contain', () => {
     const ahead = (): Partial<HostObserved> => ({ raftSnapshot: { term: '9', index: '900' } })
     const all = changed({ 0: ahead, 1: ahead, 2: ahead }, answering(['2', '4'], ['2', '4']))
     const healthy = { ...all, cluster: { ...all.cluster!, statuses: statuses() } }
     expect(planKind(planOf(healthy))).toBe('none')
   })
 
-  it('says how its place is given to an empty member, with both directories', () => {
+  it('gets advice on replacing the member that lists both the data and the WAL directory', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
     const observed = changed({ 0: down }, listed({ clientUrls: [] }))
     const next = findingsOf(planOf(observed, desired)).find(

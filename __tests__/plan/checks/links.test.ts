@@ -7,7 +7,7 @@ import { expectWording, finding, mentioning } from '../findings.js'
 import * as w from '../world.js'
 
 const idOf = (index: number): string => w.cluster.members[index]!.id
-/** It tells of live connections to these, by index. */
+/** The member reports live connections to the members with these indexes. */
 const linked =
   (...to: readonly number[]): Change =>
   () => ({ peers: to.map(idOf) })
@@ -31,14 +31,14 @@ const steps = (...args: Parameters<typeof planOf>) => actsOf(planOf(...args)).ma
 describe('a member without a live connection to another one', () => {
   const cut = { 0: linked(1, 2), 1: linked(0), 2: linked(0, 1) }
 
-  it('keeps all from being restarted', async () => {
+  it('blocks all restarts', async () => {
     const plan = planOf(changed({ ...cut, 0: both(cut[0], rolls) }))
     expect(plan.summary).toBe(planOf(changed({ 1: down, 2: down }, { cluster: undefined })).summary)
     expect(findingsOf(plan)).toEqual([finding('peer-link-missing', 'etcd-10.0.0.2', 'etcd-10.0.0.3')])
     await expectWording('links-missing', findingsOf(plan))
   })
 
-  it('is restarted where it is the one that is down', () => {
+  it('is restarted if it is itself the member that is down', () => {
     const statuses = w.members
       .filter((_, index) => index !== 1)
       .map(({ name }, index) => ({
@@ -56,7 +56,7 @@ describe('a member without a live connection to another one', () => {
     expect(planKind(plan)).toBe('change')
   })
 
-  it('is warned of where none has to be', () => {
+  it('causes only a warning if no restart is planned', () => {
     const plan = planOf(changed(cut))
     expect(planKind(plan)).toBe('none')
     expect(readyOf(plan).warnings).toEqual([
@@ -65,27 +65,27 @@ describe('a member without a live connection to another one', () => {
   })
 
   it.each<[string, Readonly<Record<number, Change>>]>([
-    ['all are linked', { 0: linked(1, 2), 1: linked(0, 2), 2: linked(0, 1) }],
-    ['nobody tells', {}],
-    ['one does not tell, and the others are linked', { 0: linked(1, 2), 2: linked(0, 1) }],
-  ])('is no matter where %s', (_name, hosts) => {
+    ['all members are connected', { 0: linked(1, 2), 1: linked(0, 2), 2: linked(0, 1) }],
+    ['no member reports its connections', {}],
+    ['one member reports nothing and the others are connected', { 0: linked(1, 2), 2: linked(0, 1) }],
+  ])('is not reported if %s', (_name, hosts) => {
     expect(readyOf(planOf(changed(hosts))).warnings).toBeUndefined()
   })
 
-  describe('as they reject the address that it connects from', () => {
+  describe('because its peers reject its source address', () => {
     const from = '10.0.0.150'
     const rejected = both(linked(), () => ({ rejectedFrom: [from] }))
-    // The others may have lost theirs to it with its last restart.
+    // The others may have lost their connections to it at its last restart.
     const world = changed({ 0: both(rejected, rolls), 1: linked(2), 2: linked(0, 1) })
 
-    it('is told that address', async () => {
+    it('gets a finding with that address', async () => {
       const findings = findingsOf(planOf(world))
       expect(findings).toEqual([finding('source-address-rejected', w.names[0]!, from)])
       expect(findings[0]?.next).toEqual(mentioning(from, 'certificate-sans'))
       await expectWording('links-rejected', findings)
     })
 
-    it('gets a certificate with it before anything is restarted', () => {
+    it('gets a certificate with that address before any restart', () => {
       const certificates = { ...w.desired.certificates, sans: [from] }
       const plan = planOf(world, { ...w.desired, certificates })
       expect(findingsOf(plan)).toEqual([])
@@ -95,7 +95,7 @@ describe('a member without a live connection to another one', () => {
     })
   })
 
-  it('is not one that is down', () => {
+  it('is not reported if the other member is down', () => {
     const { statuses } = planStatuses()
     const plan = planOf(changed({ 0: linked(1), 1: linked(0) }, { cluster: { ...w.cluster, statuses } }))
     expect(findingsOf(plan).filter(({ kind }) => kind === 'peer-link-missing')).toEqual([])
@@ -109,7 +109,7 @@ const planStatuses = () => ({
 })
 
 describe('a proxy in the environment of a process', () => {
-  it('takes a restart where it cuts the member off', () => {
+  it("causes a restart if it breaks the member's peer connections", () => {
     const observed = changed({ 0: both(linked(), proxied()), 1: both(linked(), proxied()), 2: linked(0, 1) })
     expect(steps(observed)).toEqual([
       'staging etcd-10.0.0.1',
@@ -122,7 +122,7 @@ describe('a proxy in the environment of a process', () => {
     )
   })
 
-  it('sends those first that it cuts off', () => {
+  it('puts the disconnected members first in the restart order', () => {
     const observed = changed({ 1: both(linked(0, 2), rolls), 2: both(linked(0), proxied()), 0: linked(1, 2) })
     expect(steps(observed).filter((step) => step.startsWith('roll'))).toEqual([
       'roll etcd-10.0.0.3 process',
@@ -131,9 +131,9 @@ describe('a proxy in the environment of a process', () => {
   })
 
   it.each<[string, Change]>([
-    ['it does no harm yet', both(linked(0, 2), proxied())],
-    ['nobody tells of links', proxied()],
-  ])('is warned of, and restarts nothing, where %s', (_name, change) => {
+    ['the peer connections still work', both(linked(0, 2), proxied())],
+    ['no member reports its connections', proxied()],
+  ])('causes a warning and no restart if %s', (_name, change) => {
     const plan = planOf(changed({ 1: change }))
     expect(planKind(plan)).toBe('none')
     expect(readyOf(plan).warnings).toEqual([
@@ -141,13 +141,13 @@ describe('a proxy in the environment of a process', () => {
     ])
   })
 
-  it('is no matter where NO_PROXY spares the peers', () => {
+  it('is ignored if NO_PROXY covers the peers', () => {
     expect(
       readyOf(planOf(changed({ 1: proxied('http://p:1', ['NO_PROXY=10.0.0.0/24']) }))).warnings,
     ).toBeUndefined()
   })
 
-  it('stays where keep-proxy asks for that', () => {
+  it('is kept if keep-proxy is set', () => {
     const keeping = { ...w.desired, etcd: { ...w.desired.etcd, keepProxy: true } }
     const without = unit(
       /^# etcd would[^]*?UnsetEnvironment=.*\n/m.exec(w.runningHost(w.members[0]!).service.unit!.text)![0],
@@ -160,7 +160,7 @@ describe('a proxy in the environment of a process', () => {
   })
 })
 
-it('a unit that takes no proxies away yet is written anew, and nothing is restarted for it', () => {
+it('a unit that does not yet unset proxy variables is rewritten without a restart', () => {
   const old = unit('UnsetEnvironment=HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy\n', '')
   const plan = planOf(changed({ 0: old, 1: old, 2: old }))
   expect(actsOf(plan).map(shortly)).toEqual(w.names.map((name) => `correct ${name}`))

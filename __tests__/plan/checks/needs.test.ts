@@ -59,26 +59,26 @@ const replacesVariable = {
 } as const
 const on34 = { ...w.desired, release: { ...w.desired.release, version: '3.4.45' } }
 
-/** What a host lacks, the kind of the finding, and the work that it stops. All other work goes on. */
+/** What a host lacks, the kind of the finding, and the work that it blocks. All other work continues. */
 const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
   ['no tar', { offers: { lacks: ['tar'] } }, 'program-missing', ['install']],
   ['no awk', { offers: { lacks: ['awk'] } }, 'program-missing', CHANGES],
   ['no flock', { offers: { lacks: ['flock'] } }, 'program-missing', [...CHANGES, 'backup']],
   ['no setsid', { offers: { lacks: ['setsid'] } }, 'program-missing', ['restore']],
   [
-    'no way to be the service user',
+    'no runuser or setpriv',
     { offers: { lacks: ['runuser', 'setpriv'] } },
     'program-missing',
     ['restore', 'rework'],
   ],
   [
-    'no way to measure the disk as the service user',
+    'no runuser or setpriv, with max-fsync',
     { offers: { lacks: ['runuser', 'setpriv'] }, desired: { ...w.desired, maxFsyncMs: 10 } },
     'program-missing',
     ['bootstrap', 'restore', 'rework'],
   ],
   [
-    'no way to prepare an inherited directory as the service user',
+    'no runuser or setpriv, with an inherited directory',
     {
       offers: { lacks: ['runuser', 'setpriv'] },
       desired: withLayout({ inheritsDirectories: true }),
@@ -87,10 +87,10 @@ const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
     'program-missing',
     ['bootstrap', 'restart', 'correct', 'restore', 'rework'],
   ],
-  ['only one of two programs', { offers: { lacks: ['adduser', 'setpriv'] } }, '', []],
-  ['no way to add a user', { offers: { lacks: ['adduser', 'useradd'] } }, 'program-missing', ['bootstrap']],
+  ['only one of two alternative programs', { offers: { lacks: ['adduser', 'setpriv'] } }, '', []],
+  ['no adduser or useradd', { offers: { lacks: ['adduser', 'useradd'] } }, 'program-missing', ['bootstrap']],
   [
-    'no tools for users, for root',
+    'no user management tools, with root as the service user',
     {
       offers: { lacks: ['adduser', 'useradd', 'setpriv', 'runuser'] },
       desired: withLayout({ serviceUser: 'root' }),
@@ -112,30 +112,35 @@ const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
   ],
   ['systemd 239', { offers: { systemd: 239 }, host: otherUnit, desired: withHardening(true) }, '', []],
   [
-    'systemd 229, no sandbox',
+    'systemd 229 without hardening',
     { offers: { systemd: 229 }, host: otherUnit, desired: withHardening(false) },
     '',
     [],
   ],
   [
-    'systemd 219 under a member with our unit',
+    "systemd 219 and a member with this action's unit",
     { offers: { systemd: 219 } },
     'systemd-too-old',
     ['bootstrap'],
   ],
   [
-    "systemd 219 under another tool's unit",
+    'systemd 219 and an adopted unit',
     { offers: { systemd: 219 }, host: otherUnit, desired: adopted },
     '',
     [],
   ],
   [
-    "a flag for another tool's variable, under systemd 234",
+    'systemd 234 and a flag that replaces an adopted variable',
     { offers: { systemd: 234 }, ...replacesVariable },
     'systemd-too-old',
     ['restart'],
   ],
-  ['the same under systemd 235', { offers: { systemd: 235 }, ...replacesVariable }, '', []],
+  [
+    'systemd 235 and a flag that replaces an adopted variable',
+    { offers: { systemd: 235 }, ...replacesVariable },
+    '',
+    [],
+  ],
   [
     'etcd 3.4 on arm64',
     { offers: {}, host: { machine: 'aarch64' }, desired: on34 },
@@ -144,13 +149,13 @@ const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
   ],
   ['etcd 3.5 on arm64', { offers: {}, host: { machine: 'aarch64' } }, '', []],
   [
-    'a closed folder on two ways',
+    'an inaccessible parent of two directories',
     { offers: { closed: [closed('bin', '/opt'), closed('other', '/opt')] } },
     'folder-closed',
     ['bootstrap', 'restart', 'install'],
   ],
   [
-    "closed folders of another tool's member",
+    'inaccessible directories of an adopted member',
     { offers: { closed: [closed('bin', '/opt'), closed('other', '/srv')] }, desired: adopted },
     'folder-closed',
     ['install'],
@@ -161,35 +166,35 @@ const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
     'selinux-type',
     ['bootstrap', 'install'],
   ],
-  [
-    'default_t where the member runs',
-    { offers: { selinuxType: 'default_t' } },
-    'selinux-type',
-    ['bootstrap'],
-  ],
+  ['default_t and a running member', { offers: { selinuxType: 'default_t' } }, 'selinux-type', ['bootstrap']],
   ['usr_t', { offers: { selinuxType: 'usr_t' }, host: stopped }, '', []],
   [
-    'no rule of fapolicyd',
+    'no matching fapolicyd rule',
     { offers: fapolicyd([`${BIN}2/`]), host: stopped },
     'fapolicyd-denies',
     ['install'],
   ],
-  ['a rule for a parent', { offers: fapolicyd(['/opt/'], '/opt'), host: stopped }, '', []],
   [
-    'a rule for a missing folder',
+    'a fapolicyd rule for a parent directory',
+    { offers: fapolicyd(['/opt/'], '/opt'), host: stopped },
+    '',
+    [],
+  ],
+  [
+    'a fapolicyd rule for a missing directory',
     { offers: fapolicyd([`${BIN}/`], '/opt'), host: stopped },
     'fapolicyd-denies',
     ['restore'],
   ],
 ]
 
-describe('what a host must offer', () => {
-  it.each(CASES)('%s', (_, given, kind, stops) => {
+describe('the host requirements', () => {
+  it.each(CASES)('block exactly the affected work on a host with %s', (_, given, kind, stops) => {
     const kinds = WORKS.map((work) => [work, found(work, given).map((finding) => finding.kind)])
     expect(kinds).toEqual(WORKS.map((work) => [work, stops.includes(work) ? [kind] : []]))
   })
 
-  it('words each lack', () =>
+  it('have the expected wording for each finding', () =>
     expectWording(
       'needs',
       CASES.flatMap(([, given, , stops]) => stops.flatMap((work) => found(work, given))),
@@ -197,16 +202,16 @@ describe('what a host must offer', () => {
 
   const programs = [...new Set(PROGRAM_NEEDS.flatMap((need) => need.programs))].sort()
 
-  it('is what the facts look for', () => {
+  it('list the same programs as the script that gathers facts', () => {
     expect(readShell('facts/offers.sh')).toContain(`for program in ${programs.join(' ')}; do`)
   })
 
-  it('names lines that the unit has', () => {
+  it('refer only to lines that the unit contains', () => {
     const lines = renderUnit(withHardening(true), member, { requiresWal: false } as never).split('\n')
     expect(lines).toEqual(expect.arrayContaining(Object.values(SYSTEMD_NEEDS).map(({ line }) => line)))
   })
 
-  it('is stated in the manual', () => {
+  it('are all stated in docs/hosts.md', () => {
     const page = readFileSync('docs/hosts.md', 'utf8')
     const versions = Object.values(SYSTEMD_NEEDS).map(({ since }) => `systemd ${since}`)
     expect(

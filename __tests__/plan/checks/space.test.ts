@@ -18,7 +18,7 @@ const mount = (more: Partial<MountFact> = {}): MountFact => ({
 
 const [member] = w.members
 const place = (change: Partial<DirectoryFact>) => (of: DirectoryFact) => ({ ...of, ...change })
-describe('room', () => {
+describe('the free space check', () => {
   const facts = (
     host: HostObserved,
     free: Readonly<Record<string, readonly [device: string, mib: number]>>,
@@ -51,24 +51,24 @@ describe('room', () => {
   })
 
   it.each([
-    ['enough on two disks', { dataDir: ['8:1', 193], binDir: ['8:2', 201] }, []],
+    ['passes with enough space on two disks', { dataDir: ['8:1', 193], binDir: ['8:2', 201] }, []],
     [
-      'not enough for both on one',
+      'adds up the needs of two directories on one disk',
       { dataDir: ['8:1', 300], binDir: ['8:1', 300] },
       [noSpace(true, '/opt/kube/bin', '/var/lib/etcd', '300 MiB', '392 MiB', ': ')],
     ],
     [
-      'not enough for one of them',
+      'reports only the directory that is too small by itself',
       { dataDir: ['8:1', 100], binDir: ['8:1', 300] },
       [noSpace(false, '/var/lib/etcd', '100 MiB')],
     ],
     [
-      'a log of its own',
+      'checks a WAL on a separate disk',
       { dataDir: ['8:1', 64], walDir: ['8:2', 127], binDir: ['8:3', 300] },
       [noSpace(false, '127 MiB', '128 MiB')],
     ],
     [
-      'a log and data on one disk',
+      'adds up the needs of the WAL and the data on one disk',
       { dataDir: ['8:1', 130], walDir: ['8:1', 130], binDir: ['8:3', 300] },
       [noSpace(true, '130 MiB', '192 MiB')],
     ],
@@ -76,7 +76,7 @@ describe('room', () => {
     expect(problems(['restart', 'install'], free)).toEqual(expected)
   })
 
-  it('counts the snapshot that is taken before', () => {
+  it('includes the snapshot that is taken before the change', () => {
     const free = { dataDir: ['8:1', 400], snapshotDir: ['8:1', 400] } as const
     expect(problems(['restart'], free)).toEqual([])
     expect(problems(['restart'], free, { snapshotOf: 100 * MIB })).toEqual([])
@@ -85,7 +85,7 @@ describe('room', () => {
     ])
   })
 
-  it('names the disk of a member that is down, and lets its journal be shown', () => {
+  it('reports the full disk of a member that is down, and marks it so that its journal is shown', () => {
     const host = w.butService(w.runningHost, { activeState: 'failed' })(member!)
     const full = { ...host, dataDir: place({ availableBytes: 0 })(host.dataDir) }
     const found = checkHost({
@@ -100,7 +100,7 @@ describe('room', () => {
   })
 })
 
-describe('clocks', () => {
+describe('the clock check', () => {
   const said = (
     ...skews: readonly (readonly [skew: number, error: number])[]
   ): readonly (readonly string[])[] => {
@@ -118,7 +118,7 @@ describe('clocks', () => {
 
   it.each([
     [
-      'all right',
+      'passes synchronized clocks',
       [
         [0, 5],
         [100, 5],
@@ -127,7 +127,7 @@ describe('clocks', () => {
       ['', '', ''],
     ],
     [
-      'off by less than the way takes',
+      'passes an offset within the measurement error',
       [
         [5400, 500],
         [0, 5],
@@ -136,7 +136,7 @@ describe('clocks', () => {
       ['', '', ''],
     ],
     [
-      'one ahead',
+      'reports a clock that is ahead',
       [
         [60_000, 5],
         [0, 5],
@@ -145,7 +145,7 @@ describe('clocks', () => {
       ['clock-skew:.* 1 min 0 s ahead', '', ''],
     ],
     [
-      'one behind',
+      'reports a clock that is behind',
       [
         [0, 5],
         [-7000, 5],
@@ -154,7 +154,7 @@ describe('clocks', () => {
       ['', 'clock-skew:.* 7.0 s behind', ''],
     ],
     [
-      'two apart, each near the runner',
+      "reports two clocks that differ, although each is close to the runner's",
       [
         [4000, 5],
         [-4000, 5],
@@ -163,7 +163,7 @@ describe('clocks', () => {
       [`clock-skew-between-hosts:.* 8.0 s ahead of that of ${w.names[1]}`, '', ''],
     ],
     [
-      'two that may be one with the errors',
+      'passes two clocks whose difference is within the measurement errors',
       [
         [4000, 1000],
         [-2500, 1000],
@@ -172,7 +172,7 @@ describe('clocks', () => {
       ['', '', ''],
     ],
     [
-      'the runner itself',
+      "reports the runner's clock if all hosts have the same offset",
       [
         [60_000, 5],
         [60_100, 5],
@@ -185,7 +185,7 @@ describe('clocks', () => {
   })
 })
 
-describe('storage that is worth a word', () => {
+describe('the note about unsuitable storage', () => {
   it.each([
     ['ext4', []],
     ['overlay', []],
@@ -195,14 +195,14 @@ describe('storage that is worth a word', () => {
     ['nfs4', ['over a network']],
     ['cifs', ['over a network']],
     ['fuse.sshfs', ['over a network']],
-  ])('%s', (type, says) => {
+  ])('for the file system type %s', (type, says) => {
     const host = w.runningHost(member!)
     const on = { ...host, dataDir: { ...host.dataDir, mount: mount({ type }) } }
     expect(storageNotes(on, w.desired.layout)).toEqual(says.map((text) => expect.stringContaining(text)))
   })
 })
 
-it('asks of a new member the space that the manual names', () => {
+it('requires the free space for a new member that docs/hosts.md states', () => {
   const bare = w.bareHost(member!)
   const host = { ...bare, dataDir: { ...bare.dataDir, availableBytes: MIB, mount: mount({ device: '8:9' }) } }
   const found = checkHost({

@@ -15,10 +15,10 @@ describe('the plan of a backup from endpoints', () => {
   it.each([
     ['the first follower', good, 1, 0],
     ['the next follower, if that one is down', down(good, 1), 2, 1],
-    ['no learner', withStatus(1, { isLearner: true }), 2, 0],
+    ['a voter instead of a learner', withStatus(1, { isLearner: true }), 2, 0],
     ['the leader, if no other serves', down(good, 1, 2), 0, 2],
-    ['a full database too', withAlarms({ memberId: IDS[1]!, alarm: 'NOSPACE' }), 1, 1],
-  ])('takes %s', (_, answers, source, warnings) => {
+    ['a follower even during a NOSPACE alarm', withAlarms({ memberId: IDS[1]!, alarm: 'NOSPACE' }), 1, 1],
+  ])('selects %s', (_, answers, source, warnings) => {
     const plan = planOf(answers)
     if (plan.kind !== 'ready') throw new Error(plan.summary)
     expect([membersIn(plan.stages, 'snapshot'), plan.warnings?.length ?? 0]).toEqual([
@@ -30,8 +30,8 @@ describe('the plan of a backup from endpoints', () => {
   it.each([
     ['no healthy endpoint', planOf(down(good, 0, 1, 2)), ['down', 'down', 'down']],
     ['two clusters', planOf(withStatus(2, { clusterId: 'abc' })), ['cluster']],
-    ['the alarm CORRUPT', planOf(withAlarms({ memberId: IDS[2]!, alarm: 'CORRUPT' })), ['alarm']],
-    ['a user without the role root', planOf(good, 'etcdserver: permission denied'), ['authentication']],
+    ['a CORRUPT alarm', planOf(withAlarms({ memberId: IDS[2]!, alarm: 'CORRUPT' })), ['alarm']],
+    ['a user without the root role', planOf(good, 'etcdserver: permission denied'), ['authentication']],
   ])('is refused for %s', (_, plan, kinds) =>
     expect(plan).toMatchObject({ kind: 'blocked', findings: kinds.map((kind) => ({ kind })) }),
   )

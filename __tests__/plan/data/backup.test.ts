@@ -14,7 +14,7 @@ const seen = running('3.5.30', '3.5.30', '3.5.30')
 const cluster = seen.cluster!
 const [first, second, third] = w.names
 
-/** Members as they answer; the one that leads by its place, and those that see no leader. */
+/** Member statuses. `leader` is an index, and `lost` has the indexes of members that see no leader. */
 const answering = (leader: number, lost: readonly number[] = []): readonly MemberStatus[] =>
   w.names.map((member, index) => ({
     member,
@@ -34,7 +34,7 @@ const placeIn = (observed: Observed): unknown => {
   const made = plan(observed)
   return made.kind === 'ready' ? made.stages : made.findings
 }
-/** Members that work with old members, by their places. */
+/** Gives the members at these indexes an outdated member list. */
 const withOld = (observed: Observed, ...old: readonly number[]): Observed => {
   const raftMembers = { now: { voters: ['abc'], learners: [] } }
   return {
@@ -47,10 +47,15 @@ const on = (member: string | undefined, reason: string) => [{ kind: 'snapshot', 
 describe('planBackup', () => {
   it.each<readonly [string, Observed, string | undefined, string]>([
     ['the first follower', world({}), second, 'it is a follower'],
-    ['the first follower, whoever leads', world({ statuses: answering(1) }), first, 'it is a follower'],
+    [
+      'the first follower if another member leads',
+      world({ statuses: answering(1) }),
+      first,
+      'it is a follower',
+    ],
     ['a follower that sees a leader', world({ statuses: answering(0, [1]) }), third, 'it is a follower'],
     [
-      'the leader where no other is healthy',
+      'the leader if no other member is healthy',
       world({ statuses: answering(0, [1, 2]) }),
       first,
       'no other member is healthy',
@@ -62,26 +67,36 @@ describe('planBackup', () => {
       'it is a follower',
     ],
     [
-      'no learner',
+      'a voter instead of a learner',
       world({
         members: cluster.members.map((row) => ({ ...row, isLearner: row.name === second })),
       }),
       third,
       'it is a follower',
     ],
-    ['none that works with old members', withOld(world({}), 1), third, 'it is a follower'],
-    ['the leader before those', withOld(world({}), 1, 2), first, 'all others use an outdated member list'],
-    ['one of those where all do', withOld(world({}), 0, 1, 2), second, 'it is a follower'],
-  ])('takes it on %s', (_, observed, member, reason) => {
+    ['a follower with a current member list', withOld(world({}), 1), third, 'it is a follower'],
+    [
+      'the leader if all followers have an outdated member list',
+      withOld(world({}), 1, 2),
+      first,
+      'all others use an outdated member list',
+    ],
+    [
+      'a follower if all members have an outdated member list',
+      withOld(world({}), 0, 1, 2),
+      second,
+      'it is a follower',
+    ],
+  ])('takes the snapshot on %s', (_, observed, member, reason) => {
     expect(placeIn(observed)).toEqual(on(member, reason))
   })
 
-  it('restarts nothing, writes no unit, and names the cluster', () => {
+  it('restarts nothing, writes no unit, and includes the cluster ID', () => {
     expect(plan(world({}))).toMatchObject({ units: [], clusterId: cluster.clusterId })
     expect(digestFor(plan(world({})), desired)).toMatch(/^[0-9a-f]{64}$/)
   })
 
-  it('goes on beside a member that is down and under the alarm NOSPACE, and warns of both', () => {
+  it('continues with warnings while a member is down and NOSPACE is raised', () => {
     const alarms = [{ memberId: '', alarm: 'NOSPACE' }]
     const made = plan(world({ alarms }, { silent: [{ member: third!, reason: 'connection refused' }] }))
     expect(made).toMatchObject({
@@ -103,7 +118,7 @@ describe('planBackup', () => {
     ['there is no cluster', { ...seen, cluster: undefined }, finding('member-down', first!)],
     ['no member sees a leader', world({ statuses: answering(0, [0, 1, 2]) }), finding('member-down', third!)],
     [
-      'hosts are of two clusters',
+      'the hosts belong to two clusters',
       world({ elsewhere: [{ member: third!, clusterId: 'ab' }] }),
       finding('several-clusters', third!, 'cluster ab', cluster.clusterId),
     ],
@@ -121,7 +136,7 @@ describe('planBackup', () => {
       finding('no-space', second!, '/var/backups/etcd', ' 1 MiB', '65 MiB'),
     ],
     [
-      'the tool is missing that reads it back',
+      'the etcdutl binary that verifies the snapshot is missing',
       world({}, { hosts: seen.hosts.map((host) => ({ ...host, binaries: {} })) }),
       expect.objectContaining({
         kind: 'snapshot-tool-missing',
@@ -133,7 +148,7 @@ describe('planBackup', () => {
     expect(findingsOf(plan(observed))).toContainEqual(expected)
   })
 
-  it('words its refusals', async () => {
+  it('has the expected wording for its refusals', async () => {
     expect(plan({ ...seen, cluster: undefined }).summary).toBe(
       'there is no healthy member to take a snapshot from',
     )
@@ -150,7 +165,7 @@ describe('planBackup', () => {
     })
   })
 
-  /** Members in groups by their places, and the revision of each. */
+  /** A diverged cluster. `groups` has the indexes of members with equal data. */
   const diverged = (groups: readonly (readonly number[])[], revisions = [9, 9, 9], more = {}): Observed =>
     world({
       statuses: answering(0).map((status, at) => ({ ...status, revision: String(revisions[at]) })),
@@ -170,12 +185,15 @@ describe('planBackup', () => {
       third,
       second,
     ],
-  ])('takes it from the majority, and names the other member, if %s', (_, observed, member, outvoted) => {
-    expect(plan(observed)).toMatchObject({
-      stages: on(member, 'it is a follower'),
-      warnings: [mentioning(`skips ${outvoted}`)],
-    })
-  })
+  ])(
+    'takes the snapshot from the majority, and warns about the other member, if %s',
+    (_, observed, member, outvoted) => {
+      expect(plan(observed)).toMatchObject({
+        stages: on(member, 'it is a follower'),
+        warnings: [mentioning(`skips ${outvoted}`)],
+      })
+    },
+  )
 
   it.each([
     ['all three differ', diverged([[0], [1], [2]])],
@@ -189,12 +207,12 @@ describe('planBackup', () => {
     ['3.4.23', [mentioning('3.4.23', '3.4.27')]],
     ['3.5.9', [mentioning('3.5.9', '3.5.10')]],
     ['3.5.10', undefined],
-  ])('says whether a restore can use %s', (version, warnings) => {
+  ])('warns if a restore cannot use the running version (%s)', (version, warnings) => {
     const statuses = answering(0).map((status) => ({ ...status, version }))
     expect(readyOf(plan(world({ statuses }))).warnings).toEqual(warnings)
   })
 
-  it('refuses another cluster than the one that is expected', () => {
+  it('refuses a cluster that does not match expect-cluster-id', () => {
     const health = { ...desired.health, expectClusterId: 'abc' }
     expect(plan(world({}), { health })).toMatchObject({
       kind: 'blocked',

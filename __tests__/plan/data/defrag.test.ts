@@ -61,17 +61,17 @@ const ALL = w.names.join(' ')
 
 describe('a plan to defragment', () => {
   it.each<readonly [string, readonly Sizes[], string]>([
-    ['all, the leader last', [AIRY, AIRY, AIRY], `${two} ${three} ${one}`],
-    ['only those where it pays', [DENSE, AIRY, DENSE], two],
-    ['not where the share is large and the room small', [[120, 30], AIRY, DENSE], two],
-    ['not where the room is large and the share small', [[4000, 3000], AIRY, DENSE], two],
-    ['at the very limit', [[250, 150], DENSE, DENSE], one],
-  ])('takes %s', (_, sizes, members) => {
+    ['all members, the leader last', [AIRY, AIRY, AIRY], `${two} ${three} ${one}`],
+    ['only members above the threshold', [DENSE, AIRY, DENSE], two],
+    ['no member with a large unused share but few unused bytes', [[120, 30], AIRY, DENSE], two],
+    ['no member with many unused bytes but a small unused share', [[4000, 3000], AIRY, DENSE], two],
+    ['a member exactly at the threshold', [[250, 150], DENSE, DENSE], one],
+  ])('selects %s', (_, sizes, members) => {
     const plan = readyOf(planOf(holding(sizes)))
     expect(shown(plan)).toEqual([`defragment: ${members}`, `verify: ${ALL}`])
   })
 
-  it('names those that are left alone with their figures, and changes nothing where that is all', () => {
+  it('lists skipped members with their sizes, and is empty if all are skipped', () => {
     const plan = readyOf(planOf(holding([DENSE, DENSE, DENSE])))
     expect(plan.stages).toEqual([])
     expect(plan.summary).toMatch(/^nothing to change: .*\(defrag-threshold: 40 % and 100\.0 MiB\)$/)
@@ -89,12 +89,12 @@ describe('a plan to defragment', () => {
 
     ['a full database', alarmed('NOSPACE'), finding('database-full', two, '500.0 MiB', '8192.0 MiB')],
     [
-      'a disk without room for the new file',
+      'a disk without space for the new database file',
       withHost(1, ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 100 * MIB } })),
       finding('no-space', two, '100.0 MiB', '184.0 MiB'),
     ],
     [
-      'data in another place',
+      'data that is not in data-dir',
       withHost(1, () => ({ hasMemberData: false })),
       finding('data-missing', two, '/var/lib/etcd'),
     ],
@@ -102,7 +102,7 @@ describe('a plan to defragment', () => {
   ]
   it.each<readonly [string, Observed, unknown]>([
     ...refusals,
-    ['an alarm for corruption', alarmed('CORRUPT'), finding('alarm', two, 'CORRUPT')],
+    ['a CORRUPT alarm', alarmed('CORRUPT'), finding('alarm', two, 'CORRUPT')],
     [
       'authentication',
       {
@@ -115,13 +115,13 @@ describe('a plan to defragment', () => {
     expect(findingsOf(planOf(seen))[0]).toEqual(expected)
   })
 
-  it('words its refusals', () =>
+  it('has the expected wording for its refusals', () =>
     expectWording(
       'defrag',
       refusals.flatMap(([, seen]) => defragFindings(defragOf(), seen, w.names)),
     ))
 
-  it('needs allow-downtime where one member is all there is', () => {
+  it('requires allow-downtime for a single-member cluster', () => {
     const world = holding([AIRY, AIRY, AIRY])
     const only = w.desired.members.slice(0, 1)
     const alone: Observed = {
@@ -145,7 +145,7 @@ describe('a plan to defragment', () => {
 describe('a plan to recover a full database', () => {
   const recovering = defragOf({ recoverSpace: true })
 
-  it('compacts to the newest revision, defragments every member, and disarms then', () => {
+  it('compacts to the newest revision, defragments every member, and then disarms the alarm', () => {
     const plan = readyOf(planOf(alarmed('NOSPACE', holding([AIRY, DENSE, DENSE])), recovering))
     expect(shown(plan)).toEqual([
       `compact: ${ALL}`,
@@ -167,7 +167,7 @@ describe('a plan to recover a full database', () => {
       finding('no-space', two, '8.0 MiB', 'at least 64.0 MiB'),
     ]))
 
-  it('warns where the new file fits only if the compaction frees enough', () => {
+  it('warns if the new file fits only if the compaction frees enough space', () => {
     expect(readyOf(planOf(withFree(100), recovering)).warnings).toEqual([mentioning('up to 184.0 MiB')])
     expect(readyOf(planOf(withFree(184), recovering)).warnings).toBeUndefined()
   })
@@ -175,23 +175,23 @@ describe('a plan to recover a full database', () => {
   it.each<[Sizes, string]>([
     [[7000, 7000], 'only once the alarm NOSPACE is raised; run the diagnose operation'],
     [[7000, 5000], 'defrag-threshold: 10% 1MiB'],
-  ])('says what helps near the quota and before the alarm, with %j MiB', (sizes, advice) =>
+  ])('gives advice near the quota, before the alarm is raised (%j MiB)', (sizes, advice) =>
     expect(readyOf(planOf(holding([sizes, sizes, [7000, 100]]), recovering)).warnings).toEqual([
       expect.stringMatching(new RegExp(`^${one}, ${two}: .*80 %.*${advice}`)),
     ]),
   )
 
-  it('is none where nothing is full, and never one where data differ', () => {
+  it('is an ordinary defragmentation without an alarm, and is refused during a CORRUPT alarm', () => {
     expect(shown(planOf(holding([AIRY, DENSE, DENSE]), recovering))[0]).toBe(`defragment: ${one}`)
     expect(planOf(alarmed('CORRUPT'), recovering).kind).toBe('blocked')
   })
 })
 
-describe('whatever the sizes are', () => {
+describe('a defragmentation plan for random database sizes', () => {
   const sizes = fc.tuple(fc.integer({ min: 1, max: 9000 }), fc.integer({ min: 1, max: 100 }))
   const world = fc.tuple(sizes, sizes, sizes, fc.constantFrom('', 'NOSPACE', 'CORRUPT', 'alarm 7'))
 
-  it('is worth what is done, the leader goes last, and no alarm but NOSPACE is worked under', () => {
+  it('selects the members above the threshold, puts the leader last, and tolerates no alarm but NOSPACE', () => {
     fc.assert(
       fc.property(world, fc.boolean(), ([a, b, c, alarm], recoverSpace) => {
         const given = [a, b, c].map(([file, percent]): Sizes => [file, (file * percent) / 100])
@@ -212,7 +212,7 @@ describe('whatever the sizes are', () => {
           const pays = file - inUse >= 100 && file - inUse >= 0.4 * file
           expect(members.includes(name)).toBe(recovers || pays)
         }
-        // Another order of answers is the same world.
+        // The order of the statuses must not affect the digest.
         const turned = {
           ...seen,
           cluster: { ...seen.cluster!, statuses: seen.cluster!.statuses!.toReversed() },
@@ -225,12 +225,12 @@ describe('whatever the sizes are', () => {
   })
 })
 
-it('is refused while a member works with old members', () => {
+it('defrag is refused while a member uses an outdated member list', () => {
   const raftMembers = { now: { voters: ['abc'], learners: [] } }
   expect(findingsOf(planOf(withHost(1, () => ({ raftMembers }))))).toEqual([finding('old-members', two)])
 })
 
-it('disarms the NOSPACE alarm of a member that no longer exists', () => {
+it('defrag disarms the NOSPACE alarm of a member that no longer exists', () => {
   const world = holding([AIRY, AIRY, AIRY])
   const orphaned = {
     ...world,

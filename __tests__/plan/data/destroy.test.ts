@@ -78,11 +78,19 @@ describe('the plan of destroy', () => {
     ['a running cluster', plan(), 3],
     ['a member without data', plan({}, { data: [], clusterId: '' }), 3],
     ['a half-destroyed cluster', plan({}, DESTROYED), 2],
-    ['a script that was cut off', plan(DESTROYED, { hasOurFiles: true }), 1],
+    ['a host on which destroy was interrupted', plan(DESTROYED, { hasOurFiles: true }), 1],
     ['a destroyed cluster', plan(DESTROYED), 0],
     ["another tool's unit that an earlier release only disabled", plan({ ...DESTROYED, unit: '/u' }), 3],
-    ['the same once it cannot start', plan({ ...DESTROYED, unit: '/u', isFenced: true }), 0],
-    ['data that a former unit names too', plan({ sharers: [{ owner: 'old.service', isInUse: false }] }), 3],
+    [
+      "another tool's unit that is already prevented from starting",
+      plan({ ...DESTROYED, unit: '/u', isFenced: true }),
+      0,
+    ],
+    [
+      'data that an unused former unit also refers to',
+      plan({ sharers: [{ owner: 'old.service', isInUse: false }] }),
+      3,
+    ],
     ['a destroyed cluster with remove-data', plan(DESTROYED, {}, { removeData: true }), 3],
     [
       'old data of another cluster',
@@ -98,7 +106,7 @@ describe('the plan of destroy', () => {
     ],
     ['a moved member whose ID is in gone-members', plan(movedAs(rows[0]!.name), LOST, { gone: ['a0'] }), 3],
     ['the outdated list of a stopped member', plan({}, { ...FOURTH, isActive: false }), 3],
-  ])('for %s', (_, made, hosts) =>
+  ])('covers the expected hosts for %s', (_, made, hosts) =>
     expect(made.kind === 'ready' && made.stages.map(({ items }) => items.length)).toEqual(
       hosts === 0 ? [] : [hosts, hosts],
     ),
@@ -129,7 +137,9 @@ describe('the plan of destroy', () => {
     [['--data-dir=/w/d', '--wal-dir=/w'], { kind: 'destroy-unknown-data' }],
     [['--data-dir=/d', '--wal-dir=/'], { kind: 'destroy-unknown-data' }],
     [['--data-dir=/d/${UNSET}'], { kind: 'destroy-unknown-data' }],
-  ])('finds the directories of %j', (flags, expected) => expect(service(...flags)).toMatchObject(expected))
+  ])('finds the data and WAL directories for the flags %j', (flags, expected) =>
+    expect(service(...flags)).toMatchObject(expected),
+  )
 
   it('finds the other services with the same data, except destroyed ones', () => {
     const etcd = (serviceName: string, dir: string, more = {}) => ({
@@ -145,21 +155,21 @@ describe('the plan of destroy', () => {
     ])
   })
 
-  it('names the confirm that it needs, and the units that want or require a member', () =>
+  it('reports the required confirm value, and the units that want or require a member', () =>
     expect(plan({}, { wantedBy: ['a.service'], dependents: ['b.service'] }, { confirm: '' })).toMatchObject({
       needsConfirm: 'c1',
       warnings: [expect.stringContaining('a.service')],
       clientEffects: [expect.stringMatching(/b\.service .* not started again/)],
     }))
 
-  it('words its findings', () =>
+  it('has the expected wording for its findings', () =>
     expectWording('destroy', [
       ...REFUSED.slice(2).flatMap(([, made]) => findingsIn(made)),
       service('--data-dir=/') as Finding,
       serviceAndDirectoriesOf('one', { owner: 'the container etcd', argv: ['etcd'] }) as Finding,
     ]))
 
-  it('names what is deleted and what stays', () =>
+  it('lists what is deleted and what stays', () =>
     expect(
       planLines(
         plan({}, { isOurUnit: false, setAside: ['/d/member.kept-1'] }, { confirm: '', removeData: true }),
@@ -181,5 +191,5 @@ describe('the plan of destroy', () => {
     `))
 })
 
-it('needs another approval to delete the data than to set it aside', () =>
+it('destroy has a different digest for deleting the data than for setting it aside', () =>
   expect(digestFor(plan({}, {}, { removeData: true }), w.desired)).not.toBe(digestFor(plan(), w.desired)))

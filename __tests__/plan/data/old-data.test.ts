@@ -28,19 +28,19 @@ it.each([
   expect(setAsideFolderIn(text) !== '').toBe(isOurs),
 )
 
-describe('the copy that a restore takes', () => {
+describe('the choice of old data for a restore', () => {
   const [a, b] = [copy('a', 1), copy('b', 1, { index: '10' })]
   const others = [copy('b', 2, { index: '99' }), copy('c', 1, { index: '99', clusterId: 'c2' })]
   const log = copy('a', 3, { index: '' })
   const choose = (folder: string, member?: string) =>
     chooseOldData([a, b, ...others, log], { folder, member })
 
-  it('is the furthest of the same run and cluster, unless a host is named', () => {
+  it('takes the most advanced copy from the same run and cluster, unless a host is given', () => {
     expect([choose(a.name), choose(a.path)]).toEqual(Array(2).fill({ chosen: b, others: [a] }))
     expect(choose(a.path, 'a')).toEqual({ chosen: a, others: [] })
   })
 
-  it('is never guessed', () => {
+  it('fails instead of guessing if the copy is missing, incomplete or ambiguous', () => {
     expect(() => choose(a.path, 'b')).toThrow('b does not have')
     expect(() => choose(log.name)).toThrow('only a WAL')
     const twin = { ...a, member: 'b', clusterId: 'c2' }
@@ -57,7 +57,7 @@ describe('data preservation: remove-old-data', () => {
     planOldDataRemoval({ removeOldDataMs: 7 * DAY_MS }, { ...observed, ...change })
   const onHost = (facts: object) => ({ hosts: [{ ...seen.hosts[0]!, ...facts }] })
 
-  it('deletes only what is older, and only if it is asked for', () => {
+  it('deletes only data older than the limit, and only on request', () => {
     expect(plan({})).toMatchObject({ removals: [{ member: 'a', paths: [old.path] }], warnings: [] })
     expect(planOldDataRemoval({}, observed).removals).toEqual([])
     expect(plan({ oldData: { ...listing, services: {} } }).removals).toEqual([])
@@ -78,7 +78,7 @@ describe('data preservation: remove-old-data', () => {
     expect(plan(change)).toEqual({ removals: [], warnings: [expect.any(String)] }),
   )
 
-  it('is named in the advice on a full disk that has old data', () => {
+  it('is suggested for a full disk that holds old data', () => {
     const [host, { layout }] = [seen.hosts[0]!, w.desired]
     const path = `${layout.dataDir}/${old.name}`
     const advice = (full: typeof host.dataDir) => oldDataAdvice({ ...host, oldData: [path] }, layout, full)
@@ -88,7 +88,7 @@ describe('data preservation: remove-old-data', () => {
   })
 })
 
-describe('the places of old data', () => {
+describe('the directories that are searched for old data', () => {
   const etcd = (serviceName: string, dataDir: string, enabled = true): EtcdCandidate => ({
     owner: serviceName,
     serviceName,

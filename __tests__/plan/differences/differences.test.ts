@@ -23,13 +23,13 @@ const differences = (
 ): readonly Difference[] =>
   differencesOf(desired, second, { ...running, ...change }, { phase, unit: wantedUnit(desired, second), now })
 
-describe('a member as it is asked for', () => {
+describe('a member that matches the inputs', () => {
   it('has no difference', () => {
     expect(differences({})).toEqual([])
   })
 })
 
-describe('one fact of one host changed', () => {
+describe('a single changed fact on a host', () => {
   const wanted = wantedUnit(w.desired, second)
   const binaries = { ...running.binaries, etcd: { sha256: 'aa', version: '3.5.16' } }
   const without = (label: FileLabel): Partial<HostObserved> => w.files({ [label]: undefined })(running)
@@ -42,7 +42,7 @@ describe('one fact of one host changed', () => {
       'does not run',
     ],
     [
-      'another etcdctl',
+      'another etcdctl version',
       { binaries: { ...running.binaries, etcdctl: { sha256: 'x', version: '3.5.16' } } },
       'tools',
       'etcdctl: 3.5.16 -> ',
@@ -54,25 +54,25 @@ describe('one fact of one host changed', () => {
       'there is no /opt/kube/bin/etcdutl',
     ],
     [
-      'an older process',
+      'a process that runs an older binary',
       { process: { ...running.process!, exeSha256: 'ff' } },
       'process',
       'runs a different binary than the one at /opt/kube/bin/etcd',
     ],
     [
-      'an older command line',
+      'a process with an outdated command line',
       { process: { ...running.process!, argv: [...running.process!.argv, '--pre-vote=false'] } },
       'flags',
       '--pre-vote: false -> (none)',
     ],
     [
-      'a flag in the unit',
+      'a changed flag in the unit',
       unit(wanted.replace('--snapshot-count=50000', '--snapshot-count=10000')),
       'unit',
       '--snapshot-count: 10000 -> 50000',
     ],
     [
-      'a setting in the unit',
+      'a changed setting in the unit',
       unit(wanted.replace('Restart=always', 'Restart=no')),
       'unit',
       'Restart: no -> always',
@@ -84,7 +84,7 @@ describe('one fact of one host changed', () => {
       'RestartSec: (none) -> 15',
     ],
     [
-      'a line more in the unit',
+      'an additional line in the unit',
       unit(wanted.replace('[Install]', 'Nice=5\n\n[Install]')),
       'unit',
       'Nice: 5 -> (none)',
@@ -117,27 +117,32 @@ describe('one fact of one host changed', () => {
       'cannot be read',
     ],
     ['no key', without('key'), 'certificate', 'there is no /etc/kubernetes/ssl/etcd-key.pem'],
-    ['an open key', w.key({ mode: '640' })(running), 'modes', 'etcd-key.pem has mode 0640, expected 0600'],
     [
-      "somebody else's key",
+      'a group-readable key',
+      w.key({ mode: '640' })(running),
+      'modes',
+      'etcd-key.pem has mode 0640, expected 0600',
+    ],
+    [
+      'a key with another owner',
       w.key({ owner: 'root' })(running),
       'modes',
       'etcd-key.pem belongs to root, expected etcd',
     ],
     [
-      'an open data directory',
+      'a world-readable data directory',
       { dataDir: { ...running.dataDir, mode: '755' } },
       'directories',
       '/var/lib/etcd has mode 0755',
     ],
     [
-      "somebody else's data directory",
+      'a data directory with another owner',
       { dataDir: { ...running.dataDir, owner: 'root' } },
       'directories',
       '/var/lib/etcd belongs to root',
     ],
   ]
-  it.each(cases)('%s', (_, change, aspect, detail) => {
+  it.each(cases)('is reported as a difference: %s', (_, change, aspect, detail) => {
     expect(differences(change)).toContainEqual({
       member: second.name,
       aspect,
@@ -146,7 +151,7 @@ describe('one fact of one host changed', () => {
     })
   })
 
-  it('sees a CA in another order and with comments as the same', () => {
+  it('is not reported for a CA bundle that differs only in order and comments', () => {
     const bundle = {
       ...w.desired,
       certificates: { ...w.desired.certificates, caPem: w.desired.certificates.caPem + w.otherCa.certPem },
@@ -157,41 +162,41 @@ describe('one fact of one host changed', () => {
     ).toEqual([])
   })
 
-  it('tells a certificate that has ended', () => {
+  it('is reported for an expired certificate', () => {
     expect(differences({}, w.desired, new Date('2100-01-01T00:00:00Z'))).toEqual([
       expect.objectContaining({ aspect: 'certificate', detail: expect.stringContaining('expired at') }),
     ])
   })
 })
 
-describe('something else asked for', () => {
+describe('a changed input', () => {
   const cases: readonly [name: string, desired: Desired, aspect: Aspect, detail: string][] = [
     [
-      'a version',
+      'another version',
       { ...w.desired, release: { ...w.desired.release, version: '3.7.1' } },
       'release',
       '3.6.14 -> 3.7.1',
     ],
     [
-      'a data directory',
+      'another data directory',
       { ...w.desired, layout: { ...w.desired.layout, dataDir: '/data' } },
       'unit',
       '--data-dir: /var/lib/etcd -> /data',
     ],
     [
-      'no sandbox',
+      'hardening disabled',
       { ...w.desired, etcd: { ...w.desired.etcd, hardening: false } },
       'unit',
       'ProtectSystem: strict -> (none)',
     ],
     [
-      'another subject',
+      'another certificate subject',
       { ...w.desired, certificates: { ...w.desired.certificates, subject: [['CN', 'x']] } },
       'certificate',
       'expected CN=x',
     ],
   ]
-  it.each(cases)('%s', (_, desired, aspect, detail) => {
+  it.each(cases)('is reported as a difference: %s', (_, desired, aspect, detail) => {
     expect(differences({}, desired)).toContainEqual({
       member: second.name,
       aspect,
@@ -201,7 +206,7 @@ describe('something else asked for', () => {
   })
 })
 
-describe('what a difference takes', () => {
+describe('the action that removes a difference', () => {
   const dead = {
     process: undefined,
     service: { ...running.service, activeState: 'failed', subState: 'failed' },
@@ -220,12 +225,17 @@ describe('what a difference takes', () => {
     ['starting', 'another etcd', oldEtcd, ['release start']],
     ['starting', 'another etcdctl', oldTool, ['tools start']],
     ['starting', 'a member that is down', dead, []],
-    ['starting', 'an open directory, which each start closes', open, []],
+    ['starting', 'a world-readable directory, which each start corrects', open, []],
     ['starting', 'a service that is not started at boot', service({ unitFileState: 'disabled' }), []],
-    ['starting', 'lines that what runs need not know', unguarded, []],
-    ['starting', 'the same where nothing runs', { ...unguarded, process: undefined }, ['unit start']],
+    ['starting', 'lines that matter only at the next start', unguarded, []],
+    [
+      'starting',
+      'lines for the next start of a stopped member',
+      { ...unguarded, process: undefined },
+      ['unit start'],
+    ],
     ['formed', 'another etcdctl', oldTool, ['tools impossible']],
-    ['formed', 'lines that what runs need not know', unguarded, []],
+    ['formed', 'lines that matter only at the next start', unguarded, []],
     ['formed', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), []],
     ['formed', 'a unit that systemd has not read', service({ needsReload: true }), []],
     ['formed', 'no user', { userExists: false }, ['user nothing']],
@@ -234,7 +244,7 @@ describe('what a difference takes', () => {
     ['cluster', 'another etcd', oldEtcd, ['release restart']],
     ['cluster', 'another etcdctl', oldTool, ['tools nothing']],
     ['cluster', 'a member that is down', dead, ['process restart']],
-    ['cluster', 'an open directory', open, ['directories nothing']],
+    ['cluster', 'a world-readable directory', open, ['directories nothing']],
     [
       'cluster',
       'a service that is not started at boot',
@@ -242,11 +252,11 @@ describe('what a difference takes', () => {
       ['boot nothing'],
     ],
     ['cluster', 'a flag of the unit', oldFlag, ['unit restart']],
-    ['cluster', 'lines that count at the next start', unguarded, ['unit nothing']],
+    ['cluster', 'lines that matter only at the next start', unguarded, ['unit nothing']],
     ['cluster', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), ['unit nothing']],
     ['cluster', 'no user', { userExists: false }, []],
   ]
-  it.each(cases)('%s: %s', (phase, _, change, removedBy) => {
+  it.each(cases)('in the phase %s, for %s', (phase, _, change, removedBy) => {
     const told = differences(change, w.desired, w.now, phase).map((of) => `${of.aspect} ${of.removedBy}`)
     expect([...new Set(told)].sort()).toEqual([...removedBy].sort())
   })

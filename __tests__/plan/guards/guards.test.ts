@@ -121,7 +121,7 @@ describe.each(Object.keys(WORK) as UnfinishedWork[])('unfinished work: %s', (kin
   )
 })
 
-it('words each refusal, with the finding kinds that were released', () =>
+it('the refusals for unfinished work have the expected wording and their released finding kinds', () =>
   expectWording(
     'guards',
     (['defrag', 'restore'] as const).flatMap((operation) =>
@@ -182,7 +182,7 @@ describe('expect-cluster-id', () => {
     ])
   })
 
-  it('must fit a committed restore to blank hosts', () => {
+  it('must match a committed restore to blank hosts', () => {
     const kindsFor = (id: string) => {
       const hosts = interrupted(['committed', 'committed', 'committed'], {
         confirm: '',
@@ -207,7 +207,7 @@ describe('expect-cluster-id', () => {
     },
   )
 
-  it('is not blamed while a restore is changing the ID', () => {
+  it('is not reported as mismatched while a restore is changing the ID', () => {
     const unfinishedRestore = record('committed')
     const observed = serving(() => ({ restoring: true, unfinishedRestore }))
     const restored = { ...observed, cluster: { ...cluster, clusterId: unfinishedRestore.clusterId } }

@@ -48,28 +48,43 @@ it.each<[string, EtcdCandidate, GivenPlaces, boolean]>([
   ['another name than the given one', main, { serviceName: 'second', peerPort: 2390 }, false],
   ['an enabled unit', { ...stopped('etcd', 2380), enabled: true }, { peerPort: 2390 }, true],
   ['only an unused unit', stopped('etcd', 2380), { peerPort: 2390 }, false],
-])('a port that no etcd has, and a cluster with %s', (_, etcd, given, isMeant) => {
+])('the selection when no etcd has the requested port and a cluster has %s', (_, etcd, given, isMeant) => {
   const request = { ...desired, etcd: { ...desired.etcd, ...given } }
   expect(chooseClusterAtOtherPorts([{ member, etcds: [etcd] }], given, request)?.kind).toBe(
     isMeant ? 'found' : undefined,
   )
 })
 
-describe('the cluster that is meant', () => {
+describe('the selection of a cluster on the hosts', () => {
   it.each<[string, EtcdCandidate[], GivenPlaces, string]>([
-    ['the only one, at any port', [events], {}, 'events'],
-    ['of two, the one at 2380', [events, main], {}, 'main'],
-    ['by its peer port', [main, events], { peerPort: 2384 }, 'events'],
-    ['by its client port', [main, events], { clientPort: 2383 }, 'events'],
-    ['by its service', [main, events], { serviceName: 'events' }, 'events'],
-    ['a given 2380 is no default', [events], { peerPort: 2380 }, 'none'],
-    ['inputs that disagree', [main, events], { serviceName: 'main', peerPort: 2384 }, 'none'],
-    ['the one at 2380 is stopped', [stopped('main', 2380), events], {}, 'stopped'],
-    ['an old unit beside the one that runs', [stopped('old', 2380), main], {}, 'main'],
-    ['two, and none at 2380', [events, running('third', 2390)], {}, 'several'],
-    ['two that claim one port', [main, running('twin', 2380)], {}, 'several'],
-    ['one that advertises another address', [{ ...main, argv: ['etcd'] }], {}, 'none'],
-    ['a blank host', [], {}, 'none'],
+    ['takes the only cluster, at any port', [events], {}, 'events'],
+    ['prefers the cluster at port 2380', [events, main], {}, 'main'],
+    ['selects by peer port', [main, events], { peerPort: 2384 }, 'events'],
+    ['selects by client port', [main, events], { clientPort: 2383 }, 'events'],
+    ['selects by service name', [main, events], { serviceName: 'events' }, 'events'],
+    [
+      'finds none if port 2380 was given explicitly and no cluster uses it',
+      [events],
+      { peerPort: 2380 },
+      'none',
+    ],
+    [
+      'finds none if the inputs match different clusters',
+      [main, events],
+      { serviceName: 'main', peerPort: 2384 },
+      'none',
+    ],
+    ['reports that the cluster at port 2380 is stopped', [stopped('main', 2380), events], {}, 'stopped'],
+    ['prefers a running service to an old unit', [stopped('old', 2380), main], {}, 'main'],
+    [
+      'is ambiguous for two clusters if neither is at port 2380',
+      [events, running('third', 2390)],
+      {},
+      'several',
+    ],
+    ['is ambiguous for two services with the same port', [main, running('twin', 2380)], {}, 'several'],
+    ['ignores an etcd that advertises another address', [{ ...main, argv: ['etcd'] }], {}, 'none'],
+    ['finds none on a blank host', [], {}, 'none'],
   ])('%s', (_, etcds, given, expected) => {
     const choice = chooseCluster([{ member, etcds }], given)
     expect(choice.kind === 'found' ? choice.etcds[0]?.owner : choice.kind).toBe(expected)
@@ -104,7 +119,7 @@ describe('the cluster that is meant', () => {
     expect(withAdvertisedUrls(second, undefined, usual).clientUrl).toBe('https://10.0.0.2:443')
   })
 
-  it('lends its ports to a member whose host is unreachable', () => {
+  it("uses the cluster's ports for a member whose host is unreachable", () => {
     expect(withAdvertisedUrls(second, undefined, events)).toMatchObject({
       clientUrl: 'https://10.0.0.2:2383',
       peerUrl: 'https://10.0.0.2:2384',
@@ -117,12 +132,12 @@ describe('the cluster that is meant', () => {
     ['http://10.0.0.1:9000', 'http://10.0.0.1:9000'],
     ['https://127.0.0.1:9000', undefined],
     ['http://10.0.0.9:9000', undefined],
-  ])('with the metrics URL "%s" is read at %s', (url, expected) => {
+  ])('for the metrics URL "%s" reads the metrics at %s', (url, expected) => {
     expect(metricsUrlOf(member, running('main', 2380, `--listen-metrics-urls=${url}`))).toBe(expected)
   })
 })
 
-describe('a unit', () => {
+describe('layoutInUnits', () => {
   const layout = {
     ...desired.layout,
     binDir: '/b',
@@ -134,11 +149,15 @@ describe('a unit', () => {
   const unit = wantedUnit({ ...desired, layout }, member)
 
   it.each([
-    ['of ours gives its layout', unit, layout],
-    ['at another port needs a search', unit.replaceAll(':2380', ':2390'), 'other'],
-    ['with another name needs a search', unit.replaceAll(member.name, 'one'), 'other'],
-    ['with other file names is not ours', unit.replaceAll('etcd-key.pem', 'server.key'), undefined],
-    ['that is missing is not ours', '', undefined],
+    ["reads the layout from this action's unit", unit, layout],
+    ['requires a search if the unit has another port', unit.replaceAll(':2380', ':2390'), 'other'],
+    ['requires a search if the unit has another member name', unit.replaceAll(member.name, 'one'), 'other'],
+    [
+      "does not treat a unit with other file names as this action's",
+      unit.replaceAll('etcd-key.pem', 'server.key'),
+      undefined,
+    ],
+    ['returns no layout if the unit is missing', '', undefined],
   ])('%s', (_, text, expected) => expect(layoutInUnits(desired, [{ member, unit: text }])).toEqual(expected))
 })
 
@@ -153,10 +172,10 @@ describe('the member list', () => {
     }))
 
   it.each([
-    ['names the members', member.name, list('a', 'b'), ['a', 'b']],
+    ['provides the member names', member.name, list('a', 'b'), ['a', 'b']],
     ['does not override a given name', 'mine', list('a', 'b'), ['mine', 'b']],
-    ['gives no name twice', member.name, list('a', 'a'), [member.name, second.name]],
-    ['gives no odd name', member.name, list('a\nb', ''), [member.name, second.name]],
+    ['is ignored for duplicate names', member.name, list('a', 'a'), [member.name, second.name]],
+    ['is ignored for invalid names', member.name, list('a\nb', ''), [member.name, second.name]],
   ])('%s', (_, name, listed, expected) => {
     expect(withListedNames([{ ...member, name }, second], listed).map((each) => each.name)).toEqual(expected)
   })
@@ -170,7 +189,7 @@ describe('the member list', () => {
   })
 })
 
-describe('the toolkit of a host', () => {
+describe('the discovery of etcdctl and a client certificate on a host', () => {
   const ca = makeCa()
   const leaf = (usage: string, issuer = ca): string =>
     makeCa({
@@ -185,14 +204,39 @@ describe('the toolkit of a host', () => {
   const etcd = running('main', 2380, ...flags.split(' '))
 
   it.each<[string, Record<string, Partial<CheckedFile>>, GivenPlaces, string]>([
-    ["the server's pair", {}, {}, '/opt/bin/etcdctl /sk'],
-    ['the pair for peers', { '/s': serverOnly }, {}, '/opt/bin/etcdctl /pk'],
-    ['no pair', { '/s': serverOnly, '/p': stranger }, {}, 'none of its certificates is valid for a client'],
-    ['no CA', { '/ca.pem': { state: 'missing' } }, {}, 'cannot find or read /ca.pem'],
-    ['no unsafe program', { '/opt/bin/etcdctl': { state: 'unsafe' } }, {}, '/usr/local/bin/etcdctl /sk'],
-    ['given directories', {}, { binDir: '/b', caDir: '/c' }, '/b/etcdctl /c/etcd-key.pem'],
+    ['prefers the server certificate', {}, {}, '/opt/bin/etcdctl /sk'],
     [
-      'only the given one',
+      'uses the peer certificate if the server certificate is not valid for clients',
+      { '/s': serverOnly },
+      {},
+      '/opt/bin/etcdctl /pk',
+    ],
+    [
+      'fails if no certificate is valid for clients',
+      { '/s': serverOnly, '/p': stranger },
+      {},
+      'none of its certificates is valid for a client',
+    ],
+    [
+      'fails if the CA file is missing',
+      { '/ca.pem': { state: 'missing' } },
+      {},
+      'cannot find or read /ca.pem',
+    ],
+    [
+      'skips an etcdctl in an unsafe location',
+      { '/opt/bin/etcdctl': { state: 'unsafe' } },
+      {},
+      '/usr/local/bin/etcdctl /sk',
+    ],
+    [
+      'uses bin-dir and ca-dir if they are given',
+      {},
+      { binDir: '/b', caDir: '/c' },
+      '/b/etcdctl /c/etcd-key.pem',
+    ],
+    [
+      'does not search beyond a given bin-dir',
       { '/b/etcdctl': { state: 'missing' } },
       { binDir: '/b' },
       'there is no /b/etcdctl',

@@ -96,19 +96,19 @@ it.each([
   ['a.b.example.pem', 'c.example.pem', `${third.name}.example.pem`],
   ['10.0.0.1.pem', '10.0.0.2.pem', '10.0.0.3.pem'],
   [first.name, 'other', third.name],
-])('beside %s and %s, a new member has %s', (text, second, expected) =>
+])('if existing members use %s and %s, a new member uses %s', (text, second, expected) =>
   expect(renamedForMember(text, second, first, third)).toBe(expected),
 )
 
 it.each([
   ['', 'rebuild it by hand, because its unit does not report'],
   ['\nType=notify', `deploy with force-new-cluster: ${first.name}`],
-])('after a lost quorum, a unit that ends in %j is advised to %s', (more, advice) => {
+])('after a lost quorum, the advice for a unit that ends in %j is to %s', (more, advice) => {
   const options = findings(plan(withoutQuorum(stopped(more), lost(), lost())))
   expect(options.find(({ kind }) => kind === 'option-force-new-cluster')?.next).toContain(advice)
 })
 
-it('adds nobody to a member that accepts peers only on loopback and cannot be opened', () => {
+it('refuses to add members to an adopted member whose peer port is on loopback and cannot be opened', () => {
   const local = { ...first, peerUrl: 'https://localhost:2380' }
   const observed = worldOf([{ ...rows[0]!, peerUrls: [local.peerUrl] }], theirs(), w.bareHost, w.bareHost)
   const kinds = findings(plan(observed, { members: [local, ...w.members.slice(1)] })).map(({ kind }) => kind)
@@ -141,13 +141,13 @@ describe('a member whose host reaches the new one from another address', () => {
     ['it is behind NAT', CHECKS, [{ to: first.address, from: ELSEWHERE.from }]],
     ['peers do not check addresses', `${CHECKS} --peer-skip-client-san-verification`, []],
     ['peers do not check certificates', '', []],
-  ])('is no obstacle if %s', (_, more, routes) =>
+  ])('does not block the addition if %s', (_, more, routes) =>
     expect(advice(planWith(theirs(more), ELSEWHERE, ...routes))).toEqual([]),
   )
 })
 
-describe('a blank host', () => {
-  it("gets the model's unit with its own values, and nothing is left to do", () => {
+describe('a blank host added to an adopted cluster', () => {
+  it("gets a copy of an existing member's unit with its own values, in a single step", () => {
     const { units, steps, openEnd } = ready(plan(adding()))
     const { files, pairs } = units[0]!.setup!.copy!
     expect([steps, openEnd]).toEqual([undefined, undefined])
@@ -167,7 +167,7 @@ describe('a blank host', () => {
     expect(pairs[0]!.request.sans.ips.filter((ip) => ip.startsWith('10.'))).toEqual([third.address])
   })
 
-  describe('that hosts gives by a name', () => {
+  describe('under a host name', () => {
     const named = { ...third, address: 'db3', peerUrl: 'https://db3:2380', clientUrl: 'https://db3:2379' }
     const added = (...addressesOfName: string[]) => {
       const { units, warnings = [] } = ready(
@@ -186,16 +186,16 @@ describe('a blank host', () => {
       [['fd00::3'], 'https://[fd00::3]:2379,https://127.0.0.1:2379', ['fd00::3'], false],
       [['127.0.1.1'], 'https://0.0.0.0:2379', [], true],
       [[], 'https://0.0.0.0:2379', [], true],
-    ])('which is %j there listens at %s', (addresses, listens, ips, isWarned) =>
+    ])('that resolves to %j there, listens at %s', (addresses, listens, ips, isWarned) =>
       expect(added(...addresses)).toEqual({ listens, ips, isWarned }),
     )
   })
 
-  it('is planned without the key of the CA', () =>
+  it('is planned without the CA key', () =>
     expect(toldBy(plan(adding(), { mode: 'plan', certificates: withoutKey }))).toContain('join: 3'))
 })
 
-it('replaces a lost member under its unit, without a release or a certificate', () => {
+it('replaces a lost member using its existing unit, without a new release or certificate', () => {
   const planned = ready(plan(listing(lost()), { certificates: withoutKey }))
   expect(toldBy(planned)).toEqual([
     'snapshot: 1',
@@ -209,7 +209,7 @@ it('replaces a lost member under its unit, without a release or a certificate', 
   })
 })
 
-it('says what the other tool does not know', () => {
+it("causes warnings that the other tool's inventory is out of date", () => {
   const leaves = { members: w.members.slice(0, 2), leaving: [third] }
   const plans = [plan(adding()), plan(listing(w.bareHost)), plan(listing(theirs()), leaves)]
   expect(plans.flatMap((planned) => ready(planned).warnings)).toMatchInlineSnapshot(`
@@ -225,26 +225,33 @@ it.each<[Partial<Layout>, boolean]>([
   [{ dataDir: `/var/lib/${first.name}` }, true],
   [{ serviceName: first.name }, true],
   [{}, false],
-])("warns if a new member would get places with another one's name: %j", (places, isWarned) => {
-  const named: Build = (member) => {
-    const host = theirs()(member)
-    return { ...host, adopted: { ...host.adopted!, layout: { ...layoutFor(member), ...places } } }
-  }
-  const warningsFor = (observed: Observed) => (ready(plan(observed)).warnings ?? []).join()
-  expect(warningsFor(adding(w.bareHost, named)).includes("have that member's name in them")).toBe(isWarned)
-  expect(warningsFor(worldOf(rows, named, theirs(), lost()))).not.toContain("that member's name")
-})
+])(
+  "causes a warning if it would get a path or service name that contains another member's name: %j",
+  (places, isWarned) => {
+    const named: Build = (member) => {
+      const host = theirs()(member)
+      return { ...host, adopted: { ...host.adopted!, layout: { ...layoutFor(member), ...places } } }
+    }
+    const warningsFor = (observed: Observed) => (ready(plan(observed)).warnings ?? []).join()
+    expect(warningsFor(adding(w.bareHost, named)).includes("have that member's name in them")).toBe(isWarned)
+    expect(warningsFor(worldOf(rows, named, theirs(), lost()))).not.toContain("that member's name")
+  },
+)
 
 it.each([
-  ['one beside a quorum', listing(stopped()), '3'],
+  ['one member, while the others have a quorum', listing(stopped()), '3'],
   ['all', withoutQuorum(stopped(), stopped(), stopped()), '1 2 3'],
-  ['those beside one that is active without a quorum', withoutQuorum(theirs(), stopped(), stopped()), '2 3'],
-  ['none without data', withoutQuorum(lost(), stopped(), stopped()), '2 3'],
-])('starts stopped members: %s', (_, observed, started) =>
+  [
+    'two members, while the third runs without a quorum',
+    withoutQuorum(theirs(), stopped(), stopped()),
+    '2 3',
+  ],
+  ['only members that have data', withoutQuorum(lost(), stopped(), stopped()), '2 3'],
+])('starts the stopped members of an adopted cluster: %s', (_, observed, started) =>
   expect(toldBy(plan(observed))).toEqual([`start: ${started}`]),
 )
 
-describe('refusals', () => {
+describe('a membership change in an adopted cluster', () => {
   const pair = ['crt', 'key'].map((ending) => `/pki/peer-${third.name}.${ending}`)
   const elsewhere = [rowOf(0), rowOf(1), rowOf(2, { peerUrls: ['https://10.0.9.3:2380'] })]
   const notFound: Build = (member) => {
@@ -311,13 +318,15 @@ describe('refusals', () => {
     ],
   ]
 
-  it.each(CASES.map((row) => [row[0], row[1], row] as const))('%s: %s', (kind, fact, [, , observed, more]) =>
-    expect(findings(plan(observed, more))).toContainEqual(
-      expect.objectContaining({ kind, problem: mentioning(fact) }),
-    ),
+  it.each(CASES.map((row) => [row[0], row[1], row] as const))(
+    'is refused as %s, mentioning "%s"',
+    (kind, fact, [, , observed, more]) =>
+      expect(findings(plan(observed, more))).toContainEqual(
+        expect.objectContaining({ kind, problem: mentioning(fact) }),
+      ),
   )
 
-  it('words each', () =>
+  it('has the expected wording for each refusal', () =>
     expectWording(
       'members-adopted',
       CASES.flatMap(([kind, , observed, more]) =>

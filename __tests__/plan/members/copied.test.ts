@@ -13,7 +13,7 @@ const [one, two, three] = w.members as [Member, Member, Member]
 const fourth = memberAt('10.0.0.4')
 const ofTwo = { clusterId: CLUSTER, memberId: rows[1]!.id }
 
-/** Serves, and tells whom it is connected to. */
+/** A running member that reports connections to all its peers. */
 const linked = (member: Member): HostObserved => {
   const own = rows.find(({ name }) => name === member.name)!
   const peers = rows.flatMap(({ id }) => (id === own.id ? [] : [id]))
@@ -21,40 +21,40 @@ const linked = (member: Member): HostObserved => {
 }
 const cloneAt = (name: string): HostObserved => ({ ...stopped(ofTwo)(two), member: name })
 
-describe('the data of a member are started in one place alone', () => {
+describe("a copy of a member's data on a second host", () => {
   const cases: readonly [what: string, world: Observed, more: Partial<Desired>, expected: unknown][] = [
     [
-      'where they were copied to the host of another member',
+      'it is on the host of another member',
       worldOf(rows, stopped(ofTwo)),
       {},
       finding('data-copied', three.name, two.name, two.peerUrl),
     ],
     [
-      'where a new host was cloned from that of a member',
+      "a new host was cloned from a member's host",
       w.world([...w.members.map(linked), cloneAt(fourth.name)], { cluster: w.cluster }),
       { members: [...w.members, fourth] },
       finding('data-copied', fourth.name, two.name, two.peerUrl),
     ],
     [
-      'where the clone has its name, and it serves on a host that is not asked for',
+      "the clone has the member's name and the original still serves on an unlisted host",
       w.world([linked(one), linked(three), cloneAt(two.name)], { cluster: w.cluster }),
       { members: [one, three, { ...fourth, name: two.name }] },
       finding('data-copied', two.name, two.name, two.peerUrl),
     ],
     [
-      'where no cluster answers',
+      'no cluster answers',
       w.world(w.hostsOf(w.bareHost, stopped(ofTwo), stopped(ofTwo))),
       {},
       finding('data-copied', two.name, three.name),
     ],
   ]
-  it.each(cases)('%s', (_, world, more, expected) => {
+  it.each(cases)('is refused if %s', (_, world, more, expected) => {
     const [first] = findingsOf(planOf(world, more))
     expect(first).toEqual(expected)
     expect(first?.next).toContain('/var/lib/etcd')
   })
 
-  it('and the refusal is worded', () =>
+  it('has the expected wording for the refusal', () =>
     expectWording(
       'copied',
       cases.map(([, world, more]) => findingsOf(planOf(world, more))[0]!),

@@ -1,4 +1,4 @@
-/* The states in which interrupted runs leave a cluster of three, and what may be asked for next. */
+/* The states in which interrupted runs leave a three-member cluster, and the changes requested next. */
 import { type Desired, stayingAndLeavingMembers } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
@@ -63,7 +63,7 @@ export const deployedWith =
     return { ...host, process, service: { ...host.service, unit: w.publicFile(text) } }
   }
 
-/** Returns what a look with these inputs shows: it finds data only in their directory. */
+/** Returns the observation for these inputs, which finds data only in their directory. */
 export const lookWith = (asked: Desired, { hosts, ...world }: Observed): Observed => ({
   ...world,
   hosts: hosts
@@ -83,7 +83,7 @@ export const planFor = (asked: Desired, world: Observed): Plan =>
 
 const SHOWN = ['revert-leftovers', 'start', 'take-out', 'join', 'remove', 'relocate', 'roll']
 
-/** Returns the inputs of the run that a refusal advises. `base` is the workflow before. */
+/** Returns the inputs of the run that a refusal advises. `base` holds the inputs before the change. */
 export const following = (asked: Desired, { set = {}, asBefore = [], onlyHosts }: AdvisedRun): Desired => {
   const asItWas = ({ name }: Member): Member => w.members.find((member) => member.name === name)!
   const edits: Record<string, Partial<Desired>> = {
@@ -131,7 +131,7 @@ export const trustingBoth: Build = (member) => {
 }
 const CUT_OFF = { damaged: 'file size too small', dataDir: w.runningHost(three).dataDir }
 
-/** The points at which a run was interrupted, and at which it may have lost a disk since. */
+/** The points at which a run was interrupted. In some, a host has also lost its disk since. */
 export const POINTS = {
   'host prepared': withThird(undefined, disabled(w.readyHost)),
   'learner added': withThird(unstarted(2), disabled(w.readyHost)),

@@ -10,7 +10,7 @@ const own = { clusterId: CLUSTER, memberId: rows[2]!.id }
 const leave = { members: [one, two], leaving: [three] }
 const SAVE_ALL = 'late-save-snapshots: 1 2 3'
 
-describe('a run that was killed while a member came or went is gone on with', () => {
+describe('a membership change that was killed', () => {
   const listed = [...rows.slice(0, 2), unstarted(2)]
   const learner = [...rows.slice(0, 2), rowOf(2, { isLearner: true })]
   const unit = (requiresWal: boolean) => (world: Observed) => {
@@ -29,47 +29,62 @@ describe('a run that was killed while a member came or went is gone on with', ()
   const steps: readonly [name: string, world: Observed, more: Partial<Desired>, stages: readonly string[]][] =
     [
       [
-        'removed, its host not cleared',
+        'the member was removed and its host not cleared',
         worldOf(rows.slice(0, 2), stopped(own)),
         {},
         ['snapshot: 1', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
       ],
-      ['made ready', ready(worldOf(rows.slice(0, 2), w.readyHost)), {}, ['snapshot: 1', 'join: 3', SAVE_ALL]],
-      ['added', ready(worldOf(listed, w.readyHost)), {}, ['snapshot: 1', 'join: 3', SAVE_ALL]],
       [
-        'started',
+        'the host was prepared',
+        ready(worldOf(rows.slice(0, 2), w.readyHost)),
+        {},
+        ['snapshot: 1', 'join: 3', SAVE_ALL],
+      ],
+      [
+        'the learner was added',
+        ready(worldOf(listed, w.readyHost)),
+        {},
+        ['snapshot: 1', 'join: 3', SAVE_ALL],
+      ],
+      [
+        'the learner was started',
         ready(worldOf(learner, w.but(w.runningHost, { dataOf: own }))),
         {},
         ['snapshot: 1', 'join: 3', SAVE_ALL],
       ],
       [
-        'given its vote',
+        'the member was promoted',
         ready(worldOf(rows, w.but(w.runningHost, { dataOf: own }))),
         {},
         ['correct: 3', 'verify: 1 2 3'],
       ],
-      ['settled', unit(true)(worldOf(rows, w.but(w.runningHost, { dataOf: own }))), {}, []],
+      ['the join is complete', unit(true)(worldOf(rows, w.but(w.runningHost, { dataOf: own }))), {}, []],
       [
-        'out of the list, its service not ended',
+        'a leaving member was removed and its service not disabled',
         worldOf(rows.slice(0, 2), stopped(own)),
         leave,
         ['snapshot: 1', 'retire: 3'],
       ],
       [
-        'out of the list, its disk empty',
+        'a leaving member was removed and its disk is empty',
         worldOf(rows.slice(0, 2), stopped()),
         leave,
         ['snapshot: 1', 'retire: 3'],
       ],
-      ['gone', worldOf(rows.slice(0, 2), w.butService(stopped(), { unitFileState: 'disabled' })), leave, []],
       [
-        'removed, its log so damaged that it does not tell whose it is',
+        'the removal is complete',
+        worldOf(rows.slice(0, 2), w.butService(stopped(), { unitFileState: 'disabled' })),
+        leave,
+        [],
+      ],
+      [
+        'the member was removed and its WAL is too damaged to identify',
         worldOf(rows.slice(0, 2), w.but(stopped(), { hasMemberData: true, damaged: 'wal: file not found' })),
         {},
         ['snapshot: 1', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
       ],
     ]
-  it.each(steps)('%s', (_, world, more, stages) => {
+  it.each(steps)('is continued from the state: %s', (_, world, more, stages) => {
     const plan = planOf(world, more)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual(stages)

@@ -13,7 +13,7 @@ import { planOf, toldBy } from './worlds.js'
 const layoutOf = (dataDir: string, walDir: string): Pick<Desired, 'layout'> => ({
   layout: { ...w.desired.layout, dataDir, walDir },
 })
-/** All run with these directories, and others are looked at. */
+/** All members run with these directories, while the observation checks the requested ones. */
 const worldIn = (dataDir: string, walDir: string, hasMemberData = false) => {
   const desired = { ...w.desired, ...layoutOf(dataDir, walDir) }
   const hosts = w.members.map((member) => {
@@ -30,7 +30,7 @@ const worldIn = (dataDir: string, walDir: string, hasMemberData = false) => {
 }
 const [DATA, WAL] = ['/var/lib/etcd', '/var/lib/etcd/member/wal']
 
-describe('data that are to be elsewhere', () => {
+describe('a data move', () => {
   it.each<
     [
       name: string,
@@ -39,12 +39,22 @@ describe('data that are to be elsewhere', () => {
       moves: readonly FolderMove[],
     ]
   >([
-    ['the log, to a disk of its own', [DATA, ''], [DATA, '/fast'], [[WAL, '/fast/wal']]],
-    ['the log, and back', [DATA, '/fast'], [DATA, ''], [['/fast/wal', WAL]]],
-    ['the data with the log in them', [DATA, ''], ['/data', ''], [[`${DATA}/member`, '/data/member']]],
-    ['the data without the log', [DATA, '/fast'], ['/data', '/fast'], [[`${DATA}/member`, '/data/member']]],
+    ['the WAL to a separate disk', [DATA, ''], [DATA, '/fast'], [[WAL, '/fast/wal']]],
+    ['the WAL back into the data directory', [DATA, '/fast'], [DATA, ''], [['/fast/wal', WAL]]],
     [
-      'both, apart',
+      'a data directory that contains the WAL',
+      [DATA, ''],
+      ['/data', ''],
+      [[`${DATA}/member`, '/data/member']],
+    ],
+    [
+      'a data directory without the WAL',
+      [DATA, '/fast'],
+      ['/data', '/fast'],
+      [[`${DATA}/member`, '/data/member']],
+    ],
+    [
+      'the data and the WAL to separate directories',
       [DATA, ''],
       ['/data', '/fast'],
       [
@@ -52,7 +62,7 @@ describe('data that are to be elsewhere', () => {
         ['/data/member/wal', '/fast/wal'],
       ],
     ],
-  ])('%s', (_, from, to, moves) => {
+  ])('moves %s', (_, from, to, moves) => {
     const plan = planOf(worldIn(...from), { ...layoutOf(...to), moveData: true })
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual(['relocate: 1 2 3'])
@@ -60,21 +70,21 @@ describe('data that are to be elsewhere', () => {
     expect(readyOf(plan).units[0]?.settled).toContain(`--data-dir=${to[0]}`)
   })
 
-  it('stay where they are unless that is asked for, and the plan says how', () => {
+  it('requires move-data, and the refusal advises it', () => {
     const plan = planOf(worldIn(DATA, '', true), layoutOf(DATA, '/fast'))
     expect(findingsOf(plan)[0]).toEqual(advice('identity-flag-differs', w.names[0]!, 'move-data', 'true'))
   })
 
   const toFast = { ...layoutOf(DATA, '/fast'), moveData: true } as const
 
-  it('stay where they are while a host cannot work as the service user', () => {
+  it('is refused if a host cannot run commands as the service user', () => {
     const { hosts, ...world } = worldIn(DATA, '')
     const bare = { ...hosts[2]!, offers: { lacks: ['runuser', 'setpriv'], closed: [] } }
     const plan = planOf({ ...world, hosts: [...hosts.slice(0, 2), bare] }, toFast)
     expect(findingsOf(plan)).toEqual([finding('program-missing', w.names[2]!)])
   })
 
-  it('are moved before new members come', async () => {
+  it('happens before new members are added', async () => {
     const { hosts, ...world } = worldIn(DATA, '')
     const members = w.cluster.members.slice(0, 2)
     const growing = {
@@ -90,7 +100,7 @@ describe('data that are to be elsewhere', () => {
     await expectWording('relocated-downtime', refused)
   })
 
-  it('are there already of one that a run left stopped, which is started before any other is stopped', () => {
+  it('first starts a member that an earlier run moved and left stopped', () => {
     const [{ hosts: there }, { hosts, ...world }] = [worldIn(DATA, '/fast', true), worldIn(DATA, '', true)]
     const dataOf = { clusterId: w.cluster.clusterId, memberId: w.cluster.members[0]!.id }
     const stopped = { ...there[0]!, process: undefined, dataOf }
@@ -113,7 +123,7 @@ describe('data that are to be elsewhere', () => {
       expect(planWith({ ...first, ...other }).kind, JSON.stringify(other)).toBe('blocked')
   })
 
-  it('are not while one has lost its own, which is replaced first', async () => {
+  it('is refused while a member has lost its data', async () => {
     const { hosts, ...world } = worldIn(DATA, '')
     const lost = hosts.map((host) =>
       host.member === w.names[2] ? { ...host, process: undefined, unitHolds: [] } : host,
@@ -124,7 +134,7 @@ describe('data that are to be elsewhere', () => {
     await expectWording('relocated-no-data', findingsOf(planOf({ ...world, hosts: lost }, toFast)))
   })
 
-  it('are not while the release that runs would end at a new flag', () => {
+  it('is refused if the running release does not know a new flag', () => {
     const args = [{ name: 'feature-gates', value: 'InitialCorruptCheck=true' }]
     const { hosts, ...world } = worldIn(DATA, '')
     const older = hosts.map(({ binaries, ...host }) => ({
@@ -138,8 +148,8 @@ describe('data that are to be elsewhere', () => {
   })
 })
 
-describe('members whose data are not the same', () => {
-  it('are not stopped to move them, nor those of another cluster than the expected one', () => {
+describe('move-data', () => {
+  it('is refused if the data of the members differs or the cluster ID is unexpected', () => {
     const world = worldIn(DATA, '')
     const asked = { ...layoutOf(DATA, '/fast'), moveData: true } as const
     const differ = { ...world, cluster: { ...world.cluster!, divergence: { shownBy: 'hashes', sides: [] } } }

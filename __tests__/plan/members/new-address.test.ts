@@ -12,7 +12,7 @@ import * as w from '../world.js'
 import { CLUSTER, planOf, rowOf, rows, stopped, toldBy } from './worlds.js'
 
 const [one, two, three] = w.names as [string, string, string]
-/** Where the members were before they moved to the addresses in `hosts`. */
+/** The member at its old address, before it moved to the one in `hosts`. */
 const old = (member: Member): Member => ({
   ...memberAt(member.address.replace('10.0.0', '10.1.1')),
   name: member.name,
@@ -25,7 +25,7 @@ const certificates = {
   sans: w.members.map((member) => old(member).address),
 }
 const covering = { certificates }
-/** The hosts of these members as they are set up, with certificates that cover where they were too. */
+/** Returns the hosts of these members, with certificates that also cover the old addresses. */
 const settled = async (members: readonly Member[]): Promise<(member: Member) => HostObserved> => {
   const authority = authorityOf(w.testCa, w.now)
   const issued = await issueForMembers({ authority, receivers: members, members, certificates, now: w.now })
@@ -36,7 +36,7 @@ const settled = async (members: readonly Member[]): Promise<(member: Member) => 
 }
 const [oldHost, newHost] = [await settled(w.members.map(old)), await settled(w.members)]
 
-/** `moved`: members that the list has at their old addresses; `down`: they do not serve there any more. */
+/** `moved`: the members that are listed at their old addresses. `down`: they no longer serve there. */
 const worldOf = (moved: readonly number[], down: boolean): Observed => {
   const hosts = w.members.map((member, index): HostObserved => {
     const seen = { dataOf: dataOf(index), peers: down ? peers.filter((_, at) => !moved.includes(at)) : peers }
@@ -52,10 +52,10 @@ const worldOf = (moved: readonly number[], down: boolean): Observed => {
 
 describe('members whose addresses have changed', () => {
   it.each([
-    ['one that is down', worldOf([2], true), [three]],
-    ['one that serves at its old one', worldOf([2], false), [three]],
-    ['all of them, one at a time', worldOf([0, 1, 2], false), [one, two, three]],
-  ])('%s: the restart brings them there', (_, world, names) => {
+    ['one member is down', worldOf([2], true), [three]],
+    ['one member still serves at its old address', worldOf([2], false), [three]],
+    ['all members have moved', worldOf([0, 1, 2], false), [one, two, three]],
+  ])('are restarted at their new addresses if %s', (_, world, names) => {
     const plan = planOf(world, covering)
     expect(findingsOf(plan)).toEqual([])
     const numbers = names.map((name) => name.split('.').at(-1)).join(' ')
@@ -66,14 +66,14 @@ describe('members whose addresses have changed', () => {
     )
   })
 
-  it('move before the others get new certificates, which are tried at every member', () => {
+  it('move before the others get new certificates, whose verification connects to every member', () => {
     const plan = planOf(worldOf([2], false), {
       certificates: { ...certificates, sans: [...certificates.sans, 'db.example.com'] },
     })
     expect(toldBy(plan)).toEqual(['staging: 3', 'roll: 3', 'late-certificates: 1 2', 'verify: 1 2 3'])
   })
 
-  it('are sought at their old ones by a member that joins first, as two cannot restart without downtime', () => {
+  it('are contacted at their old addresses by a member that joins first, since two cannot restart without downtime', () => {
     const world = worldOf([0, 1], false)
     const cluster = { ...world.cluster!, members: world.cluster!.members.slice(0, 2) }
     const hosts = [...world.hosts.slice(0, 2), w.bareHost(w.members[2]!)]
@@ -83,7 +83,7 @@ describe('members whose addresses have changed', () => {
     expect(readyOf(plan).summary).toMatch(/add .*; then restart 2 of 3 members/)
   })
 
-  it('are not restarted for it where they serve there already, and only the list is old', () => {
+  it('are not restarted if they already serve at the new address and only the member list is outdated', () => {
     const world = worldOf([2], false)
     const hosts = world.hosts.map((host, index) =>
       index === 2 ? w.but(newHost, { dataOf: dataOf(2), peers })(w.members[2]!) : host,
@@ -93,7 +93,7 @@ describe('members whose addresses have changed', () => {
     expect(planJson(plan).anew).toBe(true)
   })
 
-  it('are not while their certificates leave out where they will go on connecting from', async () => {
+  it('are refused if their certificates do not cover the old address, from which they still connect', async () => {
     const findings = findingsOf(planOf(worldOf([2], false)))
     expect(findings).toEqual([
       advice('old-address-not-in-certificate', three, '10.1.1.3', 'certificate-sans'),
@@ -101,7 +101,7 @@ describe('members whose addresses have changed', () => {
     await expectWording('moved-certificate', findings)
   })
 
-  it('have to keep their names', async () => {
+  it('must keep their names', async () => {
     const world = worldOf([2], true)
     const members = world.cluster!.members.map((row) =>
       row.name === three ? { ...row, name: 'infra3' } : row,
@@ -112,7 +112,7 @@ describe('members whose addresses have changed', () => {
   })
 })
 
-describe('members that are stopped where there is no quorum without them', () => {
+describe('a stopped member with a new address, in a cluster that has no quorum without it', () => {
   const offlineData = (index: number, of: readonly Member[]): OfflineData => ({
     member: w.names[index]!,
     of: dataOf(index),
@@ -122,9 +122,9 @@ describe('members that are stopped where there is no quorum without them', () =>
   const waiting = w.but(w.waitingHost, { bootstrapMarker: undefined })
 
   it.each([
-    ['the only one', 1, [] as const],
-    ['one of two, where the other one waits', 2, [waiting] as const],
-  ])('%s is started at its new address, and nothing else is done before it serves', (_, size, others) => {
+    ['as the only member', 1, [] as const],
+    ['as one of two members', 2, [waiting] as const],
+  ])('is started at its new address before any other step, %s', (_, size, others) => {
     const members = w.members.slice(0, size)
     const was = old(w.members[0]!)
     const hosts = [
@@ -138,7 +138,7 @@ describe('members that are stopped where there is no quorum without them', () =>
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual(['staging: 1', 'roll: 1'])
     expect(planJson(plan).first).toBe(true)
-    // The token is that of its cluster, though none is asked for.
+    // The unit keeps the cluster's token, although the inputs set none.
     expect(readyOf(plan).units[0]?.settled).toContain('--initial-cluster-token=etcd-cluster-0')
     const at = { desired: { ...w.desired, members }, observed: seen, plan: readyOf(plan) }
     expect(rollTask(at).members[0]?.moves).toEqual({
@@ -148,7 +148,7 @@ describe('members that are stopped where there is no quorum without them', () =>
     })
   })
 
-  it('are listed there in any case, as the disk may show an old list', () => {
+  it('always has its peer URL updated, since the member list on disk may be outdated', () => {
     const members = w.members.slice(0, 1)
     const seen = w.world([stopped(dataOf(0))(old(w.members[0]!))], { offlineData: [offlineData(0, members)] })
     const plan = readyOf(planOf(seen, { ...covering, members }))
@@ -156,7 +156,7 @@ describe('members that are stopped where there is no quorum without them', () =>
     expect(first?.moves).toMatchObject({ id: rows[0]!.id, to: members[0]!.peerUrl })
   })
 
-  it('gets its certificate along with the address, also where it has ended for the one that it has', () => {
+  it('gets a new certificate with the address, even if etcd exited because of the old one', () => {
     const members = w.members.slice(0, 1)
     const was = old(w.members[0]!)
     const ended = stopped(dataOf(0), { pairRefused: 'tls: private key does not match public key' })(was)
@@ -169,16 +169,19 @@ describe('members that are stopped where there is no quorum without them', () =>
   })
 
   it.each([
-    ['expect-cluster-id names another cluster', { health: { ...w.desired.health, expectClusterId: 'f00' } }],
+    [
+      'expect-cluster-id is that of another cluster',
+      { health: { ...w.desired.health, expectClusterId: 'f00' } },
+    ],
     ['cluster-state is new', { etcd: { ...w.desired.etcd, clusterState: 'new' as const } }],
-  ])('are not where %s', (_, more) => {
+  ])('is not started if %s', (_, more) => {
     const members = w.members.slice(0, 1)
     const was = old(w.members[0]!)
     const seen = w.world([stopped(dataOf(0))(was)], { offlineData: [offlineData(0, [was])] })
     expect(planOf(seen, { ...covering, members, ...more }).kind).toBe('blocked')
   })
 
-  it('are not while others answer that may have taken their places', () => {
+  it('is not started while other members answer that may have replaced it', () => {
     const members = w.members.slice(0, 1)
     const was = old(w.members[0]!)
     const of = { ...offlineData(0, [was, w.members[1]!]), answering: [rows[1]!.id] }

@@ -13,7 +13,7 @@ const RIGHT = { now: { voters: ids, learners: [] } }
 const OLD = { now: { voters: [...ids.slice(0, 2), 'abc'], learners: [] } }
 const [one, two, three] = w.members as [(typeof w.members)[0], (typeof w.members)[0], (typeof w.members)[0]]
 
-/** The same world with members that work with old members, by their numbers. */
+/** Gives these members, numbered from 1, an outdated member list. */
 const withOld = (world: Observed, ...old: readonly number[]): Observed => ({
   ...world,
   hosts: world.hosts.map((host, at): HostObserved => {
@@ -30,20 +30,25 @@ it('defrag advises the deploy that repairs a member with an outdated list', () =
   expect(toldBy(planOf(withOld(THREE, 2), { operation: 'deploy' }))).toEqual(expect.arrayContaining(REPAIR_2))
 })
 
-describe('a member that works with old members is replaced on its host, and nothing else is done', () => {
+describe('a member that uses an outdated member list', () => {
   it.each<[string, Observed, Partial<Desired>, string?]>([
-    ['as all others are right', withOld(THREE, 2), {}],
+    ['if all other members are healthy', withOld(THREE, 2), {}],
     [
-      'whatever else is to change',
+      'even if an upgrade is requested',
       withOld(THREE, 2),
       { release: { ...w.desired.release, version: '3.6.17' } },
     ],
-    ['while another one is to leave', withOld(THREE, 2), { members: [one, two], leaving: [three] }],
-    ['while it is to leave itself', withOld(THREE, 2), { members: [one, three], leaving: [two] }, '1 3 2'],
-    ['while a new one is to come', withOld(worldOf(rows.slice(0, 2), w.bareHost), 2), {}, '1 2'],
-    ['one of two', withOld(worldOf(rows.slice(0, 2), w.bareHost), 2), { members: [one, two] }, '1 2'],
-    ['the first of several', withOld(THREE, 2, 3), {}],
-  ])('%s', (_, world, more, all = '1 2 3') => {
+    ['even if another member is to leave', withOld(THREE, 2), { members: [one, two], leaving: [three] }],
+    ['even if it is to leave itself', withOld(THREE, 2), { members: [one, three], leaving: [two] }, '1 3 2'],
+    ['even if a new member is to join', withOld(worldOf(rows.slice(0, 2), w.bareHost), 2), {}, '1 2'],
+    [
+      'in a cluster of two',
+      withOld(worldOf(rows.slice(0, 2), w.bareHost), 2),
+      { members: [one, two] },
+      '1 2',
+    ],
+    ['one at a time if there are several', withOld(THREE, 2, 3), {}],
+  ])('is replaced before any other change, %s', (_, world, more, all = '1 2 3') => {
     const plan = planOf(world, more)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan)).toEqual([...REPAIR_2, `late-save-snapshots: ${all}`])
@@ -55,22 +60,22 @@ describe('a member that works with old members is replaced on its host, and noth
 
   it.each([
     [
-      'is out of the member list',
+      'is not in the member list',
       worldOf(rows.slice(0, 2), stopped({ clusterId: CLUSTER, memberId: 'def' })),
       ['snapshot: 1', 'make-ready: 3, cleared', 'join: 3'],
     ],
     [
-      'has no vote yet',
+      'is still a learner',
       worldOf([...rows.slice(0, 2), unstarted(2)], stopped()),
       ['snapshot: 1', 'make-ready: 3', 'join: 3'],
     ],
-  ])('after the one that an earlier run began to repair, which %s', (_, world, stages) => {
+  ])('waits for the member that an earlier run began to repair, which %s', (_, world, stages) => {
     const plan = planOf(withOld(world, 2))
     expect(toldBy(plan)).toEqual([...stages, 'late-save-snapshots: 1 2 3'])
     expect(readyOf(plan).summary).toContain('which an earlier run began to repair')
   })
 
-  it('where no member is right, as nobody could repair them', async () => {
+  it('cannot be repaired if no member has the current list', async () => {
     const plan = planOf(withOld(THREE, 1, 2, 3))
     expect(plan.summary).toMatchInlineSnapshot(
       `"no member uses the current member list, so none can repair the others"`,
@@ -80,7 +85,7 @@ describe('a member that works with old members is replaced on its host, and noth
     await expectWording('old-members-all', findingsOf(plan).slice(0, 1))
   })
 
-  it('is not replaced while another member is down, and both are named', async () => {
+  it('is not replaced while another member is down, and both are reported', async () => {
     const down = stopped({ clusterId: CLUSTER, memberId: rows[2]!.id })
     const plan = planOf(withOld(worldOf(rows, down), 2))
     expect(plan.summary).toMatchInlineSnapshot(
@@ -107,20 +112,20 @@ describe('a member that works with old members is replaced on its host, and noth
     expect(findingsOf(plan)[0]?.next).toContain('first deploy with peer-port 2380')
   })
 
-  it('is not replaced while a member is there that no line of hosts names', () => {
+  it('is not replaced while the cluster has a member that is not in hosts', () => {
     const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.9:2380'] })
     const plan = planOf(withOld(worldOf([...rows, former], w.runningHost), 2), { prune: true })
     expect(findingsOf(plan)[0]).toEqual(advice('not-in-hosts', 'old (def)', 'etcdctl member remove def'))
   })
 
-  it('is not replaced while a former member is listed at another port of a present one', () => {
+  it("is not replaced while a former member is listed at another port of a current member's host", () => {
     const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.1:2390'] })
     const plan = planOf(withOld(worldOf([...rows, former], w.runningHost), 2))
     expect(findingsOf(plan)[0]).toEqual(advice('not-in-hosts', 'old (def)', 'etcdctl member remove def'))
   })
 })
 
-it('leaves a member alone that is right until its next restart, and one that tells nothing', () => {
+it('does not replace a member whose list would be outdated only after a restart, or is unknown', () => {
   const snapshot = { raft: OLD.now, listed: RIGHT.now }
   for (const raftMembers of [{ ...RIGHT, snapshot }, undefined]) {
     const hosts = THREE.hosts.map((host) => (raftMembers ? { ...host, raftMembers } : host))

@@ -12,43 +12,43 @@ const [one, two, three] = w.members as [(typeof w.members)[0], (typeof w.members
 const own = { clusterId: CLUSTER, memberId: rows[2]!.id }
 const removed = { clusterId: CLUSTER, memberId: 'abc' }
 const former = rowOf(2, { id: 'def', name: 'old', peerUrls: ['https://10.0.0.9:2380'], clientUrls: [] })
-/** Another member has heard it at its client URL. */
+/** Another member has reached the former member at its client URL. */
 const answering = (world: Observed): Observed => ({
   ...world,
   cluster: { ...world.cluster!, answering: [former.id] },
 })
 const leave = { members: [one, two], leaving: [three] }
 
-/** What a change of members of etcd 3.6 ends with. */
+/** The last stage of a membership change on etcd 3.6. */
 const [SAVE_TWO, SAVE_ALL] = ['late-save-snapshots: 1 2', 'late-save-snapshots: 1 2 3'] as const
 
 const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, stages: readonly string[]][] = [
   [
-    'one that is to be three',
+    'growing from one member to three',
     worldOf(rows.slice(0, 1), w.bareHost, w.bareHost),
     {},
     ['fetch: 2 3', 'snapshot: 1', 'make-ready: 2 3', 'join: 2 3', SAVE_ALL],
   ],
   [
-    'a disk that came back empty',
+    'a member with an empty disk',
     worldOf(rows, stopped()),
     {},
     ['snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
-    'a host that was installed anew',
+    'a reinstalled host',
     worldOf(rows, w.bareHost),
     {},
     ['fetch: 3', 'snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
-    'the data of a member that was removed',
+    'a host with the data of a removed member',
     worldOf(rows.slice(0, 2), stopped(removed)),
     {},
     ['snapshot: 1', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
-    'a log that etcd cannot read',
+    'a member with a corrupt WAL',
     worldOf(rows, stopped(own, { damaged: 'walpb: crc mismatch' })),
     {},
     ['snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
@@ -72,7 +72,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
     ['snapshot: 1', 'take-out: 9', SAVE_ALL],
   ],
   [
-    'a member that answers, though its host is in no line, exchanged for another host',
+    'a member that answers but is not in hosts, replaced by another host',
     answering(
       worldOf([...rows.slice(0, 2), { ...former, clientUrls: ['https://10.0.0.9:2379'] }], w.bareHost),
     ),
@@ -80,7 +80,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
     ['fetch: 3', 'snapshot: 1', 'make-ready: 3', 'join: 3', 'remove: 9', SAVE_ALL],
   ],
   [
-    // To tell the others its new address would make it a voter in the list.
+    // Updating its peer URL would make it a voter in the member list.
     'a learner whose address has changed',
     worldOf(
       [...rows.slice(0, 2), rowOf(2, { isLearner: true, peerUrls: ['https://10.1.1.3:2380'] })],
@@ -90,7 +90,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
     ['snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
-    'a learner that serves, and has another address',
+    'a running learner whose address has changed',
     worldOf(
       [...rows.slice(0, 2), rowOf(2, { isLearner: true, peerUrls: ['https://10.1.1.3:2380'] })],
       w.but(w.runningHost, { dataOf: own }),
@@ -99,7 +99,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
     ['snapshot: 1', 'take-out: 3', 'make-ready: 3, cleared', 'join: 3', SAVE_ALL],
   ],
   [
-    'a learner beside one voter, whose address has changed',
+    'a learner with a changed address beside a single voter',
     worldOf(
       [rows[0]!, rowOf(1, { isLearner: true, peerUrls: ['https://10.1.1.2:2380'] })],
       stopped({ ...own, memberId: rows[1]!.id }),
@@ -109,15 +109,15 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
     ['fetch: 3', 'snapshot: 1', 'take-out: 2', 'make-ready: 2 3, cleared', 'join: 2 3', SAVE_ALL],
   ],
   [
-    'a dead host, with another one in its place',
+    'a dead host that another host replaces',
     worldOf([...rows.slice(0, 2), former], w.bareHost),
     { prune: true },
     ['fetch: 3', 'snapshot: 1', 'take-out: 9', 'make-ready: 3', 'join: 3', SAVE_ALL],
   ],
 ]
 
-describe('members are planned to be those in hosts', () => {
-  it.each(CASES)('%s', (_, world, more, stages) => {
+describe('the plan that makes the member list match hosts', () => {
+  it.each(CASES)('has the expected stages for %s', (_, world, more, stages) => {
     const plan = planOf(world, more)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan).map((line) => line.replace(': old', ': 9'))).toEqual(stages)
@@ -127,11 +127,11 @@ describe('members are planned to be those in hosts', () => {
   it.each([
     ['that lost their disks', worldOf(rows, stopped(), stopped()), {}],
     [
-      'that are to leave, and are down',
+      'that are leaving and down',
       worldOf(rows, stopped(), stopped(own)),
       { members: [one], leaving: [two, three] },
     ],
-  ])('replaces none where those %s leave no quorum', (_, world, more) => {
+  ])('is refused if there is no quorum without the members %s', (_, world, more) => {
     expect(findingsOf(planOf(world, more))).toContainEqual(
       expect.objectContaining({
         kind: 'too-few-voters-to-replace',
@@ -140,7 +140,7 @@ describe('members are planned to be those in hosts', () => {
     )
   })
 
-  it('words that too few voters are left', async () => {
+  it('has the expected wording if too few voters are left', async () => {
     const findings = findingsOf(planOf(worldOf(rows, stopped(), stopped())))
     await expectWording(
       'members-too-few',
@@ -148,14 +148,14 @@ describe('members are planned to be those in hosts', () => {
     )
   })
 
-  it('tells what stays on the host of a living member that nobody logs in to', () => {
+  it('notes what stays on the host of a pruned member that is still running', () => {
     const [, world, more] = CASES.find(([name]) => name.startsWith('a member that answers'))!
     expect(readyOf(planOf(world, more)).notes).toContainEqual(
       expect.stringMatching(/^old is running, .* its service and data stay .*systemctl disable --now etcd/),
     )
   })
 
-  it('tells how many votes there are on the way', () => {
+  it('shows the number of voters after each change', () => {
     const [, world, more] = CASES.at(-1)!
     const { summary, quorum } = readyOf(planOf(world, more))
     expect(summary).toContain('add etcd-10.0.0.3, remove old, one at a time')
@@ -163,7 +163,7 @@ describe('members are planned to be those in hosts', () => {
     expect(quorum?.note).toContain('3 -> 2 -> 3 voters')
   })
 
-  it('gives new ones the oldest release that runs, while the others are on their way to another', () => {
+  it('gives new members the oldest running release during a partial upgrade', () => {
     const [, world] = CASES[1]!
     const statuses = world.cluster!.statuses!.map((status, at) => ({ ...status, version: `3.6.1${3 + at}` }))
     const mixed = { ...world, cluster: { ...world.cluster!, statuses } }
@@ -174,7 +174,7 @@ describe('members are planned to be those in hosts', () => {
     )
   })
 
-  it('starts each new member with those that are there in its turn', () => {
+  it('gives each new member an initial-cluster with the members that exist when it joins', () => {
     const { units } = readyOf(planOf(CASES[0]![1]))
     const clusters = units.map(
       ({ firstStart }) => /--initial-cluster=(\S+)/.exec(firstStart ?? '')?.[1]?.split(',').length,
@@ -188,15 +188,15 @@ describe('members are planned to be those in hosts', () => {
   })
 })
 
-describe('no member comes or goes', () => {
+describe('a membership change is refused', () => {
   const blockedBy = (world: Observed, more: Partial<Desired> = {}) => findingsOf(planOf(world, more))
 
-  it('that nobody has asked for', () => {
+  it('if a member is not in hosts and prune is not set', () => {
     const findings = blockedBy(worldOf([...rows, former], w.runningHost))
     expect(findings).toEqual([finding('not-in-hosts', 'old (def)')])
   })
 
-  it('while one that stays is down', async () => {
+  it('while a remaining member is down', async () => {
     const world = w.world(w.hostsOf(w.runningHost, stopped({ ...own, memberId: rows[1]!.id }), w.bareHost), {
       cluster: { ...w.cluster, members: rows.slice(0, 2) },
     })
@@ -204,14 +204,14 @@ describe('no member comes or goes', () => {
     await expectWording('members-down', blockedBy(world))
   })
 
-  it('into another cluster than its data are of', () => {
+  it('if a new host has the data of another cluster', () => {
     const foreign = { clusterId: 'f00', memberId: 'abc' }
     expect(blockedBy(worldOf(rows.slice(0, 2), stopped(foreign)))).toContainEqual(
       finding('data-of-unlisted-member', three.name),
     )
   })
 
-  it('to serve with the data of another cluster', () => {
+  it('if a listed member has the data of another cluster', () => {
     const foreign = { clusterId: 'f00', memberId: 'abc' }
     const learner = [...rows.slice(0, 2), unstarted(2)]
     expect(blockedBy(worldOf(learner, stopped(foreign)))).toContainEqual(
@@ -222,12 +222,12 @@ describe('no member comes or goes', () => {
     )
   })
 
-  it('whose disk is only not mounted', () => {
+  it('if the disk of a member is only unmounted', () => {
     const findings = blockedBy(worldOf(rows, stopped(undefined, { unmounted: ['/var/lib/etcd'] })))
     expect(findings).toEqual([finding('disk-not-mounted', three.name, '/var/lib/etcd')])
   })
 
-  it('with the name of one that serves and goes', async () => {
+  it('if a new member has the name of a running member that is to be removed', async () => {
     const again = { ...memberAt('10.0.0.9'), name: three.name }
     const linked = w.but(w.runningHost, { peers: rows.map(({ id }) => id) })
     const world = w.world([linked(one), linked(two), w.bareHost(again)], { cluster: w.cluster })
@@ -239,7 +239,7 @@ describe('no member comes or goes', () => {
   })
 })
 
-it('warns of a risky setting of a member that stays', () => {
+it('a membership change warns about a risky setting on a remaining member', () => {
   const world = worldOf(rows.slice(0, 1), w.bareHost, w.bareHost)
   const hosts = world.hosts.map((host) =>
     host.process

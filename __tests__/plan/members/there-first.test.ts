@@ -21,10 +21,10 @@ const serving = (of: Of, ...peers: readonly Of[]): HostObserved => ({
   peers: peers.map(({ id }) => id),
 })
 
-/** Listed at its new address, with the files and, where it runs, the process that it had at the old one. */
+/** The member at its old address. It is listed at the new one, but its files and process are the old ones. */
 const was: Member = { ...memberAt('10.1.1.3'), name: three.member.name }
 const BETWEEN = {
-  'was put back to its old address': {
+  'was rolled back to its old address': {
     ...w.runningHost(was),
     dataOf: dataOf(three),
     peers: [one.id, two.id],
@@ -45,15 +45,15 @@ const worldWith = (third: HostObserved, ...others: readonly HostObserved[]): Obs
 }
 
 describe.each(Object.entries(BETWEEN))(
-  'a member that was moved to another address by a run that did not finish, and %s',
+  'a member whose address change was interrupted, and that %s',
   (_, third) => {
-    it('is restarted at the new one', () => {
+    it('is restarted at the new address', () => {
       const plan = planOf(worldWith(third))
       expect(findingsOf(plan)).toEqual([])
       expect(toldBy(plan)).toContain('roll: 3')
     })
 
-    it('is so before another member comes', () => {
+    it('is restarted at the new address before another member joins', () => {
       const fourth = memberAt('10.0.0.4')
       const plan = planOf(worldWith(third, w.bareHost(fourth)), { members: [...w.members, fourth] })
       expect(findingsOf(plan)).toEqual([])
@@ -61,7 +61,7 @@ describe.each(Object.entries(BETWEEN))(
       expect(planJson(plan).anew).toBe(true)
     })
 
-    it('is so before another member goes, who serves until then', () => {
+    it('is restarted at the new address before another member leaves', () => {
       const [first, ...members] = w.members as [Member, ...Member[]]
       const plan = planOf(worldWith(third), { members, leaving: [first] })
       expect(findingsOf(plan)).toEqual([])
@@ -70,7 +70,7 @@ describe.each(Object.entries(BETWEEN))(
   },
 )
 
-it('one that listens where it is looked for is not excused', () => {
+it('missing links to a member that already listens at its listed address block a membership change', () => {
   const plan = planOf(worldWith({ ...serving(three, one, two) }, w.bareHost(memberAt('10.0.0.4'))), {
     members: [...w.members, memberAt('10.0.0.4')],
   })

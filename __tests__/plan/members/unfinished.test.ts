@@ -28,31 +28,31 @@ import {
 } from './interrupted.js'
 import { rows, stopped, worldOf } from './worlds.js'
 
-describe('unfinished work first: what a run has left is finished first, whatever is asked next', () => {
-  it('promotes a learner in the folder that it has, and moves it with the others', () => {
+describe('unfinished work first: a run finishes interrupted work before any new request', () => {
+  it('promotes a learner in its old directory, and then moves its data with the others', () => {
     const plan = readyOf(planFor(inFolder(NEW), POINTS['learner runs']))
     expect(outline(plan)).toBe('join 3, relocate 123')
     expect(plan.units[0]?.settled).toContain(`--data-dir=${OLD}`)
   })
 
-  it('adds a learner anew whose first start has left a damaged database', () =>
+  it('re-adds a learner whose first start left a damaged database', () =>
     expect(outline(planFor(base, POINTS['learner cut off']))).toBe('take-out 3, join 3'))
 
-  it('asks for move-data if a move ended between two members', () => {
+  it('requires move-data if a move was interrupted between two members', () => {
     expect(findingsOf(planFor(base, POINTS['one moved']))).toEqual([
       advice('identity-flag-differs', three.name, 'different directories', 'move-data', OLD),
     ])
     expect(outline(planFor(inFolder(OLD), POINTS['one moved']))).toBe('relocate 3')
   })
 
-  it('foresees nothing beyond a move that is on record', () => {
+  it('plans no further than the resolution of a recorded, unconfirmed move', () => {
     const plan = readyOf(planFor(base, POINTS['move on record']))
     expect(outline(plan)).toBe('revert-leftovers 3')
     expect(plan.openEnd).toBeDefined()
   })
 })
 
-describe('a folder in the place to which data must move', () => {
+describe('an existing member directory at the destination of a data move', () => {
   const planWith = (build: Build) => {
     const { hosts, ...world } = lookWith(inFolder(NEW), worldOf(rows, build))
     const third = { ...hosts[2]!, dataFolders: [`${NEW}/member`] }
@@ -66,13 +66,13 @@ describe('a folder in the place to which data must move', () => {
   it.each([
     ['runs', w.runningHost],
     ['is stopped', stopped(own)],
-  ])('is refused in the plan if the member %s with its data in the old one', (_, build) => {
+  ])('is refused in the plan if the member %s with its data in the old directory', (_, build) => {
     expect(findingsOf(planWith(build).plan())).toEqual([
       finding('move-target-exists', three.name, `${NEW}/member`),
     ])
   })
 
-  it('is taken for the data itself after a move without a record', () => {
+  it("is treated as the member's data after a move that left no record", () => {
     const { third, plan } = planWith(stopped())
     expect(outline(plan({ ...third, hasMemberData: true, dataOf: own }))).toBe('relocate 123')
   })
@@ -114,7 +114,7 @@ describe('a host that has left', () => {
     expect(outline(planFor(base, world))).toBe('join 3')
   })
 
-  it('is the only obstacle if its unit still has data elsewhere', () => {
+  it('is the only finding if its unit still has data in another directory', () => {
     const plan = planFor(base, left(before({ dataDir: '/srv/etcd' }), stopped(own)))
     expect(findingsOf(plan)).toEqual([advice('other-etcd', three.name, 'mv /srv/etcd/member')])
   })
@@ -123,7 +123,7 @@ describe('a host that has left', () => {
 describe('actionable advice: a lost disk while the members do not trust the new CA', () => {
   const lost = worldOf(rows, w.bareHost)
 
-  it('is refused with two ways, and both lead on', async () => {
+  it('is refused with two alternatives, and both work', async () => {
     const findings = findingsOf(planFor(newCa, lost))
     expect(findings[0]).toEqual(
       advice('new-ca-not-trusted', one.name, 'previous ca-cert', 'prune', 'allow-downtime'),
@@ -145,7 +145,7 @@ describe('a restored cluster of one member, and a host that returns with the old
     ['runs', disabled(stopped()), w.but(w.waitingHost, { dataOf: former, bootstrapMarker: undefined })],
     ['is stopped', disabled(stopped()), stopped(former)],
     ['is listed beside a new host', w.bareHost, stopped(former)],
-  ])('names only that host, which %s', (_, second, third) => {
+  ])('reports only that host, which %s', (_, second, third) => {
     const plan = restored(second, third)
     expect(plan.summary).not.toContain('quorum')
     expect(findingsOf(plan)).toEqual([finding('data-of-other-cluster', three.name, 'c0ffee')])

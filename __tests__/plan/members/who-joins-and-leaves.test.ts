@@ -12,8 +12,8 @@ const [one, two, three] = w.members as [(typeof w.members)[0], (typeof w.members
 const removed = { clusterId: CLUSTER, memberId: 'abc' }
 const leave = { members: [one, two], leaving: [three] }
 
-describe('a host whose data are not those of its member', () => {
-  it('has that one replaced where they are of one that was removed', () => {
+describe('a host whose data does not belong to its member', () => {
+  it('has its member replaced if the data is from a removed member', () => {
     expect(toldBy(planOf(worldOf(rows, stopped(removed))))).toEqual([
       'snapshot: 1',
       'take-out: 3',
@@ -25,12 +25,12 @@ describe('a host whose data are not those of its member', () => {
 
   it.each([
     [
-      'its member was never up',
+      'its member never started',
       worldOf([...rows.slice(0, 2), rowOf(2, { clientUrls: [] })], stopped(removed)),
       'data-of-unstarted-member',
     ],
     [
-      'they go further than the cluster',
+      'the data is ahead of the cluster',
       (({ cluster, ...world }) => ({
         ...world,
         cluster: {
@@ -40,19 +40,19 @@ describe('a host whose data are not those of its member', () => {
       }))(worldOf(rows.slice(0, 2), stopped(removed, { raftSnapshot: { term: '2', index: '50000' } }))),
       'data-of-unlisted-member',
     ],
-  ])('keeps them where %s: it may have been founded anew', (_, world, kind) => {
+  ])('keeps the data if %s, because the cluster may have been bootstrapped again', (_, world, kind) => {
     expect(findingsOf(planOf(world))).toContainEqual(advice(kind, three.name, '/var/lib/etcd'))
   })
 
   it.each<[whose: string, dataOf: DataIdentity, says: string]>([
     ['another cluster', { clusterId: 'f00', memberId: 'abc' }, 'cluster f00'],
     ['another member', { clusterId: CLUSTER, memberId: rows[1]!.id }, `${two.name} (${rows[1]!.id})`],
-  ])('is not cleared when it is to go, as they are of %s', (_, dataOf, says) => {
+  ])('is not cleared when it leaves if the data belongs to %s', (_, dataOf, says) => {
     const plan = planOf(worldOf(rows, w.but(w.runningHost, { dataOf })), leave)
     expect(findingsOf(plan)).toEqual([finding('leaving-host-has-other-data', three.name, says)])
   })
 
-  it('is told why it cannot leave', async () => {
+  it('has the expected wording for why it cannot leave', async () => {
     const world = worldOf(rows, w.but(w.runningHost, { dataOf: { ...removed, clusterId: 'f00' } }))
     await expectWording('seats', findingsOf(planOf(world, leave)))
   })
@@ -60,7 +60,7 @@ describe('a host whose data are not those of its member', () => {
 
 describe('a new member', () => {
   const etcd = { ...w.desired.etcd, args: [{ name: 'feature-gates', value: 'InitialCorruptCheck=true' }] }
-  it('is not added where the release that the others run would end at its flags', () => {
+  it('is not added if the release that the others run does not know its flags', () => {
     const { cluster, ...world } = worldOf(rows.slice(0, 2), w.bareHost)
     const statuses = cluster!.statuses!.map((status) => ({ ...status, version: '3.5.30' }))
     const [first] = findingsOf(planOf({ ...world, cluster: { ...cluster!, statuses } }, { etcd }))
@@ -76,8 +76,8 @@ const toThem = { members: fresh, leaving: w.members }
 const worldWith = (old: readonly HostObserved[], more: Partial<Observed> = {}): Observed =>
   w.world([...old, ...fresh.map(w.bareHost)], more)
 
-describe('all members go to other hosts', () => {
-  it('which join before the first one of the old ones goes, with the release that those run', () => {
+describe('moving all members to other hosts', () => {
+  it('adds the new members, with the running release, before it removes an old member', () => {
     const statuses = w.members.map(({ name }, at) => ({
       member: name,
       version: '3.6.13',
@@ -108,7 +108,7 @@ describe('all members go to other hosts', () => {
 
   it.each<[what: string, world: Observed, more: Partial<Desired>, expected: unknown]>([
     [
-      'where those are only stopped',
+      'the old members are only stopped',
       worldWith(
         w.members.map((member, at) => stopped({ clusterId: CLUSTER, memberId: rows[at]!.id })(member)),
       ),
@@ -116,18 +116,18 @@ describe('all members go to other hosts', () => {
       finding('leave-without-cluster', one.name, '/var/lib/etcd'),
     ],
     [
-      'where the hosts of all others are gone',
+      'the old hosts are gone and prune is set',
       w.freshWorld,
       { prune: true },
       finding('prune-without-cluster', 'prune'),
     ],
-  ])('and no empty cluster is founded in their place %s', async (_, world, more, expected) => {
+  ])('does not bootstrap an empty cluster if %s', async (_, world, more, expected) => {
     const [first] = findingsOf(planOf(world, more))
     await expectWording(first!.kind, [first!])
     expect(first).toEqual(expected)
   })
 
-  it('but one is where they have left nothing', () => {
+  it('bootstraps a new cluster if the old hosts are blank', () => {
     expect(toldBy(planOf(worldWith(w.members.map(w.bareHost)), toThem))).toContain('bootstrap: 4 5 6')
   })
 })

@@ -14,7 +14,7 @@ export const CLUSTER = w.cluster.clusterId
 export const planOf = (observed: Observed, more: Partial<Desired> = {}): Plan =>
   makePlan({ ...w.desired, ...more }, observed, { now: w.now })
 
-/** "KIND: the members, by their numbers" of every stage; of hosts that are made ready what is done besides files. */
+/** Returns "KIND: member numbers" for every stage, with ", cleared" if the stage clears a host. */
 export const toldBy = (plan: Plan): readonly string[] =>
   stagesOf(plan).map(({ kind, items }) => {
     const numbers = new Set(items.map(({ member }) => member.split('.').at(-1)))
@@ -22,7 +22,10 @@ export const toldBy = (plan: Plan): readonly string[] =>
     return `${kind}: ${[...numbers].join(' ')}${clears ? ', cleared' : ''}`
   })
 
-/** The first hosts as members that serve, the others as these builders have them; `listed`: the member list. */
+/**
+ * The last hosts come from the builders in `others`, and the rest are running members. `listed` is the member
+ * list.
+ */
 export const worldOf = (
   listed: readonly MemberListed[],
   ...others: readonly ((member: Member) => HostObserved)[]
@@ -40,13 +43,13 @@ export const rowOf = (index: number, more: Partial<MemberListed> = {}): MemberLi
   ...more,
 })
 
-/** As it is in the list before it was started. */
+/** The member list entry of a learner that has not started yet. */
 export const unstarted = (index: number): MemberListed =>
   rowOf(index, { name: '', clientUrls: [], isLearner: true })
 
 const STOPPED = { activeState: 'inactive', subState: 'dead', mainPid: 0 }
 
-/** Its service does not run; its data, if there are any, are of this member. */
+/** A stopped member. It has data only if `dataOf` is given. */
 export const stopped = (dataOf?: DataIdentity, more: Partial<HostObserved> = {}) =>
   w.but(w.butService(w.runningHost, STOPPED), {
     process: undefined,

@@ -27,12 +27,12 @@ interface Case {
   /** The service and the client port of the last member, if they are not those of the others. */
   readonly last?: { readonly serviceName?: string; readonly clientPort?: number }
   readonly versions?: readonly string[]
-  /** An earlier run has filled the new places. */
+  /** An earlier run has already installed the files at the new paths. */
   readonly isPrepared?: true
   readonly unconfirmed?: true
 }
 
-/** Returns three members that another tool runs as root, with nothing at our places. */
+/** Returns three members that another tool runs as root, with nothing at this action's paths. */
 const theirs = ({ flags = '', dropIn, ...made }: Case): HostObserved[] =>
   w.members.map((member) => {
     const { name, clientUrl, peerUrl } = member
@@ -88,7 +88,7 @@ const planFor = (made: Case = {}) => {
   return makePlan(fillUnsetInputs({ ...asked, ...made.inputs }, observed), observed, { now: w.now })
 }
 
-it('fills the new places, restarts each member once, and leaves nothing to do', () => {
+it('layout: own installs files at the new paths, restarts each member once, and needs no further step', () => {
   const { stages, steps, openEnd, warnings } = readyOf(planFor())
   expect(stages.map(({ kind }) => kind)).toEqual(['fetch', 'new-places', 'staging', 'roll'])
   expect([steps, openEnd]).toEqual([undefined, undefined])
@@ -100,7 +100,7 @@ it('fills the new places, restarts each member once, and leaves nothing to do', 
   `)
 })
 
-it('keeps flags, listeners and priority, adds no tuning, and reads all that back from the unit', () => {
+it('layout: own keeps flags, listeners and priority, adds no tuning, and later runs preserve them', () => {
   const { units } = readyOf(
     planFor({ flags: '--heartbeat-interval 250 --proxy=off --experimental-initial-corrupt-check' }),
   )
@@ -131,22 +131,22 @@ it('keeps flags, listeners and priority, adds no tuning, and reads all that back
 it.each([
   ['EnvironmentFile=/etc/etcd.env', true],
   ['Environment=GOGC=50', false],
-])('a drop-in with %s is removed: %s', (dropIn, isRemoved) => {
+])('layout: own removes a drop-in with %s: %s', (dropIn, isRemoved) => {
   expect(readyOf(planFor({ dropIn })).stages.at(-1)?.items[0]?.reason.includes('a.conf is removed')).toBe(
     isRemoved,
   )
 })
 
-it('forecasts no renewal of certificates that an earlier run has placed', () => {
+it('layout: own plans no renewal of certificates that an earlier run has installed', () => {
   expect(readyOf(planFor({ isPrepared: true })).steps).toBeUndefined()
 })
 
-it('shows the upgrade that follows in the same run', () => {
+it('layout: own shows the upgrade that follows in the same run', () => {
   const { steps = [] } = readyOf(planFor({ inputs: { release: release('3.5.33') } }))
   expect(steps.map(({ version }) => version)).toEqual([RUNS, '3.5.33'])
 })
 
-it('first settles a member that an interrupted run has left stopped', () => {
+it('layout: own first resolves the unconfirmed change of a member that an interrupted run left stopped', () => {
   expect(readyOf(planFor({ versions: [RUNS, RUNS], unconfirmed: true })).stages[0]?.kind).toBe(
     'revert-leftovers',
   )
@@ -175,7 +175,7 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
   ['layout-with-unlike-members', { last: { clientPort: 443 } }],
 ]
 
-it.each(OBSTACLES)('refuses %s', (kind, made) => {
+it.each(OBSTACLES)('layout: own is refused as %s', (kind, made) => {
   expect([...new Set(findingsOf(planFor(made)).map((finding) => finding.kind))]).toEqual([kind])
 })
 
@@ -196,7 +196,7 @@ it.each(['events', 'renamed'])(
   },
 )
 
-it('judges the directories that get another owner, and not those to which the data moves after that', () => {
+it('layout: own checks the directories whose owner changes, not those to which the data moves later', () => {
   const made: Case = {
     flags: '--wal-dir /srv/log/wal',
     adopted: { layout: { ...w.desired.layout, walDir: '/srv/log/wal', serviceUser: 'root' } },
@@ -211,13 +211,13 @@ it('judges the directories that get another owner, and not those to which the da
   expect(kindsWith('/srv/log')).toEqual([])
 })
 
-it('words each obstacle', () =>
+it('layout: own has the expected wording for each refusal', () =>
   expectWording(
     'new-layout',
     OBSTACLES.flatMap(([, made]) => findingsOf(planFor(made)).slice(0, 1)),
   ))
 
-describe('members that have our unit', () => {
+describe("a new layout for members that have this action's unit", () => {
   const [one, two, three] = w.members as [Member, Member, Member]
   const renamed: Desired = {
     ...w.desired,
@@ -253,12 +253,12 @@ describe('members that have our unit', () => {
     return plan.kind === 'blocked' ? blockedFailure(plan).facts.advice : plan.kind
   }
 
-  it('are done although a host that has left has the old places', () => {
+  it('is complete even if a leaving host still has the old layout', () => {
     const observed = withMembers([one, two], [hasNewName(one), hasNewName(two), hasOldName(three)])
     expect(isLayoutPending({ ...renamed, members: [one, two], leaving: [three] }, observed)).toBe(false)
   })
 
-  it('keep their name while a unit depends on it', async () => {
+  it('cannot rename the service while another unit depends on it', async () => {
     const hosts = w.members.map(w.butService(hasOldName, { dependents: ['patroni.service'] }))
     const { plan } = planNewLayout(renamed, renamed, withMembers(w.members, hosts), w.now)
     expect(findingsOf(plan)[0]).toMatchObject({
@@ -268,7 +268,7 @@ describe('members that have our unit', () => {
     await expectWording('former-service', findingsOf(plan))
   })
 
-  it('get a new CA in a run before that of the new places', () => {
+  it('advises rotating the CA in a separate run first', () => {
     const certificates = { ...renamed.certificates, caPem: w.otherCa.certPem }
     const observed = withMembers(w.members, w.members.map(hasOldName))
     expect(adviceOn({ ...renamed, certificates }, observed)).toMatchObject([
@@ -276,7 +276,7 @@ describe('members that have our unit', () => {
     ])
   })
 
-  it('keep a user, a ca-dir or a name that they cannot leave', () => {
+  it('advises keeping the user, ca-dir or service name if it cannot be changed', () => {
     const adviceAt = (layout: Partial<Desired['layout']>, facts: Partial<HostObserved>) => {
       const hosts = w.members.map((member) => ({
         ...hasOldName(member),
@@ -296,7 +296,7 @@ describe('members that have our unit', () => {
     expect(adviceAt({}, { hiddenUnit })).toEqual([{ set: { 'service-name': 'etcd' } }])
   })
 
-  it('get another member before a new name, unless some have that name already', () => {
+  it('advises adding a member before renaming the service, unless some members are already renamed', () => {
     const adviceIfFirst = (first: HostObserved) =>
       adviceOn(renamed, withMembers([one, two], [first, hasOldName(two), w.bareHost(three)]))
     expect(adviceIfFirst(hasOldName(one))).toMatchObject([{ set: { 'service-name': 'etcd' } }])

@@ -23,7 +23,7 @@ const unit = (exec: string, more: Partial<DormantEtcdFact> = {}): Found => ({
 const data = (dir: string, holder?: UnexplainedData['holder']): Found => ({
   foundData: [{ dir, ...(holder === undefined ? {} : { holder }) }],
 })
-/** As the cluster for events that kubespray sets up on the same hosts. */
+/** The flags of the events cluster that kubespray sets up on the same hosts. */
 export const EVENTS = [
   '--data-dir=/var/lib/etcd-events',
   '--initial-advertise-peer-urls=https://10.0.0.1:2382',
@@ -47,9 +47,9 @@ const STATIC_POD: DormantEtcdFact = {
 export interface FoundCase {
   readonly name: string
   readonly found: Found
-  /** Facts that the finding names on the bare host 10.0.0.1; undefined if it does not conflict. */
+  /** Facts that the finding reports on the bare host 10.0.0.1; undefined if it does not conflict. */
   readonly facts: readonly string[] | undefined
-  /** Something of it runs, or has its data open. */
+  /** Whether one of its processes runs or has its data open. */
   readonly lives: boolean
 }
 
@@ -66,13 +66,14 @@ const atRest = (name: string, found: Found, facts: FoundCase['facts']): FoundCas
   lives: false,
 })
 
-/** What others leave on hosts, each as it was seen or is documented. */
+/** What other tools leave on hosts, as observed or documented. */
 export const FOUND: readonly FoundCase[] = [
   running('our member in another unit', process(AT_OURS), ['pid 99', 'etcd-main.service', '/srv/etcd']),
-  running('our member by a file', process(['--config-file=/etc/etcd/etcd.yml'], { config }), [
-    '/srv/etcd',
-    '/etc/etcd/etcd.yml',
-  ]),
+  running(
+    'our member, configured by a config file',
+    process(['--config-file=/etc/etcd/etcd.yml'], { config }),
+    ['/srv/etcd', '/etc/etcd/etcd.yml'],
+  ),
   running(
     'our member with an IPv4 address and plain http',
     process(['--data-dir=/srv/etcd', '--listen-peer-urls=http://10.0.0.1:2380']),
@@ -86,17 +87,17 @@ export const FOUND: readonly FoundCase[] = [
     },
     ['pid 99', 'kubepods/cri-containerd-abc.scope'],
   ),
-  running('one that somebody started by hand', process(AT_OURS, { unit: 'cron.service', byHand: true }), [
+  running('an etcd that was started by hand', process(AT_OURS, { unit: 'cron.service', byHand: true }), [
     'pid 99',
     'cron.service',
   ]),
   running(
-    "Debian's package, which knows no address",
+    "Debian's package, with no address configured",
     process([], { unit: 'etcd2.service', variables: { ETCD_DATA_DIR: '/var/lib/etcd/default' } }),
     ['etcd2.service', '/var/lib/etcd/default'],
   ),
   running(
-    'one that has a port of ours',
+    'an etcd that uses one of our ports',
     process([
       '--data-dir=/x',
       '--listen-client-urls=http://127.0.0.1:2379',
@@ -105,7 +106,7 @@ export const FOUND: readonly FoundCase[] = [
     ['another etcd', '/x'],
   ),
   running(
-    'one at our address and other ports',
+    'an etcd at our address with other ports',
     process([
       '--data-dir=/srv/etcd',
       '--initial-advertise-peer-urls=https://10.0.0.1:12380',
@@ -131,7 +132,7 @@ export const FOUND: readonly FoundCase[] = [
   ),
   running('the cluster for events', process(EVENTS, { unit: 'etcd-events.service' }), undefined),
   running(
-    'one of other ports in a container',
+    'an etcd in a container with other ports',
     process(EVENTS, { unit: '', container: 'docker-abc.scope' }),
     undefined,
   ),
@@ -141,26 +142,26 @@ export const FOUND: readonly FoundCase[] = [
     ['etcd-main.service', 'inactive', '/srv/etcd'],
   ),
   atRest(
-    'a stopped cluster of other tools',
+    'a failed cluster from another tool',
     unit(`/usr/bin/etcd ${AT_OURS.join(' ')}`, { state: 'failed', enabled: false, dataIn: ['/srv/etcd'] }),
     ['etcd-main.service', 'failed'],
   ),
   atRest(
-    'a stopped package of a distribution, of which a shell tells',
+    'a stopped distribution package that starts etcd through a shell',
     unit('/bin/bash -c "GOMAXPROCS=$(nproc) /usr/bin/etcd"', {
       variables: { ETCD_DATA_DIR: '/var/lib/etcd/default.etcd' },
       dataIn: ['/var/lib/etcd/default.etcd'],
     }),
     ['another etcd', '/var/lib/etcd/default.etcd'],
   ),
-  atRest('a unit whose disk is not there', unit(`/usr/bin/etcd ${AT_OURS.join(' ')}`), ['/srv/etcd']),
+  atRest('a unit whose disk is missing', unit(`/usr/bin/etcd ${AT_OURS.join(' ')}`), ['/srv/etcd']),
   atRest('a static pod while the kubelet is stopped', { dormantEtcd: [STATIC_POD] }, [
     '/etc/kubernetes/manifests/etcd.yaml',
   ]),
-  atRest('data that nothing tells of', data('/srv/etcd'), ['/srv/etcd']),
+  atRest('data without a unit or process', data('/srv/etcd'), ['/srv/etcd']),
   {
     ...running(
-      'data of k3s, which has it open',
+      'data that k3s has open',
       data('/var/lib/rancher/k3s/server/db/etcd', { pid: 7, command: 'k3s-server' }),
       ['RKE2', 'k3s-server', 'pid 7'],
     ),

@@ -11,7 +11,7 @@ import { advises, DESTROYS } from './destroys.js'
 const planOf = (observed: ReturnType<typeof w.world>, desired = w.desired) =>
   makePlan(desired, observed, { now: w.now })
 
-describe('an etcd that others left on a host where nothing of ours is', () => {
+describe('another etcd on an otherwise blank host', () => {
   it.each(FOUND.filter(({ facts }) => facts !== undefined))(
     'stops the bootstrap: $name',
     ({ found, facts = [] }) => {
@@ -45,9 +45,9 @@ describe('an etcd that others left on a host where nothing of ours is', () => {
   })
 })
 
-describe('beside a cluster of ours', () => {
+describe("another etcd beside this action's cluster", () => {
   it.each(FOUND.filter(({ lives, facts }) => !lives || facts === undefined))(
-    'nothing is planned, and it is named: $name',
+    'causes a note and no change: $name',
     ({ name, found }) => {
       const observed = w.world(w.hostsOf(w.but(w.runningHost, found), w.runningHost, w.runningHost), {
         cluster: w.cluster,
@@ -62,7 +62,7 @@ describe('beside a cluster of ours', () => {
     },
   )
 
-  it('one that is in the way stops all change', () => {
+  it('blocks all changes if it conflicts with a member', () => {
     const found = FOUND.find(({ name }) => name === 'our member in another unit')!.found
     const observed = w.world(w.hostsOf(w.but(w.runningHost, found), w.runningHost, w.runningHost), {
       cluster: w.cluster,
@@ -71,25 +71,25 @@ describe('beside a cluster of ours', () => {
   })
 })
 
-describe('a member of ours that is asked for elsewhere', () => {
+describe('a cluster whose inputs point to other paths or names', () => {
   const moved = { ...w.desired, layout: { ...w.desired.layout, dataDir: '/data/etcd' } }
   const blank = w.but(w.runningHost, { hasMemberData: false })
 
   it.each([
-    ['all run', w.world(w.hostsOf(blank, blank, blank), { cluster: w.cluster })],
-    ['all run, and none answers', w.world(w.hostsOf(blank, blank, blank))],
+    ['all members run', w.world(w.hostsOf(blank, blank, blank), { cluster: w.cluster })],
+    ['all members run and none answers', w.world(w.hostsOf(blank, blank, blank))],
     [
-      'all are stopped',
+      'all members are stopped',
       w.world(w.members.map((member) => ({ ...w.readyHost(member), foundData: [{ dir: '/var/lib/etcd' }] }))),
     ],
-  ])('is said to be where it is: %s', (_, observed) => {
+  ])('gets advice to set its actual data-dir if %s', (_, observed) => {
     const text = blockedFailure(blockedOf(planOf(observed, moved))).message
     expect(text).toMatch(/set data-dir to \/var\/lib\/etcd(?:, as it runs now)?/)
     expect(text).not.toMatch(/member remove|member add|stop /)
     for (const { next } of findingsOf(planOf(observed, moved))) expect(advises(next)).not.toMatch(DESTROYS)
   })
 
-  it('under another service name is told its name', () => {
+  it('gets advice to set its actual service-name', () => {
     const renamed = { ...w.desired, layout: { ...w.desired.layout, serviceName: 'etcd-two' } }
     const hosts = w.members.map((member) => {
       const argv = w.runningHost(member).process!.argv

@@ -25,13 +25,13 @@ const replacedBy = (shared: Partial<typeof OTHER_CLUSTER>, unit: Partial<Dormant
 }
 
 it.each([{ dataDir }, { caDir }, { peerUrl: member.peerUrl }])(
-  'a new member replaces a retired unit with its %o',
+  'a new member replaces a retired unit that shares %o with it',
   (shared) => {
     expect(replacedBy(shared)).toEqual(['etcd.service'])
   },
 )
 
-it('keeps the retired unit of another cluster', () => {
+it('a new member keeps the retired unit of another cluster', () => {
   expect(replacedBy({})).toEqual([])
 })
 
@@ -41,6 +41,6 @@ it.each([
   ['is starting', { state: 'activating' }],
   ['has data', { dataIn: [dataDir] }],
   ["is another tool's", { unitText: `[Service]\nExecStart=/usr/bin/etcd --data-dir=${dataDir}\n` }],
-])('keeps a unit that %s', (_, unit) => {
+])('a new member does not replace a unit that %s', (_, unit) => {
   expect(replacedBy({ dataDir }, unit)).toEqual([])
 })

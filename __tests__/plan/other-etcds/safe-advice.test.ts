@@ -9,10 +9,10 @@ import * as w from '../world.js'
 import { FOUND } from './cases.js'
 import { advises, DESTROYS } from './destroys.js'
 
-/** Has been a member, and lives: what is told about such a host must not end it. */
+/** Whether an etcd is running on the host. Advice about such a host must not stop it. */
 const lives = (host: HostObserved, livesFound: boolean): boolean => host.process !== undefined || livesFound
 
-/** What was found on the first host, as it would be on one of that address. */
+/** Rewrites a fixture for the first host to another address. */
 const atItsOwn = <T>(found: T, address: string): T =>
   JSON.parse(JSON.stringify(found).replaceAll(w.members[0]!.address, address)) as T
 
@@ -43,7 +43,7 @@ const anyHost = (index: number) => {
         ...(base.process && argv ? { process: { ...base.process, argv } } : {}),
         dataDir: { ...base.dataDir, empty: !full && !facts.hasMemberData },
       } satisfies HostObserved,
-      // What lives beside is in nobody's way, and what is advised is not about it.
+      // An etcd that does not conflict is never the subject of advice.
       livesFound: found?.lives === true && found.facts !== undefined,
     }))
 }
@@ -55,8 +55,8 @@ const LAYOUTS = [
   { ...w.desired, layout: { ...w.desired.layout, serviceName: 'etcd-two', serviceUser: 'other' } },
 ]
 
-describe('no advice ends an etcd that lives', () => {
-  it('whatever is on the hosts, and whatever is asked for', { timeout: 120_000 }, () => {
+describe('advice never stops a running etcd or deletes its data', () => {
+  it('for random host states and inputs', { timeout: 120_000 }, () => {
     let [seen, elsewhere] = [0, 0]
     fc.assert(
       fc.property(
@@ -71,7 +71,7 @@ describe('no advice ends an etcd that lives', () => {
           const plan = makePlan(desired, observed, { now: w.now })
           for (const { kind, member, problem, next } of findingsOf(plan)) {
             const of = all.find(({ host }) => host.member === member)
-            // It runs without its log: all that can be done is to bring what it holds to safety first.
+            // A member that runs without its WAL is the exception: it must be stopped after a snapshot.
             if (of === undefined || !lives(of.host, of.livesFound) || kind === 'log-deleted-while-running')
               continue
             seen++
@@ -86,7 +86,7 @@ describe('no advice ends an etcd that lives', () => {
     expect(elsewhere).toBeGreaterThan(12)
   })
 
-  it('says so of what used to be advised', () => {
+  it('and the pattern that checks this matches earlier unsafe advice', () => {
     for (const text of [
       'stop that etcd and move the directory away',
       'stop and remove that etcd if nobody needs it, or choose another host',

@@ -14,8 +14,8 @@ const locked: Partial<HostObserved> = {
   locked: { path: '/var/lib/etcd/member', user: 'etcd', owner: 'root' },
 }
 
-describe('members that hold their data and cannot start', () => {
-  it('are named with what gives the data back to etcd, also where one is to be made the cluster again', async () => {
+describe('members that have their data but cannot start', () => {
+  it('get a chown command for unwritable data, also with force-new-cluster', async () => {
     const hosts = w.hostsOf(stopped, w.but(stopped, locked), stopped)
     const force = { member: one, clusterId: w.cluster.clusterId, gone: [] }
     for (const desired of [w.desired, { ...w.desired, force }]) {
@@ -47,7 +47,7 @@ describe('members that hold their data and cannot start', () => {
     expect(findingsOf(plan)).toMatchObject([{ next: mentioning("chown -R etcd: '/srv/etcd data' ") }])
   })
 
-  it('are named with the address that their host has lost', async () => {
+  it('are reported with the address that their host has lost', async () => {
     const moved = w.but(stopped, { addresses: ['127.0.0.1', '::1', '10.9.9.9'] })
     const stays = (member: (typeof w.members)[number]): HostObserved => ({
       ...stopped(member),
@@ -58,7 +58,7 @@ describe('members that hold their data and cannot start', () => {
     await expectWording('cannot-start', findings)
   })
 
-  it('may get another address while the others are a quorum', () => {
+  it('are not refused for a lost address while the others have a quorum', () => {
     const moved = w.but(stopped, { addresses: ['10.9.9.9'] })
     const seen = w.world(w.hostsOf(moved, w.runningHost, w.runningHost), { cluster: w.cluster })
     expect(findingsOf(makePlan(w.desired, seen, { now: w.now }))).not.toContainEqual(
@@ -66,7 +66,7 @@ describe('members that hold their data and cannot start', () => {
     )
   })
 
-  it('may be started at another address where that brings the quorum back', () => {
+  it('may start at a new address if that restores the quorum', () => {
     const [member] = w.members as [(typeof w.members)[number]]
     const host = { ...stopped(member), addresses: ['10.9.9.9'] }
     const row = w.cluster.members[0]!

@@ -33,7 +33,7 @@ const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Ob
 const force = { member: one, clusterId, gone: [] }
 const forced = (observed: Observed) => makePlan({ ...w.desired, force }, observed, { now: w.now })
 
-it('force-new-cluster is refused for a name that no member has, also while the cluster serves', () => {
+it('force-new-cluster is refused for an unknown member name, even while the cluster serves', () => {
   const asked = { ...w.desired, force: { ...force, member: 'infra9' } }
   const serving = w.world(w.members.map(w.runningHost), { cluster: w.cluster })
   for (const observed of [serving, left(w.hostsOf(stopped, lost, lost), offlineData(0, '3', '120'))])
@@ -42,13 +42,13 @@ it('force-new-cluster is refused for a name that no member has, also while the c
     ])
 })
 
-it('force-new-cluster stops no other member if the chosen host cannot work as the service user', () => {
+it('force-new-cluster is refused if the chosen host cannot run commands as the service user', () => {
   const bare = w.but(stopped, { offers: { lacks: ['runuser', 'setpriv'], closed: [] } })
   const seen = left(w.hostsOf(bare, lost, lost), offlineData(0, '3', '120'))
   expect(findingsOf(forced(seen))).toEqual([finding('program-missing', one)])
 })
 
-describe('a database that is ahead of its log', () => {
+describe('a database that is ahead of its WAL', () => {
   const ahead = offlineData(0, '3', '120', { appliedBeyondLog: '125' })
   const alone = left(w.hostsOf(stopped, lost, lost), ahead)
 
@@ -71,7 +71,7 @@ describe('a database that is ahead of its log', () => {
   it.each([
     ['122', true],
     ['125', false],
-  ])('blocks a rebuild from another member whose log ends at %s: %s', (index, blocks) => {
+  ])('and a rebuild from another member whose WAL ends at index %s (blocked: %s)', (index, blocks) => {
     const five = [...members, ...['a', 'b'].map((id) => ({ ...members[2]!, id, name: id, peerUrls: [] }))]
     const data = [ahead, offlineData(1, '3', index)].map((entry) => ({ ...entry, members: five }))
     const asked = { ...w.desired, force: { ...force, member: two, gone: ['a', 'b'] } }
@@ -81,18 +81,18 @@ describe('a database that is ahead of its log', () => {
   })
 })
 
-describe('force-new-cluster, where data contradict each other,', () => {
-  it('is refused where others are a quorum of what was before one was made the only member by hand', () => {
+describe('force-new-cluster with conflicting member lists on disk', () => {
+  it('is refused if the other members form a quorum of the list from before a manual force-new-cluster', () => {
     const alone = offlineData(0, '4', '200', { members: members.slice(0, 1) })
     const others = [offlineData(1, '3', '120'), offlineData(2, '3', '120')]
     expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, stopped), alone, ...others)))).toContainEqual(
       expect.objectContaining({ kind: 'force-not-needed', problem: mentioning('2 of them') }),
     )
-    // What an earlier run has begun is gone on with.
+    // A rebuild that an earlier run began is continued.
     expect(forced(left(w.hostsOf(stopped, lost, lost), alone)).kind).toBe('ready')
   })
 
-  it('is refused where others are a quorum by what only some of the data name', () => {
+  it('is refused if there is a quorum when possible members are counted', () => {
     const unclear = { members: members.slice(0, 1), perhaps: members.slice(1) }
     const all = [0, 1].map((index) => offlineData(index, '3', '120', unclear))
     expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, lost), ...all)))).toContainEqual(
@@ -100,7 +100,7 @@ describe('force-new-cluster, where data contradict each other,', () => {
     )
   })
 
-  it('counts those for members that only some of the data name', () => {
+  it('treats possible members as members that may return', () => {
     const desired = { ...w.desired, members: w.members.slice(0, 1) }
     const alone = { members: members.slice(0, 1), perhaps: members.slice(1) }
     const seen = left(w.hostsOf(stopped).slice(0, 1), offlineData(0, '3', '120', alone))

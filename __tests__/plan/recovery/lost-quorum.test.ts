@@ -36,8 +36,8 @@ const left = (hosts: readonly HostObserved[], ...of: readonly OfflineData[]): Ob
 const oneIsLeft = left(w.hostsOf(waits, lost, lost), offlineData(0, '3', '120'))
 const ways = (observed: Observed) => recoveryOptions(w.desired, observed).map(told)
 
-describe('what is left of a cluster without a quorum', () => {
-  it('is told with each way out, what it loses and what it takes', async () => {
+describe('the recovery options for a cluster without a quorum', () => {
+  it('are each listed with their data loss and their steps', async () => {
     const expected = [
       finding('option-bring-members-back', 'the cluster'),
       finding('option-force-new-cluster', one),
@@ -49,31 +49,31 @@ describe('what is left of a cluster without a quorum', () => {
     expect(findingsOf(plan).slice(-3)).toEqual(expected)
   })
 
-  it('names members whose hosts are not reached', () => {
+  it('advise gone-members for members whose hosts are not reached', () => {
     const hosts = w.hostsOf(waits, lost).slice(0, 2)
     expect(ways(left(hosts, offlineData(0, '3', '120')))[1]?.next).toContain(`gone-members: ${three}`)
   })
 
-  it('is nothing to speak of where enough members have their data', () => {
+  it('are not offered if enough members have their data', () => {
     expect(
       ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1'), offlineData(1, '3', '1'))),
     ).toEqual([])
     expect(ways(w.convergedWorld)).toEqual([])
-    // Two that are in no line of hosts live on without this one.
+    // Two members that are not in hosts still serve without this one.
     const answering = members.slice(1).map(({ id }) => id)
     expect(ways(left(w.hostsOf(waits).slice(0, 1), offlineData(0, '3', '1', { answering })))).toEqual([])
-    // Nobody could read what the second one has.
+    // The data of the second member could not be read.
     expect(ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1')))).toEqual([])
   })
 
-  it('is one vote where two hosts hold the data of one member', () => {
+  it("count two copies of one member's data as one vote", () => {
     const copy = offlineData(1, '3', '120', { of: offlineData(0, '', '').of })
     expect(
       ways(left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '121'), copy))[0]?.next,
     ).toContain(`${two} or ${three}`)
   })
 
-  it('is not what cannot be read any more', () => {
+  it('do not count damaged data', () => {
     const broken = w.but(stopped, { damaged: 'walpb: crc mismatch' })
     const both = [offlineData(0, '3', '120'), offlineData(1, '3', '121')] as const
     expect(ways(left(w.hostsOf(stopped, broken, lost), ...both))[1]).toEqual(
@@ -85,7 +85,7 @@ describe('what is left of a cluster without a quorum', () => {
     ])
   })
 
-  it('loses nothing by a member that was added and never started', async () => {
+  it('report no data loss if the missing member was added and never started', async () => {
     const added = { ...members[1]!, name: '', clientUrls: [] }
     const seen = left(
       w.hostsOf(waits, w.bareHost),
@@ -96,7 +96,7 @@ describe('what is left of a cluster without a quorum', () => {
     await expectWording('lost-quorum-added', ways(seen).slice(0, 1))
   })
 
-  it('stops a deploy that would find nothing to do on the hosts that are left', () => {
+  it('block a deploy that would otherwise find nothing to change on the remaining hosts', () => {
     const desired = { ...w.desired, members: w.members.slice(0, 1) }
     const seen = { ...left([w.runningHost(w.members[0]!)], offlineData(0, '3', '120')) }
     expect(makePlan(desired, seen, { now: w.now }).summary).toBe('the cluster has lost its quorum')
@@ -104,10 +104,10 @@ describe('what is left of a cluster without a quorum', () => {
   })
 
   it.each([
-    ['by the term of the last entry', ['9', '200'], ['10', '100'], 'ahead of'],
-    ['then by its index', ['10', '99'], ['10', '100'], 'ahead of'],
-    ['and says where nobody has more', ['10', '100'], ['10', '100'], 'level with'],
-  ] as const)('compares members as raft does: %s', (_, less, most, word) => {
+    ['first by the term of the last entry', ['9', '200'], ['10', '100'], 'ahead of'],
+    ['then by the index of the last entry', ['10', '99'], ['10', '100'], 'ahead of'],
+    ['and report a tie', ['10', '100'], ['10', '100'], 'level with'],
+  ] as const)('rank members as raft does: %s', (_, less, most, word) => {
     const five = { ...w.cluster.members[0]!, id: 'e5', name: 'etcd-5' }
     const of = { members: [...members, { ...five, id: 'e4', name: 'etcd-4' }, five] }
     const seen = left(
@@ -134,7 +134,7 @@ describe('force-new-cluster', () => {
     expect(plan.summary).toBe(`hosts has empty items, and this run would remove every member except ${one}`)
   })
 
-  it('disarms the other hosts before anything else, and has the rest planned anew', () => {
+  it('disables the other members first, and plans the rest afterwards', () => {
     const plan = readyOf(planFor(oneIsLeft))
     expect(plan.stages.map(({ kind, items }) => [kind, ...items.map(({ member }) => member)])).toEqual([
       ['disband', two, three],
@@ -144,16 +144,16 @@ describe('force-new-cluster', () => {
     expect(planKind(plan)).toBe('change')
   })
 
-  it('leaves a host alone that nothing was ever done to', () => {
+  it('does not touch a blank host', () => {
     const plan = readyOf(planFor(left(w.hostsOf(waits, lost, w.bareHost), offlineData(0, '3', '120'))))
     expect(plan.stages[0]).toMatchObject({ kind: 'disband', items: [{ member: two }] })
   })
 
-  it('does nothing where there is a quorum', () => {
+  it('does nothing if there is a quorum', () => {
     expect(planKind(planFor(w.convergedWorld))).toBe('none')
   })
 
-  it('is no part of a plan that did not ask for it', () => {
+  it('is never planned unless it is requested', () => {
     expect(makePlan(w.desired, oneIsLeft, { now: w.now }).kind).toBe('blocked')
   })
 
@@ -163,20 +163,20 @@ describe('force-new-cluster', () => {
   })
   const refusals: readonly [string, Observed, Partial<ForceNewCluster>, unknown][] = [
     [
-      'beside data that cannot be read',
+      'if the data of another member cannot be read',
       left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '9')),
       {},
       finding('data-unreadable', two),
     ],
     [
-      'of another cluster',
+      'if confirm is the ID of another cluster',
       oneIsLeft,
       { clusterId: 'c0ffee' },
       finding('confirm-mismatch', 'confirm', 'c0ffee'),
     ],
     ['for a member without data', oneIsLeft, { member: two }, finding('data-missing', two)],
     [
-      'for the one that holds less',
+      'for a member that is behind another one',
       left(
         w.hostsOf(stopped, lost, lost),
         offlineData(0, '3', '1', { members: [...members, ...members, ...members] }),
@@ -188,7 +188,7 @@ describe('force-new-cluster', () => {
       finding('survivor-not-newest', one, 'index 1', two, 'index 2'),
     ],
     [
-      'where enough members have their data',
+      'if enough members have their data',
       left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '1'), offlineData(1, '3', '1')),
       {},
       finding('force-not-needed', `${one}, ${two}`),
@@ -204,13 +204,13 @@ describe('force-new-cluster', () => {
       finding('data-damaged', one, 'walpb: crc mismatch'),
     ],
     [
-      'where nobody knows who else could come back',
+      'if the member list is unknown',
       left(w.hostsOf(stopped, lost, lost), offlineData(0, '3', '9', { members: [] })),
       {},
       finding('member-list-unknown', one),
     ],
     [
-      'for a member that takes no flags',
+      'for a member that uses a config file',
       left(
         w.hostsOf(
           w.butService(stopped, {
@@ -225,13 +225,13 @@ describe('force-new-cluster', () => {
       finding('config-file', one, '/etc/etcd.yml'),
     ],
     [
-      'beside data of another cluster',
+      'if another host has the data of another cluster',
       left(w.hostsOf(stopped, stopped, lost), offlineData(0, '3', '9'), elsewhere),
       {},
       finding('data-of-other-cluster', two, 'c0ffee'),
     ],
     [
-      'beside an etcd of others',
+      'if another host runs an unrelated etcd',
       left(w.hostsOf(waits, lost, foreign), offlineData(0, '3', '1')),
       {},
       finding('other-etcd', three, 'pid 9'),
@@ -241,7 +241,7 @@ describe('force-new-cluster', () => {
     expect(findingsOf(planFor(observed, force))).toContainEqual(expected)
   })
 
-  it('words its refusals', () =>
+  it('has the expected wording for its refusals', () =>
     expectWording(
       'force',
       refusals
@@ -249,7 +249,7 @@ describe('force-new-cluster', () => {
         .filter(({ kind }) => kind !== 'other-etcd'),
     ))
 
-  it('needs the word of a person that a member is gone whose host nobody can stop', async () => {
+  it('requires gone-members for a member whose host is not listed and so cannot be stopped', async () => {
     const desired = { ...w.desired, members: w.members.slice(0, 2) }
     const seen = left(w.hostsOf(waits, lost).slice(0, 2), offlineData(0, '3', '120'))
     const force = { member: one, clusterId, gone: [] }

@@ -30,11 +30,11 @@ const planOf = (observed: Observed, more: Partial<Desired> = {}) =>
 const RECOVER = { operation: 'defrag', defrag: { ...w.desired.defrag, recoverSpace: true } } as const
 
 describe.each([
-  ['stopped, under the alarm NOSPACE', without(stopped, raised('NOSPACE'))],
-  ['failed, under the alarm NOSPACE', without(down, raised('NOSPACE'))],
+  ['stopped during a NOSPACE alarm', without(stopped, raised('NOSPACE'))],
+  ['failed during a NOSPACE alarm', without(down, raised('NOSPACE'))],
   ['stopped, near the quota', without(stopped)],
 ])('a member that is %s', (_, observed) => {
-  it('is started by a deploy, whose plan passes and names an alarm that stays', () => {
+  it('is started by a deploy, which warns about any remaining alarm', () => {
     const plan = readyOf(planOf(observed))
     expect(stagesOf(plan)).toMatchObject([{ kind: 'start', items: [{ member: two }] }])
     expect(() => mustBeWithoutAlarms(observed, plan)).not.toThrow()
@@ -43,23 +43,23 @@ describe.each([
     )
   })
 
-  it('makes defrag point to that deploy', () =>
+  it('makes defrag advise a deploy', () =>
     expect(findingsOf(planOf(observed, RECOVER))).toMatchObject([
       { kind: 'member-down', next: 'the deploy operation starts it with its data' },
     ]))
 })
 
-it('starts no member under the alarm CORRUPT, whose data may be the wrong copy', () =>
+it('no member is started during a CORRUPT alarm, since its data may be the corrupt copy', () =>
   expect(planOf(without(stopped, raised('CORRUPT'))).kind).toBe('blocked'))
 
-it('names the way by hand where a member of a full cluster cannot be started', () => {
+it('defrag refers to the manual procedure if a member of a full cluster cannot be started', () => {
   const lost: Change = (host) => ({ ...stopped(host), hasMemberData: false })
   expect(findingsOf(planOf(without(lost, raised('NOSPACE')), RECOVER))).toMatchObject([
     { kind: 'member-down', next: mentioning('docs/defragmentation.md') },
   ])
 })
 
-it('refuses a restart under an alarm with its advice once, and no other', () => {
+it('a restart during an alarm is refused with a single finding for all affected members', () => {
   const full = { ...cluster, statuses: large, ...raised('NOSPACE', [0, 2]) }
   const findings = findingsOf(planOf(changed({ 0: runs('3.6.13') }, { cluster: full })))
   expect(findings).toMatchObject([{ kind: 'alarm', member: `${one}, ${three}` }])

@@ -11,12 +11,12 @@ import { type Build, lost, masked, planOf, remainsOf, stopped, world } from './w
 const [one, two, three] = w.names as [string, string, string]
 const rows = w.cluster.members
 
-describe('members that are stopped are not started', () => {
+describe('stopped members are not started', () => {
   const foreign = { clusterId: 'c0ffee', memberId: 'ab' }
   const data = (more: Partial<HostObserved>): Build => w.but(stopped, more)
   const refusals: readonly [string, Observed, Partial<Desired>, unknown][] = [
     [
-      'with data of two clusters',
+      'if they have the data of two clusters',
       {
         ...world(stopped, stopped, stopped),
         offlineData: [remainsOf(0), remainsOf(1), remainsOf(2, { of: foreign })],
@@ -25,7 +25,7 @@ describe('members that are stopped are not started', () => {
       finding('data-of-other-cluster', three, 'c0ffee'),
     ],
     [
-      'where others may serve in their place',
+      'if an unlisted member answers and may serve in their place',
       {
         ...world(stopped, stopped),
         offlineData: [remainsOf(0, { answering: [rows[2]!.id] }), remainsOf(1)],
@@ -34,7 +34,7 @@ describe('members that are stopped are not started', () => {
       finding('unlisted-member-answers', three),
     ],
     [
-      'where one was made a cluster of its own, and the others are a quorum without it',
+      'if one was made a separate cluster and the others have a quorum without it',
       {
         ...world(stopped, stopped, stopped),
         offlineData: [
@@ -47,7 +47,7 @@ describe('members that are stopped are not started', () => {
       finding('split-cluster', `${two}, ${three}`, one),
     ],
     [
-      'where the others bootstrapped their cluster again without the data of one',
+      "if the others were bootstrapped again without one member's data",
       {
         ...world(stopped, stopped, stopped),
         offlineData: [
@@ -62,7 +62,7 @@ describe('members that are stopped are not started', () => {
       {},
       finding('data-of-unstarted-member', one),
     ],
-    ['by a unit that is masked', world(masked, masked, stopped), {}, finding('unit-masked', one)],
+    ['if their units are masked', world(masked, masked, stopped), {}, finding('unit-masked', one)],
     [
       'without a unit',
       world(w.butService(stopped, { loadState: 'not-found', unit: undefined }), lost, stopped),
@@ -70,13 +70,13 @@ describe('members that are stopped are not started', () => {
       finding('unit-missing', one, 'etcd.service'),
     ],
     [
-      'without etcd',
+      'without the etcd binary',
       world(data({ binaries: {} }), lost, stopped),
       {},
       finding('binary-missing', one, '/opt/kube/bin/etcd'),
     ],
     [
-      'with a flag that throws the others out',
+      'if a unit still has --force-new-cluster',
       world(
         (member) => {
           const host = stopped(member)
@@ -102,7 +102,7 @@ describe('members that are stopped are not started', () => {
     expect(findingsOf(plan)).toContainEqual(expected)
   })
 
-  it('and the reasons are worded', () =>
+  it('and the refusals have the expected wording', () =>
     expectWording(
       'stopped',
       refusals
@@ -110,7 +110,7 @@ describe('members that are stopped are not started', () => {
         .filter(({ kind }) => kind !== 'unit-masked' && kind !== 'disk-not-mounted'),
     ))
 
-  it('where they run as another service: that one is named, and no unit is asked for', () => {
+  it('if they run under another service name, which is reported instead of a missing unit', () => {
     const runsAsEtcd: Build = (member) =>
       w.butService(
         w.but(stopped, {
@@ -136,12 +136,12 @@ describe('members that are stopped are not started', () => {
     )
   })
 
-  it('by a masked unit once the others serve, and nothing else is said of that', () => {
+  it('if a unit is masked while the others serve, which is the only finding', () => {
     const observed = w.world(w.hostsOf(w.runningHost, w.runningHost, masked), { cluster: w.cluster })
     expect(findingsOf(planOf(observed))).toEqual([finding('unit-masked', three)])
   })
 
-  it('where a majority has lost its data: each way out is told', () => {
+  it('if a majority has lost its data, and the recovery options are listed', () => {
     const plan = planOf(world(stopped, lost, lost))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toContainEqual(
@@ -149,7 +149,7 @@ describe('members that are stopped are not started', () => {
     )
   })
 
-  it('where another cluster is expected', () => {
+  it('if expect-cluster-id differs or cluster-state is new', () => {
     const health = { ...w.desired.health, expectClusterId: 'c0ffee' }
     expect(findingsOf(planOf(world(stopped, stopped, stopped), { health }))).toMatchObject([
       { kind: 'unexpected-cluster', problem: mentioning('c0ffee') },
@@ -159,14 +159,14 @@ describe('members that are stopped are not started', () => {
     expect(plan.summary).toMatchInlineSnapshot(`"cluster-state is new, but there is a cluster already"`)
   })
 
-  it('by a backup, in these words', () => {
+  it('by a backup, whose advice has the expected wording', () => {
     const findings = findingsOf(planOf(world(stopped, stopped, stopped), { operation: 'backup' }))
     expect(findings.find(({ member }) => member === one)?.next).toMatchInlineSnapshot(
       `"the deploy operation starts it with its data"`,
     )
   })
 
-  it.each(['backup', 'defrag'] as const)('by %s, which says what starts them', (operation) => {
+  it.each(['backup', 'defrag'] as const)('by %s, which advises a deploy', (operation) => {
     const plan = planOf(world(stopped, stopped, stopped), { operation })
     const next = mentioning('the deploy operation')
     expect(planKind(plan)).toBe('blocked')

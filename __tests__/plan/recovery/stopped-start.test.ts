@@ -23,21 +23,21 @@ const stages = (...args: Parameters<typeof planOf>): readonly string[] =>
 
 describe('a cluster whose members are stopped', () => {
   it.each<[string, readonly Build[], string]>([
-    ['all of them', [stopped, stopped, stopped], 'start: 1 2 3'],
-    ['disabled ones', [disabled, disabled, disabled], 'start: 1 2 3'],
-    ['failed ones', [failed, failed, failed], 'start: 1 2 3'],
-    ['those that end again and again', [loops, loops, loops], 'start: 1 2 3'],
-    ['two of three, the third one waits for them', [stopped, waits, stopped], 'start: 1 3'],
-    ['those that are left, where a disk is lost', [stopped, lost, stopped], 'start: 1 3'],
-    ['those that can be, where a unit is masked', [masked, stopped, stopped], 'start: 2 3'],
-    ['those that can be, where a certificate is none', [stopped, broken, stopped], 'start: 1 3'],
-  ])('is started: %s', (_, builds, expected) => {
+    ['all members are stopped', [stopped, stopped, stopped], 'start: 1 2 3'],
+    ['all units are disabled', [disabled, disabled, disabled], 'start: 1 2 3'],
+    ['all units have failed', [failed, failed, failed], 'start: 1 2 3'],
+    ['all members are in a crash loop', [loops, loops, loops], 'start: 1 2 3'],
+    ['two are stopped and the third waits for them', [stopped, waits, stopped], 'start: 1 3'],
+    ['one disk is lost, without that member', [stopped, lost, stopped], 'start: 1 3'],
+    ['one unit is masked, without that member', [masked, stopped, stopped], 'start: 2 3'],
+    ['one certificate is unusable, without that member', [stopped, broken, stopped], 'start: 1 3'],
+  ])('is started if %s', (_, builds, expected) => {
     expect(stages(world(...builds))).toEqual([expected])
     expect(planOf(world(...builds))).toMatchObject({ openEnd: expect.any(String) as string, clusterId })
     expect(planKind(planOf(world(...builds)))).toBe('change')
   })
 
-  it('is told with its reason, and that the rest is planned later', () => {
+  it('gets a plan that gives the reason and says that the rest is planned later', () => {
     const plan = planOf(world(stopped, stopped, stopped))
     expect(plan).toMatchObject({
       summary: `start 3 stopped members of cluster ${clusterId}`,
@@ -48,14 +48,14 @@ describe('a cluster whose members are stopped', () => {
     )
   })
 
-  it('may have been upgraded from 3.5.16: whoever was restarted later has no client URLs of those before it', () => {
+  it('is started after an upgrade from 3.5.16 left some client URLs out of the stored member lists', () => {
     const offlineData = [0, 1, 2].map((index) =>
       remainsOf(index, { members: rows.map((row, at) => (at < index ? { ...row, clientUrls: [] } : row)) }),
     )
     expect(stages({ ...world(stopped, stopped, stopped), offlineData })).toEqual(['start: 1 2 3'])
   })
 
-  it.each([1, 2, 5])('may have %d', (size) => {
+  it.each([1, 2, 5])('is started with %d members', (size) => {
     const members = Array.from({ length: size }, (_, index) => memberAt(`10.0.0.${index + 1}`))
     const listed = members.map(({ name, peerUrl, clientUrl }, index) => ({
       id: `a${index}`,
@@ -80,26 +80,26 @@ describe('a cluster whose members are stopped', () => {
     expect(only?.items.map(({ member }) => member)).toEqual(members.map(({ name }) => name))
   })
 
-  it('gets new certificates first where its own have expired, and is started with them', () => {
+  it('first gets new certificates if they have expired', () => {
     const late = new Date(w.now.getTime() + 20 * YEAR)
     expect(stages(world(stopped, disabled, failed), {}, late).at(-1)).toBe('certificates: 1 2 3')
-    // Members that run with such certificates are no quorum for the one that is stopped.
+    // Running members with unusable certificates do not form a quorum with the stopped one.
     const refused = w.but(waits, { handshake: { kind: 'broken' } })
     expect(stages(world(refused, refused, stopped))).toEqual(['certificates: 1 2'])
   })
 
-  it('is started where the host of another member is gone, and out of hosts', () => {
+  it('is started if the host of one member is gone and no longer in hosts', () => {
     const members = w.members.slice(0, 2)
     expect(stages(world(stopped, stopped), { members, prune: true })).toEqual(['start: 1 2'])
   })
 
-  it('is started where one was down while another one joined', () => {
+  it('is started if one member was down while another joined', () => {
     const before = rows.map((row, at) => (at === 2 ? { ...row, clientUrls: [] } : row))
     const offlineData = [remainsOf(0, { members: before }), remainsOf(1), remainsOf(2)]
     expect(stages({ ...world(stopped, stopped, stopped), offlineData })).toEqual(['start: 1 2 3'])
   })
 
-  it('is started without members that were removed one by one before', () => {
+  it('is started without members that were removed earlier', () => {
     const observed = {
       ...world(stopped, stopped, stopped),
       offlineData: [
@@ -111,14 +111,14 @@ describe('a cluster whose members are stopped', () => {
     expect(stages(observed)).toEqual(['start: 1'])
   })
 
-  it('is started before all of it goes to other hosts', () => {
+  it('is started before all members move to other hosts', () => {
     const old = world(stopped, stopped, stopped)
     const coming = ['10.0.0.4', '10.0.0.5', '10.0.0.6'].map((address) => memberAt(address))
     const observed = { ...old, hosts: [...coming.map(w.bareHost), ...old.hosts] }
     expect(stages(observed, { members: coming, leaving: w.members })).toEqual(['start: 1 2 3'])
   })
 
-  it('is left as it is where everybody runs', () => {
+  it('needs no start if all members already run', () => {
     expect(planKind(planOf(world(waits, waits, waits)))).toBe('blocked')
     expect(planKind(planOf(w.convergedWorld))).toBe('none')
   })

@@ -30,7 +30,7 @@ export const remainsOf = (index: number, more: Partial<OfflineData> = {}): Offli
   ...more,
 })
 
-/** Hosts without a quorum; whoever has data tells of it. */
+/** Hosts without a quorum. Each host with data reports its offline data. */
 export const world = (...builds: readonly Build[]): Observed => {
   const hosts = w.hostsOf(...builds).slice(0, builds.length)
   return w.world(hosts, {

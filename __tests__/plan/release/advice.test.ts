@@ -1,4 +1,4 @@
-/** Follows the advice that the plan of an upgrade gives. */
+/** These tests follow the advice that the plan of an upgrade gives. */
 import { describe, expect, it } from 'vitest'
 import type { Desired, EtcdFlag } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -80,7 +80,7 @@ describe('v2 requests in the raft log', () => {
   })
 })
 
-it('asks only for the deletion of keys in the v2 store, and for no temporary flag', () => {
+it('the advice for keys in the v2 store is to delete them, without a temporary flag', () => {
   const advice = adviceOf(makePlan(asking('3.6.14'), withV2Data(all('3.5.33'), IN_STORE), options))
   expect(advice).toMatch(/^delete the keys of the v2 API .*, then run again/)
   expect(advice).not.toContain('snapshot-count')
@@ -94,7 +94,7 @@ describe('an adopted cluster with the v2 API and earlier etcd-args', () => {
   const [, tuned] = run(withV2Data(found, IN_WAL), '3.5.33', [QUOTA])
   const advice = adviceOf(makePlan(asking('3.6.14', [], inputs), tuned, options))
 
-  it('gets advice that lists the flags in force', () => {
+  it('gets advice that lists the flags currently in effect', () => {
     expect(advice).toBe(
       'if nothing needs it, first deploy 3.5.33 with --enable-v2=false in etcd-args; etcd-args replaces the flags of the earlier run, so also list --quota-backend-bytes=4294967296',
     )
@@ -123,7 +123,7 @@ describe('an adopted cluster with the v2 API and earlier etcd-args', () => {
     expect(firstMemberHas(run(stopped[1], '3.5.33'))).not.toHaveProperty('snapshot-count')
   })
 
-  it('is warned of a --snapshot-count=1 that it has kept, until the advice is followed', () => {
+  it('gets a warning about a remaining --snapshot-count=1 until the advice is followed', () => {
     const warningsOf = (observed: Observed): string =>
       readyOf(makePlan(asking('3.5.33', [], inputs), observed, options)).warnings?.filter((text) =>
         text.includes('--snapshot-count'),
@@ -154,11 +154,11 @@ it('advises a 3.7 release that can read the log of 3.5', () => {
   expect(notesFor(version)).not.toContain('does not start')
 })
 
-describe('the way back to 3.4', () => {
+describe('the advice for returning to 3.4', () => {
   it.each([
     ['plan of the upgrade', () => readyOf(makePlan(asking('3.5.33'), all('3.4.23'), options)).notes?.join()],
     ['refusal of the downgrade', () => adviceOf(makePlan(asking('3.4.23'), all('3.5.33'), options))],
-  ])('in the %s is a release that a restore accepts', (_, advice) => {
+  ])('in the %s gives a release that a restore accepts', (_, advice) => {
     const [, version = ''] = /restore a snapshot .* with version (3\.4\.\d+)/.exec(advice() ?? '') ?? []
     expect(version).toBe('3.4.27')
     expect(releaseFindings(version, { minor: '3.4' })).toEqual([])

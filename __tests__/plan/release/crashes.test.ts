@@ -40,7 +40,7 @@ describe('a plan after a crash of an upgraded member', () => {
   })
 })
 
-it('does not continue an upgrade if the history cannot be read, but rolls it back', () => {
+it('an unreadable crash history blocks continuing an upgrade, but not rolling it back', () => {
   const unread = { unread: 'the connection was lost' }
   expect(findingsOf(planFor(NEW, [NEW, NEW, OLD], unread))).toEqual([
     finding('crashes-unknown', first, 'lost'),
@@ -48,7 +48,7 @@ it('does not continue an upgrade if the history cannot be read, but rolls it bac
   expect(planFor(OLD, [NEW, NEW, OLD], unread).kind).toBe('ready')
 })
 
-it('explains the ways forward', () =>
+it('the refusals after a crash have the expected wording', () =>
   expectWording(
     'crashes',
     [CRASHED, { unread: 'the connection was lost' }].flatMap(

@@ -33,7 +33,7 @@ const on = (versions: readonly string[], status: Partial<MemberStatus> = {}): Ob
   return { ...world, cluster: { ...world.cluster!, statuses } }
 }
 const all = (version: string, status?: Partial<MemberStatus>) => on([version, version, version], status)
-/** As a run of this action leaves it, and not a person. */
+/** Adds the marker file, which shows that this action enabled the downgrade and not a person. */
 const noted = (world: Observed): Observed => ({
   ...world,
   hosts: world.hosts.map((host) => ({ ...host, downgradeNote: true })),
@@ -75,7 +75,7 @@ describe('allow-downgrade', () => {
     [V36, '3.6.11', '3.6.11 snapshot roll'],
   ])('takes %s to %s', (from, version, expected) => expect(outline(all(from), back(version))).toBe(expected))
 
-  it('does not warn of a stale version, and says what becomes of snapshots', () => {
+  it('does not warn about a stale version, and notes that 3.6 snapshots need 3.6 to restore', () => {
     const { warnings = [], notes, summary } = readyOf(planOf(all(V36), back()))
     expect(warnings.filter((warning) => warning.startsWith('version asks'))).toEqual([])
     expect(notes).toContain(
@@ -84,7 +84,7 @@ describe('allow-downgrade', () => {
     expect(summary).toMatch(/^downgrade cluster \w+ from 3\.6\.14 to 3\.5\.33: restart 3 of 3/)
   })
 
-  it('saves no raft snapshots first, because enabling it does', () => {
+  it('does not save raft snapshots first, because enabling the downgrade saves them', () => {
     const old = { voters: ['a', 'b', 'c'], learners: [] }
     const raftMembers = { snapshot: { raft: old, listed: raftMembersOf(rows) }, now: raftMembersOf(rows) }
     const world = { ...all(V36), hosts: all(V36).hosts.map((host) => ({ ...host, raftMembers })) }
@@ -97,33 +97,43 @@ describe('allow-downgrade', () => {
     binaries: { ...host.binaries, etcdctl: { sha256: 'old', version: V35 } },
   }))
   const REFUSED: readonly (readonly [string, Observed, Partial<Desired>, string])[] = [
-    ['without the input', all(V36), to(V35), 'release-unreachable'],
-    ['two minors at once', all(V37), back(), 'release-unreachable'],
+    ['if the input is not set', all(V36), to(V35), 'release-unreachable'],
+    ['across two minor versions', all(V37), back(), 'release-unreachable'],
     ['to 3.4', all(V35), back('3.4.45'), 'release-unreachable'],
     ['to a patch that cannot be upgraded to 3.6', all(V36), back('3.5.25'), 'release-unreachable'],
     ['to a patch that cannot be upgraded to 3.7', all(V37), back('3.6.10'), 'release-unreachable'],
-    ['from a minor without rules', all('3.8.0'), back(V37), 'release-unreachable'],
-    ['enable while a member is down', thirdDown(all(V36)), back(), 'member-down'],
-    ['older binary too early', thirdDown(on([V36, V36, V35])), back(), 'release-unreachable'],
-    ['without an etcdctl that can', { ...all(V36), hosts: oldTools }, back(), 'downgrade-tool-missing'],
+    ['from a minor version without known rules', all('3.8.0'), back(V37), 'release-unreachable'],
+    ['while a member is down', thirdDown(all(V36)), back(), 'member-down'],
     [
-      'with a gate that 3.6 lacks',
+      'if a stopped member got the older binary before the downgrade was enabled',
+      thirdDown(on([V36, V36, V35])),
+      back(),
+      'release-unreachable',
+    ],
+    [
+      'if etcdctl is too old to enable a downgrade',
+      { ...all(V36), hosts: oldTools },
+      back(),
+      'downgrade-tool-missing',
+    ],
+    [
+      'with a feature gate that 3.6 lacks',
       all(V37),
       back(V36, withArgs('feature-gates', 'PriorityRequest=true')),
       'flag-unknown-to-release',
     ],
     [
-      "a member joins while a person's is enabled",
+      'if a member must join while a manually enabled downgrade is active',
       thirdDown(all(V36, ENABLED), false),
       to(V36),
       'downgrade-enabled',
     ],
   ]
-  it.each(REFUSED)('is refused: %s', (_, world, asked, kind) =>
+  it.each(REFUSED)('a downgrade is refused %s', (_, world, asked, kind) =>
     expect(outline(world, asked)).toBe(`refused: ${kind}`),
   )
 
-  it('words each refusal', () =>
+  it('has the expected wording for each refusal', () =>
     expectWording(
       'downgrade',
       REFUSED.flatMap(([, world, asked]) => refusalOf(planOf(world, asked))),
@@ -132,12 +142,12 @@ describe('allow-downgrade', () => {
   it.each([
     [V36, '3.5.16'],
     [V37, V35],
-  ])('once it is set, advises neither to set it nor to stay on %s', (from, version) => {
+  ])('if already set, is not advised again, nor is staying on %s', (from, version) => {
     const { next } = refusalOf(planOf(all(from), back(version)))[0]!
     expect(next).not.toMatch(/allow-downgrade|leave it out/)
   })
 
-  it.each([V35, '3.5.16'])('has advice for %s that leads to a plan', (version) => {
+  it.each([V35, '3.5.16'])('is advised for %s, and following the advice gives a valid plan', (version) => {
     const { set = {} } = refusalOf(planOf(all(V36), to(version)))[0]!.advice!
     expect(set['allow-downgrade']).toBe('true')
     expect(outline(all(V36), back(set['version'] ?? version))).toBe(WHOLE_WAY)
@@ -155,38 +165,44 @@ describe('allow-downgrade', () => {
   })
 })
 
-describe('unfinished work first: after a downgrade was interrupted', () => {
+describe('unfinished work first: an interrupted downgrade is finished or cancelled', () => {
   it.each<[point: string, world: Observed, same: string, earlier: string, omitted: string]>([
-    ['before the enable', noted(all(V36)), WHOLE_WAY, CANCELLED, CANCELLED],
+    ['if it stopped before the downgrade was enabled', noted(all(V36)), WHOLE_WAY, CANCELLED, CANCELLED],
     [
-      'while the storage version is lowered',
+      'if it stopped while the storage version was being lowered',
       noted(all(V36, { downgradeTo: '3.5.0' })),
       WHOLE_WAY,
       CANCELLED,
       CANCELLED,
     ],
     [
-      'with all back on the newer binary, and no cancel',
+      'if all members are back on the newer binary and it is still enabled',
       noted(all(V36, ENABLED)),
       WHOLE_WAY,
       CANCELLED,
       CANCELLED,
     ],
-    ['after the first member', noted(on([V36, V35, V36], ENABLED)), THE_REST, UNDONE, UNDONE],
-    ['and a 3.5 leader has ended it half-way', noted(on([V35, V36, V36], LOWERED)), THE_REST, UNDONE, UNDONE],
+    ['if it stopped after the first member', noted(on([V36, V35, V36], ENABLED)), THE_REST, UNDONE, UNDONE],
+    ['if a 3.5 leader has ended it halfway', noted(on([V35, V36, V36], LOWERED)), THE_REST, UNDONE, UNDONE],
     [
-      'and then the only 3.5 member has returned to 3.6',
+      'if the only 3.5 member has then returned to 3.6',
       noted(all(V36, LOWERED)),
       WHOLE_WAY,
       CANCELLED,
       CANCELLED,
     ],
-    ['after the last member', noted(all(V35)), `${V35} cancel-downgrade`, UNDONE, `${V35} cancel-downgrade`],
+    [
+      'if it stopped after the last member',
+      noted(all(V35)),
+      `${V35} cancel-downgrade`,
+      UNDONE,
+      `${V35} cancel-downgrade`,
+    ],
   ])('%s', (_, world, ...expected) =>
     expect([back(), to(V36), to('')].map((asked) => outline(world, asked))).toEqual(expected),
   )
 
-  it('the older tools of an unconfirmed change are no obstacle', () => {
+  it('even if an unconfirmed change has installed the older binaries', () => {
     const world = noted(all(V36, ENABLED))
     const { binaries } = all(V35).hosts[1]!
     const swapped = {
@@ -197,15 +213,15 @@ describe('unfinished work first: after a downgrade was interrupted', () => {
       expect(readyOf(planOf(swapped, asked)).stages[0]?.kind).toBe('revert-leftovers')
   })
 
-  it('what a run left enabled is no consent, whether it was to go back or to save raft snapshots', () =>
+  it('but a downgrade that a run left enabled does not replace allow-downgrade', () =>
     expect(outline(noted(all(V36, ENABLED)), to(V35))).toBe('refused: release-unreachable'))
 
-  it('the plan that was approved stays approved until a member has gone back', () => {
+  it('and its approval stays valid until a member has been downgraded', () => {
     const digestOf = (world: Observed) => digestFor(planOf(world, back()), { ...w.desired, ...back() })
     expect(digestOf(noted(all(V36, ENABLED)))).toBe(digestOf(all(V36)))
   })
 
-  it('a lost member joins only after a cancel, and the run then goes on', () => {
+  it('and is cancelled before a lost member is replaced, after which the run continues', () => {
     const joined = (version: string) => `${version} cancel-downgrade snapshot join`
     const halfWay = noted(thirdDown(on([V35, V36, V36], ENABLED), false))
     expect(outline(halfWay, back())).toBe(`${joined(V35)}; ${THE_REST}`)
@@ -216,11 +232,11 @@ describe('unfinished work first: after a downgrade was interrupted', () => {
   })
 })
 
-describe('a downgrade that a person has enabled', () => {
+describe('a manually enabled downgrade', () => {
   it.each<[string, Observed, Partial<Desired>, string]>([
-    ['is consent enough once the data is ready', all(V36, ENABLED), to(V35), THE_REST],
-    ['is waited for with the input', all(V36, { downgradeTo: '3.5.0' }), back(), WHOLE_WAY],
-    ['stays if nothing is asked for', all(V36, ENABLED), to(''), V36],
-    ['is not undone half-way', on([V35, V36, V36], ENABLED), to(V36), 'refused: release-unreachable'],
+    ['replaces allow-downgrade once the storage version is lowered', all(V36, ENABLED), to(V35), THE_REST],
+    ['is waited for if allow-downgrade is set', all(V36, { downgradeTo: '3.5.0' }), back(), WHOLE_WAY],
+    ['stays enabled if version is not set', all(V36, ENABLED), to(''), V36],
+    ['is not undone halfway', on([V35, V36, V36], ENABLED), to(V36), 'refused: release-unreachable'],
   ])('%s', (_, world, asked, expected) => expect(outline(world, asked)).toBe(expected))
 })

@@ -16,7 +16,7 @@ import * as w from '../world.js'
 
 const NOW = raftMembersOf(rows)
 const OLD = { voters: [rows[0]!.id, rows[1]!.id, 'c'], learners: [] }
-/** What a member's newest raft snapshot holds. */
+/** The contents of a member's newest raft snapshot. */
 const RIGHT = { raftMembers: { snapshot: { raft: NOW, listed: NOW } } }
 const BEFORE_CHANGE = { raftMembers: { snapshot: { raft: OLD, listed: OLD } } }
 const UNTIL_RESTART = { raftMembers: { snapshot: { raft: OLD, listed: NOW }, now: NOW } }
@@ -46,15 +46,23 @@ const warningsOf = (plan: Plan): string => readyOf(plan).warnings?.join('\n') ??
 
 describe('members of etcd 3.6 save raft snapshots', () => {
   it.each<[string, Observed, readonly string[]]>([
-    ['not if theirs have the members of now', three([RIGHT]), []],
-    ['not if nobody knows', three([{}]), []],
-    ['if one is from before a change', three([RIGHT, BEFORE_CHANGE, RIGHT]), [ALL, 'verify: 1 2 3']],
+    ['not if their snapshots have the current member list', three([RIGHT]), []],
+    ['not if their snapshots are unknown', three([{}]), []],
     [
-      'if the next restart would bring old members back',
+      'if one snapshot predates a membership change',
+      three([RIGHT, BEFORE_CHANGE, RIGHT]),
+      [ALL, 'verify: 1 2 3'],
+    ],
+    [
+      'if the next restart would bring back an outdated member list',
       three([UNTIL_RESTART, RIGHT]),
       [ALL, 'verify: 1 2 3'],
     ],
-    ['if there is none, and the founders were others', three([NO_SNAPSHOT]), [ALL, 'verify: 1 2 3']],
+    [
+      'if there is no snapshot and the membership has changed since the bootstrap',
+      three([NO_SNAPSHOT]),
+      [ALL, 'verify: 1 2 3'],
+    ],
     [
       'only after the repair if one already uses an outdated member list',
       three([OLD_ALREADY, UNTIL_RESTART]),
@@ -70,13 +78,13 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     expect(told.filter((line) => line.includes('save'))).toEqual([])
   })
 
-  it('not in a cluster that still has its founders, which has none yet', () => {
+  it('not if there is no snapshot and the cluster still has its original members', () => {
     const world = three([NO_SNAPSHOT])
     const clusterId = computeClusterId(rows.map(({ id }) => id))
     expect(toldBy(planOf({ ...world, cluster: { ...world.cluster!, clusterId } }))).toEqual([])
   })
 
-  it('before any of them is restarted, and a roll without need is as it was', () => {
+  it('before any restart, and only if they need to', () => {
     const kinds = (world: Observed): readonly string[] =>
       toldBy(planOf(world, RESTARTS)).map((line) => line.replace(/:.*/, ''))
     const roll = ['staging', 'roll', 'verify']
@@ -100,11 +108,11 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     ['old-members', three([OLD_ALREADY, RIGHT])],
     ['mixed-minors', three([RIGHT], { version: '3.5.33' })],
     ['downgrade-enabled', three([RIGHT], { downgradeTo: '3.5.0' })],
-  ])('not with the obstacle %s', (kind, world) => {
+  ])('not if %s prevents it', (kind, world) => {
     expect(snapshotObstacle(w.desired, world)?.kind).toBe(kind)
   })
 
-  it('or are not restarted, if they cannot', async () => {
+  it('or restarts are refused if they cannot', async () => {
     const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
     const world = { ...three([UNTIL_RESTART]), refused }
     const desired = { ...w.desired, ...RESTARTS }
@@ -116,7 +124,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     await expectWording('raft-snapshots', limitChangesUntilRaftSnapshots(desired, world, changes).findings)
   })
 
-  it('later, which is said, while a member is down: that one is started first', () => {
+  it('in a later step if a member is down, which is started first', () => {
     const world = worldOf(rows, stopped({ clusterId: w.cluster.clusterId, memberId: rows[2]!.id }))
     const hosts = world.hosts.map((host) => ({ ...host, ...UNTIL_RESTART }))
     const plan = planOf({ ...world, hosts }, RESTARTS)
@@ -129,7 +137,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
 describe('a downgrade of the cluster', () => {
   const TOLD = { downgradeTo: '3.5.0' }
 
-  it('that a killed run of ours left enabled is cancelled, and nothing else is planned differently', () => {
+  it('is cancelled without other changes to the plan if a killed run left it enabled', () => {
     const left = { ...UNTIL_RESTART, downgradeNote: true as const }
     expect(toldBy(planOf(three([left], TOLD)))).toEqual(['cancel-downgrade: 1 2 3', ALL, 'verify: 1 2 3'])
     const settled = planOf(three([{ ...RIGHT, downgradeNote: true }], TOLD))
@@ -137,13 +145,13 @@ describe('a downgrade of the cluster', () => {
     expect(readyOf(settled).summary).toContain('cancel the downgrade that an earlier run left enabled')
   })
 
-  it('of somebody else stays, and members save none meanwhile, which is said', () => {
+  it('stays enabled if someone else enabled it, and a warning replaces the raft snapshots', () => {
     const plan = planOf(three([BEFORE_CHANGE], TOLD))
     expect(toldBy(plan)).toEqual([])
     expect(warningsOf(plan)).toContain('the cluster has a downgrade to 3.5 enabled')
   })
 
-  it('to the version that is asked for is nobody else’s to cancel, whatever we noted', () => {
+  it('to the requested version causes no advice to cancel it, even with a marker file', () => {
     const world = three([{ downgradeNote: true }], TOLD)
     const asked = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
     const { plan } = planRun(asked, world, { now: w.now })

@@ -9,15 +9,15 @@ const to = (version: string) => ({ ...w.desired, release: { ...w.desired.release
 const warned = (observed: ReturnType<typeof running>, version: string): readonly string[] =>
   (readyOf(planOf(observed, to(version))).warnings ?? []).filter((line) => line.startsWith('version asks'))
 
-describe('a version that was left behind by an upgrade', () => {
-  it('is warned of where the members can go back to it', () => {
+describe('a version input that is older than the cluster', () => {
+  it('causes a warning if the members can be downgraded to it', () => {
     expect(warned(running('3.6.14', '3.6.14', '3.6.14'), '3.6.11')).toEqual([
       'version asks for etcd 3.6.11, which is older than what the members run: unless that is intended, ' +
         'set version, or the variable that it comes from, to 3.6.14, or leave it out',
     ])
   })
 
-  it('is what a refusal names first where they cannot', () => {
+  it('is the first finding if the members cannot be downgraded to it', () => {
     const plan = planOf(running('3.6.14', '3.6.14', '3.6.14'), to('3.5.33'))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)[0]).toMatchObject({
@@ -26,7 +26,7 @@ describe('a version that was left behind by an upgrade', () => {
     })
   })
 
-  it('is none where an upgrade is under way, or taken back', () => {
+  it('causes no warning for an upgrade, or for the rollback of a partial upgrade', () => {
     expect(warned(running('3.6.11', '3.6.11', '3.6.11'), '3.6.14')).toEqual([])
     expect(warned(running('3.6.14', '3.6.11', '3.6.11'), '3.6.11')).toEqual([])
   })

@@ -24,7 +24,7 @@ import * as w from '../world.js'
 const [one, two, three] = w.names as [string, string, string]
 const OLD = '3.5.33'
 const { members } = cluster
-/** As 3.5.16 leaves the row of a member that has joined. */
+/** The member list entry of an added member, as etcd 3.5.16 stores it. */
 const unwritten = (row: MemberListed): MemberListed => ({
   ...row,
   name: '',
@@ -40,22 +40,22 @@ const itemsOf = (seen: Observed, desired = w.desired): readonly string[] =>
     kind === 'member-rows' ? items.map(({ member }) => member) : [],
   )
 
-describe('members in the databases of 3.5, before the first restart on 3.6', () => {
-  it('are completed where they are not those of the list, or could not be read', () => {
+describe('the member lists stored in 3.5 databases, before the first restart on 3.6', () => {
+  it('are completed if they differ from the live list or cannot be read', () => {
     const seen = running(OLD, OLD, OLD)
     expect(itemsOf(withRows(seen, rowsOf(incomplete, [...members].reverse(), [])))).toEqual([one, three])
     const kinds = readyOf(planOf(withRows(seen, rowsOf(incomplete)))).stages.map(({ kind }) => kind)
     expect(kinds.indexOf('member-rows')).toBeLessThan(kinds.indexOf('roll'))
   })
 
-  it('are nobody’s business where they are right, or 3.6 is not asked for', () => {
+  it('are left alone if they are correct or 3.6 is not requested', () => {
     const seen = running(OLD, OLD, OLD)
     expect(itemsOf(withRows(seen, rowsOf()))).toEqual([])
     const stays = { ...w.desired, release: { ...w.desired.release, version: '3.5.33' } }
     expect(itemsOf(withRows(running('3.5.30', '3.5.30', '3.5.30'), rowsOf(incomplete)), stays)).toEqual([])
   })
 
-  it('keep a member from 3.6 that is down, as nothing can be written there', async () => {
+  it('block the upgrade of a member that is down, since its database cannot be written', async () => {
     const seen = changed(
       { 0: runs(OLD), 1: (host) => ({ ...runs(OLD)(host), ...down(host) }), 2: runs(OLD) },
       {
@@ -76,7 +76,7 @@ describe('members in the databases of 3.5, before the first restart on 3.6', () 
   })
 })
 
-it('bring a member that did not start on 3.6 back to the release that the others serve, before all go there', () => {
+it('a member that failed to start on 3.6 first returns to the release of the others, then all upgrade', () => {
   const seen = changed(
     { 0: runs(OLD), 1: down, 2: runs(OLD) },
     {
@@ -87,14 +87,14 @@ it('bring a member that did not start on 3.6 back to the release that the others
   expect(legs.map(({ release }) => release.version)).toEqual([OLD, '3.6.14'])
 })
 
-describe('the member list of a cluster between two minors', () => {
-  it('is that of a member which knows all of them', () => {
+describe('the member list during a minor upgrade', () => {
+  it('is taken from the member with the most complete list', () => {
     const lists = [{ members: incomplete }, { members }, { members: [...members].reverse() }]
     expect(mostCompleteList(lists)).toBe(lists[1])
     expect(mostCompleteList([])).toBeUndefined()
   })
 
-  it('does not make a member that answers one of another life, nor its data something to move away', async () => {
+  it('does not make an incompletely listed member look like stale data that must be moved away', async () => {
     const listed = (row: Partial<MemberListed>) => [members[0]!, { ...members[1]!, ...row }, members[2]!]
     const told = statuses(0, ['3.6.14', OLD, '3.6.14']).map((status) => ({
       ...status,
@@ -124,7 +124,7 @@ describe('the member list of a cluster between two minors', () => {
   })
 })
 
-/** The tool that reads a snapshot back is gone, and the member has to be restarted for something else. */
+/** etcdutl, which verifies snapshots, is missing, and the member needs a restart for another reason. */
 const withoutTool: Change = (host) => ({
   ...unit('--snapshot-count=50000', '--snapshot-count=7')(host),
   binaries: { etcd: host.binaries.etcd!, etcdctl: host.binaries.etcdctl! },
@@ -136,8 +136,8 @@ const asking = (version: string, when: 'auto' | 'always' | 'never') => ({
   snapshot: { ...w.desired.snapshot, when },
 })
 
-describe('a snapshot that nothing on its host could read back', () => {
-  it('is refused before anything is changed, where no release is asked for that brings the tool', async () => {
+describe('a missing tool for verifying the snapshot before a change', () => {
+  it('blocks the plan unless version is set, which installs the tool', async () => {
     const plan = makePlan(asking('', 'always'), world(), { now: w.now })
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual([finding('snapshot-tool-missing', two, '/opt/kube/bin/etcdutl')])
@@ -146,14 +146,14 @@ describe('a snapshot that nothing on its host could read back', () => {
   })
 
   it.each<[string, string, 'auto' | 'always' | 'never']>([
-    ['a version that is given brings it', '3.6.14', 'always'],
-    ['none is taken, as no version changes', '', 'auto'],
-    ['none is asked for', '', 'never'],
-  ])('is no matter where %s', (_, version, when) =>
+    ['version is set, which installs it', '3.6.14', 'always'],
+    ['no snapshot is taken because the version stays', '', 'auto'],
+    ['snapshot is never', '', 'never'],
+  ])('does not matter if %s', (_, version, when) =>
     expect(planKind(makePlan(asking(version, when), world(), { now: w.now }))).toBe('change'),
   )
 
-  it('is read by etcdctl on 3.4', () => {
+  it('does not matter on 3.4, where etcdctl verifies snapshots', () => {
     const observed = running('3.4.23', '3.4.23', '3.4.23')
     const hosts = observed.hosts.map((host) => ({ ...host, ...withoutTool(host) }))
     expect(planKind(makePlan(asking('', 'always'), { ...observed, hosts }, { now: w.now }))).toBe('change')

@@ -48,28 +48,63 @@ const noted = (more: Partial<TurnNote> = {}) => ({
   note: { ageMs: HOUR_MS, hadEffect: true, isOpen: false, ...more },
 })
 
-describe('who has a turn, when the first member leads', () => {
+describe('the members selected for a restart or reboot, with the first member as leader', () => {
   it.each<[string, Desired, Boots, readonly string[]]>([
-    ['restart: all, the leader last', RESTART, {}, [two, three, one]],
-    ['always: all', ALWAYS, {}, [two, three, one]],
-    ['needed: those that ask', NEEDED, { 0: NEEDS, 2: NEEDS }, [three, one]],
-    ['needed: not one that cannot tell', NEEDED, { 1: CANNOT_TELL }, []],
-    ['needed, with a hook that may patch: all', PATCHING, {}, [two, three, one]],
-    ['restart: not one that an unfinished run has done', RESTART, { 1: noted() }, [three, one]],
-    ['always: the same', ALWAYS, { 1: noted(), 0: noted() }, [three]],
-    ['needed, with a hook: the same', PATCHING, { 1: noted() }, [three, one]],
-    ['needed: one that was done, and asks again', NEEDED, { 1: { ...noted(), ...NEEDS } }, [two]],
+    ['restart selects all members, the leader last', RESTART, {}, [two, three, one]],
+    ['reboot-when: always selects all hosts', ALWAYS, {}, [two, three, one]],
     [
-      'first the one that was begun',
+      'reboot-when: needed selects the hosts that need a reboot',
+      NEEDED,
+      { 0: NEEDS, 2: NEEDS },
+      [three, one],
+    ],
+    ['reboot-when: needed skips a host whose need is unknown', NEEDED, { 1: CANNOT_TELL }, []],
+    [
+      'reboot-when: needed selects all hosts if before-member may install updates',
+      PATCHING,
+      {},
+      [two, three, one],
+    ],
+    ['restart skips a member that an unfinished run has restarted', RESTART, { 1: noted() }, [three, one]],
+    [
+      'reboot-when: always skips hosts that an unfinished run has rebooted',
+      ALWAYS,
+      { 1: noted(), 0: noted() },
+      [three],
+    ],
+    [
+      'reboot-when: needed with a hook skips a host that an unfinished run has rebooted',
+      PATCHING,
+      { 1: noted() },
+      [three, one],
+    ],
+    [
+      'reboot-when: needed selects a rebooted host that needs another reboot',
+      NEEDED,
+      { 1: { ...noted(), ...NEEDS } },
+      [two],
+    ],
+    [
+      'a host whose reboot was interrupted goes first',
       ALWAYS,
       { 2: noted({ hadEffect: false, isOpen: true }) },
       [three, two, one],
     ],
-    ['all on the next night', ALWAYS, { 1: noted({ ageMs: 23 * HOUR_MS }) }, [two, three, one]],
-    ['all if a note is from the future', ALWAYS, { 1: noted({ ageMs: -HOUR_MS }) }, [two, three, one]],
+    [
+      'a progress marker from 23 hours ago is ignored',
+      ALWAYS,
+      { 1: noted({ ageMs: 23 * HOUR_MS }) },
+      [two, three, one],
+    ],
+    [
+      'a progress marker from the future is ignored',
+      ALWAYS,
+      { 1: noted({ ageMs: -HOUR_MS }) },
+      [two, three, one],
+    ],
   ])('%s', (_, desired, boots, turns) => expect(turnsOf(planFor(desired, boots))).toEqual(turns))
 
-  it('idempotence: nothing is planned if no host asks, whatever an old note says', () =>
+  it('idempotence: nothing is planned if no host needs a reboot, despite an old progress marker', () =>
     expect(stagesOf(planFor(NEEDED, { 0: noted({ ageMs: 720 * HOUR_MS, isOpen: true }) }))).toEqual([]))
 
   it('unfinished work first: the last turn is finished, although no member is left', () => {
@@ -81,13 +116,13 @@ describe('who has a turn, when the first member leads', () => {
     ])
   })
 
-  it('verified success: a host that cannot tell is named', () =>
+  it('verified success: a host whose need for a reboot is unknown is reported', () =>
     expect(planFor(NEEDED, { 1: CANNOT_TELL })).toMatchObject({
       summary: mentioning('nothing to change', two, 'cannot tell'),
       warnings: [mentioning(two, 'no kernel in /boot', 'reboot-when')],
     }))
 
-  it('an approval is for these hosts and this operation, whoever leads', () => {
+  it('the digest depends on the hosts and the operation, but not on the leader', () => {
     const digest = (desired: Desired, boots: Boots, leader = 0) =>
       digestFor(
         planFor(desired, boots, changed({}, { cluster: { ...cluster, statuses: statuses(leader) } })),
@@ -106,7 +141,7 @@ describe('who has a turn, when the first member leads', () => {
 
 const EVENTS = { pid: 7, unit: 'etcd-events.service', argv: ['etcd'] }
 
-it('the plan of a reboot says what else goes down', () => {
+it('the plan of a reboot lists the other services that stop', () => {
   const services = [
     { unit: 'api.service', start: 'manual' },
     { unit: 'cron.service', start: 'boot' },
@@ -144,12 +179,12 @@ describe('service continuity: a service beside etcd', () => {
     2: NEEDS,
   })
 
-  it('that nothing would start again is refused, with the ways out', () =>
+  it('that nothing would start again blocks the reboot, with advice', () =>
     expect(findingsOf(planFor(NEEDED, byHand))).toMatchObject([
       { kind: 'service-not-enabled', next: mentioning('enable', 'stop', 'after-member') },
     ]))
 
-  it('is not refused if a hook may stop or start it, the run starts it, or its host has no turn', () => {
+  it('does not block the reboot if a hook or the run may start it, or its host is not rebooted', () => {
     expect(turnsOf(planFor(STARTING, byHand))).toEqual([two])
     expect(turnsOf(planFor(PATCHING, byHand))).toEqual([two, three, one])
     expect(turnsOf(planFor(NEEDED, byHand, changed({ 1: service({ dependents: [unit] }) })))).toEqual([two])
@@ -158,9 +193,9 @@ describe('service continuity: a service beside etcd', () => {
 
   it.each<[string, Desired, Boots]>([
     ['an hour ago', NEEDED, left('inactive')],
-    ['a month ago, whatever after-member is', STARTING, left('failed', 720 * HOUR_MS)],
-    ['with no host left', NEEDED, { 1: left('failed')[1] }],
-  ])('that a reboot took down keeps the run refused: %s', (_, desired, boots) =>
+    ['a month ago, even with after-member', STARTING, left('failed', 720 * HOUR_MS)],
+    ['with no host left to reboot', NEEDED, { 1: left('failed')[1] }],
+  ])('that a reboot took down blocks further runs: %s', (_, desired, boots) =>
     expect(findingsOf(planFor(desired, boots))).toMatchObject([
       { kind: 'service-down', next: mentioning('start', '/var/lib/etcd-deploy/etcd/reboot-without') },
     ]),
@@ -203,11 +238,11 @@ describe('settings that were edited by hand', () => {
     ['a flag', adding('--max-wals=9'), '--max-wals: (none) -> 9'],
     ['a variable', variable('ETCD_MAX_WALS=9'), 'ETCD_MAX_WALS (/etc/kv.env'],
     [
-      'a further URL',
+      'an additional URL',
       unit('--listen-client-urls=', '--listen-client-urls=https://10.9.9.9:2379,'),
       '10.9.9.9',
     ],
-  ])('%s is applied and named, and needs an approval of its own', (_, change, words) => {
+  ])('%s is applied, is shown in the plan, and changes the digest', (_, change, words) => {
     const plan = planFor(RESTART, {}, edited(change))
     expect(turnsOf(plan)).toEqual([two, three, one])
     expect(readyOf(plan).notes).toEqual([mentioning(two, words)])
@@ -227,7 +262,7 @@ describe('settings that were edited by hand', () => {
   it.each<[string, Change]>([
     ['a flag', adding('--max-wals=9')],
     ['its unit', service({ needsReload: true })],
-    ['its program', installed('3.6.15')],
+    ['its binary', installed('3.6.15')],
   ])(
     'verified success: a member that an unfinished run has restarted has another turn if %s is newer',
     (_, change) => {
@@ -246,25 +281,40 @@ const DORMANT = {
   argv: [],
 } as const
 
-/** A fault of the second host, the kind of its finding, and whether it keeps only a reboot from being done. */
+/** A fault of the second host, the kind of its finding, and whether it blocks only reboots. */
 const FAULTS: readonly (readonly [string, Change, Partial<BootFacts>, string, 'reboot'?])[] = [
-  ['its name was edited', unit('--name=', '--name=x'), {}, 'edit-refused'],
-  ['its data directory was edited', unit('--data-dir=', '--data-dir=/old'), {}, 'edit-refused'],
-  ['its log was given a directory', adding('--wal-dir=/log'), {}, 'edit-refused'],
-  ['it was given a config file', adding('--config-file=/etc/a.yml'), {}, 'edit-refused'],
-  ['a URL was taken away', unit('--listen-peer-urls=https', '--listen-peer-urls=http'), {}, 'edit-refused'],
-  ['syncs were switched off', adding('--unsafe-no-fsync'), {}, 'edit-refused'],
+  ['the member name was edited', unit('--name=', '--name=x'), {}, 'edit-refused'],
+  ['the data directory was edited', unit('--data-dir=', '--data-dir=/old'), {}, 'edit-refused'],
+  ['a WAL directory was added', adding('--wal-dir=/log'), {}, 'edit-refused'],
+  ['a config file was added', adding('--config-file=/etc/a.yml'), {}, 'edit-refused'],
+  [
+    'a listen URL was removed',
+    unit('--listen-peer-urls=https', '--listen-peer-urls=http'),
+    {},
+    'edit-refused',
+  ],
+  ['fsync was disabled', adding('--unsafe-no-fsync'), {}, 'edit-refused'],
   ['a value is invalid', variable('ETCD_MAX_WALS=many'), {}, 'edit-refused'],
   ['flags conflict', adding('--heartbeat-interval=500'), {}, 'edit-refused'],
-  ['a flag is misspelt', adding('--max-walls=9'), {}, 'edit-refused'],
-  ['a flag is a variable too', variable('ETCD_ADVERTISE_CLIENT_URLS=https://a:1'), {}, 'edit-refused'],
+  ['a flag is misspelled', adding('--max-walls=9'), {}, 'edit-refused'],
+  [
+    'a flag is also set by a variable',
+    variable('ETCD_ADVERTISE_CLIENT_URLS=https://a:1'),
+    {},
+    'edit-refused',
+  ],
   ['the unit is masked', service({ loadState: 'masked', unitFileState: 'masked' }), {}, 'unit-masked'],
-  ['another minor is installed', installed('3.7.1'), {}, 'program-changed'],
-  ['an older patch is installed', installed('3.6.1'), {}, 'program-changed'],
-  ['the program does not run', installed(''), {}, 'program-broken'],
-  ['a file is gone', () => ({}), { missing: ['/etc/ca.pem'] }, 'file-missing'],
-  ['the data is gone', () => ({ hasMemberData: false }), { missing: ['/var/lib/etcd'] }, 'data-missing'],
-  ['its key does not fit', () => ({ handshake: { kind: 'broken' } }), {}, 'certificate-unusable'],
+  ['another minor version is installed', installed('3.7.1'), {}, 'program-changed'],
+  ['an older patch version is installed', installed('3.6.1'), {}, 'program-changed'],
+  ['the binary does not run', installed(''), {}, 'program-broken'],
+  ['a required file is missing', () => ({}), { missing: ['/etc/ca.pem'] }, 'file-missing'],
+  ['the data is missing', () => ({ hasMemberData: false }), { missing: ['/var/lib/etcd'] }, 'data-missing'],
+  [
+    'the key does not match the certificate',
+    () => ({ handshake: { kind: 'broken' } }),
+    {},
+    'certificate-unusable',
+  ],
   [
     'the CA was replaced',
     (host) => ({
@@ -276,22 +326,34 @@ const FAULTS: readonly (readonly [string, Change, Partial<BootFacts>, string, 'r
   ],
   ['the disk is full', ({ dataDir }) => ({ dataDir: { ...dataDir, availableBytes: 9 } }), {}, 'no-space'],
   ['a change is unconfirmed', () => ({ unconfirmed: true }), {}, 'unconfirmed-change'],
-  ['a switch is unproven', () => ({ unprovenSwitch: cluster.clusterId }), {}, 'switch-unproven'],
-  ['it is shutting down', () => ({}), { isShuttingDown: true }, 'host-shutting-down'],
+  [
+    'enabling authentication was not verified',
+    () => ({ unprovenSwitch: cluster.clusterId }),
+    {},
+    'switch-unproven',
+  ],
+  ['the host is shutting down', () => ({}), { isShuttingDown: true }, 'host-shutting-down'],
   ['the unit is disabled', service({ unitFileState: 'disabled' }), {}, 'unit-not-enabled', 'reboot'],
   [
-    'it is enabled until the boot',
+    'the unit is enabled only until the next boot',
     service({ unitFileState: 'enabled-runtime' }),
     {},
     'unit-not-enabled',
     'reboot',
   ],
   ...(['memory', 'temporary', 'unlisted', 'noauto', 'other-device', 'passphrase', 'unknown'] as const).map(
-    (kind) => [`its disk: ${kind}`, () => ({}), fleeting(kind, '/data'), 'lost-at-boot', 'reboot'] as const,
+    (kind) =>
+      [
+        `the data may not be mounted after a boot (${kind})`,
+        () => ({}),
+        fleeting(kind, '/data'),
+        'lost-at-boot',
+        'reboot',
+      ] as const,
   ),
-  ['the action runs there', () => ({}), { runsAction: true }, 'runs-the-action', 'reboot'],
+  ['the action runs on that host', () => ({}), { runsAction: true }, 'runs-the-action', 'reboot'],
   [
-    'it is reached through itself',
+    'the host is its own jump host',
     () => ({}),
     { route: { from: '10.0.0.2', to: '10.0.0.2' } },
     'is-jump-host',
@@ -299,28 +361,28 @@ const FAULTS: readonly (readonly [string, Change, Partial<BootFacts>, string, 'r
   ],
 ]
 
-describe('refusals', () => {
+describe('the checks before a restart or reboot', () => {
   const findingsFor = (desired: Desired, change: Change, boot: Partial<BootFacts> = {}) =>
     findingsOf(planFor(desired, { 1: boot }, changed({ 1: change })))
 
-  it.for(FAULTS)('%s', ([, change, boot, kind, only]) => {
+  it.for(FAULTS)('refuse if %s', ([, change, boot, kind, only]) => {
     expect(findingsFor(ALWAYS, change, boot)).toEqual([finding(kind, two)])
     expect(findingsFor(RESTART, change, boot)).toEqual(only ? [] : [finding(kind, two)])
   })
 
-  it('advises a deploy for an unusable certificate, which then renews it', () => {
+  it('advise a deploy for an unusable certificate, which then renews it', () => {
     const broken: Change = () => ({ handshake: { kind: 'broken' } })
     expect(findingsFor(RESTART, broken)[0]?.advice?.set).toEqual({ operation: 'deploy' })
     expect(certifiedIn(readyOf(planFor(w.desired, {}, changed({ 1: broken }))).stages)).toEqual([two])
   })
 
-  it('formats each finding', () =>
+  it('have the expected wording for each finding', () =>
     expectWording(
       'restarts',
       FAULTS.flatMap(([, change, boot]) => findingsFor(ALWAYS, change, boot)),
     ))
 
-  it('a force-new-cluster that the member already runs with', () => {
+  it('refuse a member that still runs with --force-new-cluster', () => {
     const forced: Change = (host) => ({
       ...unit('--name=', '--force-new-cluster=true --name=')(host),
       process: { ...host.process!, argv: [...host.process!.argv, '--force-new-cluster=true'] },
@@ -328,22 +390,22 @@ describe('refusals', () => {
     expect(findingsFor(RESTART, forced)).toEqual([finding('force-flag-left', two)])
   })
 
-  it('are listed in the order of hosts, whoever leads', () =>
+  it('list findings in the order of hosts, whichever member leads', () =>
     expect(findingsOf(planFor(ALWAYS, { 0: { runsAction: true }, 1: { missing: ['/a'] } }))).toEqual([
       finding('runs-the-action', one),
       finding('file-missing', two),
     ]))
 
-  it('none for a host that has no turn', () =>
+  it('ignore problems of a host that is not rebooted', () =>
     expect(turnsOf(planFor(NEEDED, { 1: fleeting('memory', '/data'), 2: NEEDS }))).toEqual([three]))
 
-  it('a member that is down, also if no host asks for a reboot', () => {
+  it('refuse if a member is down, even if no host needs a reboot', () => {
     const others = { ...cluster, statuses: statuses().filter(({ member }) => member !== two) }
     const plan = planFor(NEEDED, {}, changed({ 1: down }, { cluster: others }))
     expect(findingsOf(plan)).toEqual([finding('member-down', two)])
   })
 
-  it('hosts without etcd are not told to bring a service back', () => {
+  it('report hosts without etcd as having no service, not as down', () => {
     const bare: Change = (host) => ({
       ...down(host),
       service: { ...host.service, loadState: 'not-found', activeState: 'inactive' },
@@ -353,20 +415,20 @@ describe('refusals', () => {
     expect(findingsOf(plan)).toEqual(w.names.map((name) => finding('no-service', name)))
   })
 
-  it('an unfinished restore, with its own advice', () =>
+  it('refuse during an unfinished restore, with advice for the restore', () =>
     expect(findingsFor(RESTART, () => ({ restoring: true }))).toMatchObject([
       { kind: 'restore-unfinished', advice: expect.anything() as unknown },
     ]))
 
   it.each([{ unconfirmed: true }, { unprovenSwitch: cluster.clusterId }])(
-    'actionable advice: what a deploy has left advises a deploy: %o',
+    'actionable advice: advise a deploy for work that a deploy left unfinished: %o',
     (left) =>
       expect(findingsFor(ALWAYS, () => left)).toMatchObject([
         { advice: { set: { operation: 'deploy' }, isFirst: true } },
       ]),
   )
 
-  it('actionable advice: a peer URL half-way to TLS is not blamed on hosts alone', () => {
+  it('actionable advice: mention an unfinished TLS migration if a peer URL differs', () => {
     const members = cluster.members.map((row) =>
       row.name === two ? { ...row, peerUrls: ['http://10.0.0.2:2380'] } : row,
     )
@@ -375,17 +437,17 @@ describe('refusals', () => {
     )
   })
 
-  it('members in containers', () =>
+  it('refuse members in containers', () =>
     expect(findingsFor(ALWAYS, () => ({ runBy: 'the container etcd' }))).toEqual([
       finding('runs-in-container', two),
     ]))
 
-  it('two members on one machine', () =>
+  it('refuse a reboot if two members share a machine', () =>
     expect(findingsOf(planFor(ALWAYS, { 1: { bootId: 'boot-0' } }))).toEqual([
       finding('members-share-host', `${one}, ${two}`),
     ]))
 
-  it('another cluster on the hosts that has lost a member', () => {
+  it('refuse a reboot if another cluster on the hosts has a member down elsewhere', () => {
     const observed = changed({ 1: () => ({ foreignEtcd: [EVENTS] }), 2: () => ({ dormantEtcd: [DORMANT] }) })
     expect(findingsOf(planFor(NEEDED, { 1: NEEDS }, observed))).toEqual([
       finding('other-cluster-member-down', three),
@@ -393,7 +455,7 @@ describe('refusals', () => {
     expect(turnsOf(planFor(NEEDED, { 2: NEEDS }, observed))).toEqual([three])
   })
 
-  it('a jump host that is a member, but not the agent of a tunnel', () => {
+  it('refuse to reboot a member that is the jump host, but allow a tunnel agent on it', () => {
     const through = (host: string) => ({
       ...ALWAYS,
       ssh: { ...ALWAYS.ssh, jumps: [{ ...w.members[1]!.ssh, host }] },
@@ -404,7 +466,7 @@ describe('refusals', () => {
     expect(findingsOf(planFor(ALWAYS, fromLoopback))).toEqual([])
   })
 
-  it('a single member, unless downtime is allowed', () => {
+  it('refuse a single member unless allow-downtime is set', () => {
     const members = w.members.slice(0, 1)
     const alone = w.world(changed({}).hosts.slice(0, 1), {
       cluster: { ...cluster, members: cluster.members.slice(0, 1), statuses: statuses().slice(0, 1) },

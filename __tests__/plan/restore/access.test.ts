@@ -7,7 +7,7 @@ it.each([
   ['etcd', []],
   ['root', []],
   ['other', ['authentication']],
-])("checks the CN that the members will have against the snapshot's users: %s", (name, kinds) => {
+])("a restore checks the future CN of the members against the snapshot's users: %s", (name, kinds) => {
   const desired: RestoreSituation['desired'] = {
     ...w.desired,
     certificates: { ...w.desired.certificates, subject: [['CN', name]] },

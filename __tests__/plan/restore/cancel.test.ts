@@ -26,12 +26,16 @@ const planFor = (hosts: readonly Host[], inputs: Partial<Desired> = { cancelRest
 
 describe('cancel-restore', () => {
   it.each<[string, readonly Host[], readonly (boolean | undefined)[]]>([
-    ['all have set their data aside', [ASIDE, ASIDE, ASIDE], [true, true, true]],
-    ['two were put back already', [OLD, OLD, ASIDE], [undefined, undefined, true]],
-    ['one is fenced while it runs', [FENCED, OLD, OLD], [true, undefined, undefined]],
-    ['one is blank by now', [ASIDE, ASIDE, BLANK], [true, true, undefined]],
-    ['one was blank before', [ASIDE, ASIDE, recording(BLANK, 'begun', false)], [true, true, false]],
-    ['one is not listed, and another has its old data in place', [ASIDE, FENCED], [true, true]],
+    ['all hosts have set their data aside', [ASIDE, ASIDE, ASIDE], [true, true, true]],
+    ['two hosts were already rolled back', [OLD, OLD, ASIDE], [undefined, undefined, true]],
+    ['one host is fenced while its member runs', [FENCED, OLD, OLD], [true, undefined, undefined]],
+    ['one host has become blank', [ASIDE, ASIDE, BLANK], [true, true, undefined]],
+    [
+      'one host was blank before the restore',
+      [ASIDE, ASIDE, recording(BLANK, 'begun', false)],
+      [true, true, false],
+    ],
+    ['one host is not listed, and another has its old data in place', [ASIDE, FENCED], [true, true]],
     [
       'only the new data was built',
       [w.but(OLD, { hasNewData: true }), OLD, OLD],
@@ -49,19 +53,27 @@ describe('cancel-restore', () => {
 
   const opened = w.but(w.readyHost, { restored: { clusterId: shared.clusterId, oldClusterId: OLD_ID } })
   it.each<[string, string, readonly Host[]]>([
-    ['one has committed', 'restore-committed', [ASIDE, COMMITTED, ASIDE]],
-    ['one has opened', 'restore-committed', [ASIDE, ASIDE, opened]],
-    ['one has the new data, and no record', 'restore-committed', [ASIDE, ASIDE, holding(shared.clusterId)]],
-    ['one is not listed', 'restore-host-unseen', [ASIDE, ASIDE]],
-    ['most are not listed', 'restore-host-unseen', [FENCED]],
-    ['the others are another cluster by now', 'several-clusters', [ASIDE, holding('beef'), holding('beef')]],
+    ['one host has committed the restore', 'restore-committed', [ASIDE, COMMITTED, ASIDE]],
+    ['one host has opened the restored cluster to clients', 'restore-committed', [ASIDE, ASIDE, opened]],
+    [
+      'one host has the new data and no record',
+      'restore-committed',
+      [ASIDE, ASIDE, holding(shared.clusterId)],
+    ],
+    ['one host is not listed', 'restore-host-unseen', [ASIDE, ASIDE]],
+    ['most hosts are not listed', 'restore-host-unseen', [FENCED]],
+    [
+      'the other hosts now belong to another cluster',
+      'several-clusters',
+      [ASIDE, holding('beef'), holding('beef')],
+    ],
     ['a record is damaged', 'restore-record-unreadable', [ASIDE, ASIDE, w.but(BLANK, { restoring: true })]],
     ['a disk is not mounted', 'disk-not-mounted', [ASIDE, ASIDE, w.but(ASIDE, { unmounted: ['/var/lib'] })]],
   ])('is refused if %s', (_, kind, hosts) =>
     expect([...new Set(findingsIn(planFor(hosts)).map((one) => one.kind))]).toEqual([kind]),
   )
 
-  it('needs setpriv or runuser only on the hosts where it works as the service user', () => {
+  it('needs setpriv or runuser only on hosts where it runs commands as the service user', () => {
     const without = (host: Host, lacks = ['runuser', 'setpriv']) =>
       w.but(host, { offers: { lacks, closed: [] } })
     const refusal = [{ kind: 'program-missing', problem: expect.stringContaining('setpriv') as unknown }]
@@ -74,7 +86,7 @@ describe('cancel-restore', () => {
       expect(planFor([ASIDE, ASIDE, third]).kind).toBe('ready')
   })
 
-  describe('with another peer= than the restore', () => {
+  describe('with a different peer= than the restore used', () => {
     const inSecondNetwork = (text: string): string => text.replace('10.0.0.', '10.9.0.')
     const members = w.members.map((one) => ({
       ...one,
@@ -88,18 +100,18 @@ describe('cancel-restore', () => {
       (host: Host): Host =>
       (member) => ({ ...host(member), addresses: [member.address, inSecondNetwork(member.address)] })
 
-    it('knows the hosts that have no record by their addresses in hosts', () =>
+    it('identifies hosts without a record by their addresses in hosts', () =>
       expect(planFor([OLD, ASIDE, OLD], { cancelRestore: true, members }).kind).toBe('ready'))
 
-    it('knows them by the addresses that they have, also a blank one', () =>
+    it('identifies hosts by the addresses on their interfaces, even blank hosts', () =>
       expect(planFor([BLANK, asideThere, BLANK].map(withSecondAddress)).kind).toBe('ready'))
 
-    it('takes no host for two of the restore', () => {
+    it('does not match one host to two members of the restore', () => {
       const withThird = w.but(ASIDE, { hasNewData: true, addresses: [w.members[2]!.address] })
       expect(findingsIn(planFor([ASIDE, withThird]))).toMatchObject([{ kind: 'restore-host-unseen' }])
     })
 
-    it('takes no other host for a member whose floating address it has', () => {
+    it("does not match another host to a member because it has that member's floating address", () => {
       const spare = { ...w.members[2]!, name: 'spare', address: '10.0.0.9', peerUrl: 'https://10.0.0.9:2380' }
       const seen = [
         ...w.members.slice(0, 2).map(ASIDE),
@@ -115,7 +127,7 @@ describe('cancel-restore', () => {
       ])
     })
 
-    it('asks for the peer= of the restore once a cancel has deleted the new data, and goes on with it', () => {
+    it('requires the original peer= once a cancel has deleted the new data, and then continues', () => {
       const hosts = w.members.map(() => discardedThere)
       expect(findingsIn(planFor(hosts))[0]).toMatchObject({
         problem: expect.stringContaining(members[0]!.peer) as unknown,
@@ -124,7 +136,7 @@ describe('cancel-restore', () => {
       expect(planFor(hosts, { cancelRestore: true, members }).kind).toBe('ready')
     })
 
-    it('takes no host that leaves for the new one that has got its name or its address', () => {
+    it('does not match a leaving host to the new member that took its name or address', () => {
       const recorded = { ...shared.members, [w.names[2]!]: 'https://10.0.0.4:2380' }
       const leaves = w.but(ASIDE, { unfinishedRestore: { ...record('begun'), members: recorded } })
       const stays = w.but(leaves, { hasNewData: true })
@@ -132,14 +144,14 @@ describe('cancel-restore', () => {
         expect(findingsIn(planFor([stays, stays, third]))).toMatchObject([{ kind: 'restore-host-unseen' }])
     })
 
-    it('takes no host for one of the restore by its name alone', () =>
+    it('does not match a host to a member by name alone', () =>
       expect(findingsIn(planFor([OLD, asideThere, OLD]))).toMatchObject([
         { kind: 'restore-host-unseen' },
         { kind: 'restore-host-unseen' },
       ]))
   })
 
-  it('is refused for another cluster than the expected one', () => {
+  it('is refused if the cluster does not match expect-cluster-id', () => {
     const health = { ...w.desired.health, expectClusterId: 'beef' }
     expect(findingsIn(planFor([ASIDE, ASIDE, ASIDE], { cancelRestore: true, health }))).toMatchObject([
       { kind: 'unexpected-cluster' },

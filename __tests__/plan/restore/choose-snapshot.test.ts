@@ -68,25 +68,26 @@ describe('chooseSnapshot', () => {
   })
 })
 
-describe('the snapshots of a cluster without data', () => {
+describe('the choice of a snapshot for a cluster without data', () => {
   it.each([
     ['c1', FILES, NEW],
     ['c2', FILES, OTHER],
     ['c3', [OTHER], OTHER],
-  ])('are those of the destroyed cluster %s, if it has any', (destroyedId, files, chosen) =>
+  ])('prefers the snapshots of the destroyed cluster %s, if it has any', (destroyedId, files, chosen) =>
     expect(chooseSnapshot(files, { from: LATEST, clusterId: '', destroyedId, dir })).toBe(chosen),
   )
 
   const own = { peerUrls: ['https://10.0.0.1:2382'], addresses: ['10.0.0.1', '10.0.1.1'], inUnits: [] }
   it.each([[['https://10.0.0.1:2380']], [['https://10.0.0.9:2380', 'https://10.0.1.1:2382']]])(
-    'are not those with members at %j',
+    'refuses the snapshot of a neighboring cluster with members at %j',
     (urls) => expect(() => refuseSnapshotOfNeighbour(OTHER, urls, own)).toThrow('another one on these hosts'),
   )
-  it.each([[['http://10.0.0.1:2382']], [['https://10.0.0.9:2380']], [[]]])('may have members at %j', (urls) =>
-    expect(() => refuseSnapshotOfNeighbour(OTHER, urls, own)).not.toThrow(),
+  it.each([[['http://10.0.0.1:2382']], [['https://10.0.0.9:2380']], [[]]])(
+    'accepts a snapshot with members at %j',
+    (urls) => expect(() => refuseSnapshotOfNeighbour(OTHER, urls, own)).not.toThrow(),
   )
 
-  it('are in doubt if a later cluster has some, unless that is a neighbour', () => {
+  it('refuses if a later cluster has newer snapshots, unless that cluster is a neighbor', () => {
     expect(['c1', 'c2', 'c3'].map((id) => newestSnapshotsOfLaterClusters(FILES, id))).toEqual([
       [OTHER],
       [],
@@ -97,7 +98,7 @@ describe('the snapshots of a cluster without data', () => {
     expect(() => refuseSnapshotOfSuccessor(OTHER, ['https://10.0.0.1:2380'], own)).not.toThrow()
   })
 
-  it('are in doubt too if the later cluster has left its units, with other peer URLs than the inputs', () => {
+  it("also refuses if the later cluster's units have other peer URLs than the inputs", () => {
     const inUnits = ['https://10.0.0.1:2380']
     expect(() => refuseSnapshotOfSuccessor(OTHER, inUnits, { ...own, inUnits })).toThrow('a newer snapshot')
   })
@@ -106,9 +107,10 @@ describe('the snapshots of a cluster without data', () => {
 describe('requireRecentSnapshot', () => {
   const wanted = { clusterId: 'c1', dir, maxAgeMs: 26 * 3_600_000, now: '2026-01-03T02:00:00Z' }
 
-  it('accepts one at the limit', () => expect(requireRecentSnapshot(FILES, wanted)).toBe(NEW))
+  it('accepts a snapshot exactly at the age limit', () =>
+    expect(requireRecentSnapshot(FILES, wanted)).toBe(NEW))
 
-  it('counts none that is cut off, of another cluster, or from the future', () => {
+  it('ignores snapshots that are truncated, from another cluster, or from the future', () => {
     const files = [OLD, OTHER, file('a', NEW.name, 4128), file('a', 'etcd-c1-20300101T000000Z-rev1.db')]
     expect(() => requireRecentSnapshot(files, wanted)).toThrowErrorMatchingInlineSnapshot(
       `[Failure: cluster c1 has no recent snapshot: the newest complete one, etcd-c1-20260101T000000Z-rev1.db on a, is 2 d 2 h old, and max-snapshot-age is 1 d 2 h; all endpoints are healthy; run the backup operation, and check that it runs on a schedule.]`,

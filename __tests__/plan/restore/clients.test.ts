@@ -30,19 +30,33 @@ const asking = (leases: Leases, seen: RestoreSituation = situation()): RestoreSi
 const planOf = (clients: Clients, seen = situation()) =>
   planRestore(seen, { ...proven, clients }, w.now) as ReadyPlan
 
-describe('the clients that keys show', () => {
+describe("the clients that a snapshot's keys reveal", () => {
   const NONE = { hasKubernetes: false, hasApisix: false, hasOthers: false, patroni: [] }
   it.each<[string, string[], Partial<Clients>]>([
     ['only keys of this action', ['etcd-deploy/canary/a*'], { leased: [] }],
     ['Kubernetes', ['/registry/pods/a/b', 'compact_rev_key'], { hasKubernetes: true }],
     ['APISIX', ['/apisix/routes/1'], { hasApisix: true }],
     ['Patroni', PATRONI, { patroni: ['/service/pg'], leased: [{ prefix: '/service/pg', keys: 2 }] }],
-    ['other namespaces', [...patroniIn('/pg'), ...patroniIn('/a/b/c/0')], { patroni: ['/a/b/c/0', '/pg'] }],
-    ['a Patroni that is stopped', ['/db/x/config', '/db/x/initialize'], { patroni: ['/db/x'] }],
+    [
+      'Patroni in other namespaces',
+      [...patroniIn('/pg'), ...patroniIn('/a/b/c/0')],
+      { patroni: ['/a/b/c/0', '/pg'] },
+    ],
+    ['a stopped Patroni', ['/db/x/config', '/db/x/initialize'], { patroni: ['/db/x'] }],
     ['a scope with a line break', patroniIn('/a\nb'), { patroni: ['/a\\x0ab'] }],
-    ['similar names', ['/app/config', '/app/leader', '/registry-of-cars/1'], { hasOthers: true }],
-    ['a lock in no folder', ['lock*'], { hasOthers: true, leased: [{ prefix: 'other keys', keys: 1 }] }],
-  ])('are found for %s', (_, keys, found) => expect(clientsOf(...keys)).toMatchObject({ ...NONE, ...found }))
+    [
+      'keys that only resemble those of known clients',
+      ['/app/config', '/app/leader', '/registry-of-cars/1'],
+      { hasOthers: true },
+    ],
+    [
+      'a lock key without a prefix',
+      ['lock*'],
+      { hasOthers: true, leased: [{ prefix: 'other keys', keys: 1 }] },
+    ],
+  ])('are identified for %s', (_, keys, found) =>
+    expect(clientsOf(...keys)).toMatchObject({ ...NONE, ...found }),
+  )
 })
 
 describe('the plan of a restore', () => {
@@ -55,7 +69,7 @@ describe('the plan of a restore', () => {
     ],
     [PATRONI, ['keys', 'Patroni']],
     [['/mine'], ['clients']],
-  ])('advises only on the clients of %j', (keys, subjects) =>
+  ])('gives advice only for the clients found in the keys %j', (keys, subjects) =>
     expect((planOf(clientsOf(...keys)).clientEffects ?? []).map((line) => line.split(' ')[0])).toEqual(
       subjects,
     ),
@@ -65,7 +79,7 @@ describe('the plan of a restore', () => {
     [undefined, 1],
     ['keep', 0],
     ['revoke', 0],
-  ])('names leased keys with restore-leases %s, and warns %i times', (leases, warnings) => {
+  ])('lists leased keys with restore-leases %s, and warns %i times', (leases, warnings) => {
     const plan = planOf(clientsOf('/locks/job/1*', '/locks/job/2*'), asking(leases))
     expect(plan.clientEffects?.[0]).toContain('/locks/job (2 keys)')
     expect(plan.warnings?.filter((line) => line.includes('/locks/job (2 keys)'))).toHaveLength(warnings)
@@ -78,7 +92,7 @@ describe('the plan of a restore', () => {
     expect(digest('revoke')).not.toBe(digest(undefined))
   })
 
-  it('words what clients notice', () => {
+  it('has the expected wording for the effects on clients', () => {
     const clients = { ...clientsOf(...PATRONI, '/registry/a', '/apisix/a'), unread: 'it timed out' }
     const statuses = [{ member: w.names[0]!, version: '3.6.14', storageVersion: '', isLeader: true }]
     const observed = { ...situation().observed, cluster: { ...w.cluster, statuses } }
@@ -105,7 +119,7 @@ describe('the plan of a restore', () => {
     [undefined, 'keep', []],
     [undefined, 'revoke', ['restore-has-other-inputs']],
     ['revoke', 'keep', ['restore-has-other-inputs']],
-  ])('that was committed with restore-leases %s is finished with %s, unless %j', (first, second, kinds) => {
+  ])('committed with restore-leases %s and resumed with %s has the findings %j', (first, second, kinds) => {
     const committed = { ...record('committed'), ...newRestoreRecord(asking(first), proven, 'token') }
     const plan = planRestOfRestore(
       asking(second, interrupted(['committed', 'begun', 'begun'])),

@@ -11,7 +11,7 @@ describe('a restore while one unit has another data-dir', () => {
   const unit = w.publicFile(wantedUnit({ ...w.desired, layout }, member))
   const service = { ...w.runningHost(member).service, unit }
 
-  it('names the ways to make them equal', () =>
+  it('is refused with advice on how to make the directories equal', () =>
     expect(restoreHostFindings(situation({ first: { service } }), snapshot, w.now)).toMatchObject([
       { kind: 'restore-keeps-places', next: mentioning('move-data', 'gone-members') },
     ]))

@@ -98,9 +98,11 @@ describe('the plan of restore-keys', () => {
     ['a prefix without keys', own[0], ['no-such-keys']],
     ['more than the quota', own[1], ['keys-exceed-quota']],
     ['another ID in confirm', own[2], ['confirm-mismatch']],
-  ])('with %s', (_, made, expected) => expect(kinds(made)).toEqual(expected))
+  ])('has the expected stages or findings for %s', (_, made, expected) =>
+    expect(kinds(made)).toEqual(expected),
+  )
 
-  it('takes a member that rejects the certificate for up, as backup and defrag do', () => {
+  it('treats a member that denies permission as up, as backup and defrag do', () => {
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: permission denied' }))
     const observed = { ...seen, silent, cluster: { ...seen.cluster!, statuses: [] } }
     for (const made of [
@@ -114,7 +116,7 @@ describe('the plan of restore-keys', () => {
   it.each([
     ['no member list', undefined],
     ['a member list', { ...seen.cluster!, statuses: [] }],
-  ])('names a member that is down beside those that reject the certificate, with %s', (_, cluster) => {
+  ])('reports a member that is down beside members that deny permission, with %s', (_, cluster) => {
     const silent = w.names.map((member, index) => ({
       member,
       reason: index === 0 ? 'context deadline exceeded' : 'etcdserver: permission denied',
@@ -132,13 +134,13 @@ describe('the plan of restore-keys', () => {
       ])
   })
 
-  it('words its findings', () =>
+  it('has the expected wording for its findings', () =>
     expectWording(
       'restore-keys',
       [...own, unclear].flatMap((made) => (made.kind === 'blocked' ? made.findings : [])),
     ))
 
-  it('names the keys', () =>
+  it('lists the keys', () =>
     expect(planLines(plan({ different: sampleWithKey(NO_KEYS, '/a/2') }))).toMatchInlineSnapshot(`
     [
       "restore 1 key from etcd.db into cluster cdf818194e3a8c32, without a restart",
@@ -176,7 +178,7 @@ describe('the plan of restore-keys', () => {
     expect(digestFor(other, asked())).not.toBe(digestFor(made, asked()))
   })
 
-  it('has a digest that follows only the keys to write', () => {
+  it('has a digest that depends only on the keys to write', () => {
     const [usual, busier, other] = [{}, { added: 7, different: SURVEY.missing }, { sha256: 'cc' }].map(
       (survey) => digestFor(plan(survey), asked()),
     )
@@ -185,7 +187,7 @@ describe('the plan of restore-keys', () => {
   })
 })
 
-it('suspects a backup after the mistake if the latest snapshot has nothing to bring back', () => {
+it('restore-keys suggests an earlier snapshot if the latest one has nothing to restore', () => {
   const warnings = (survey: Partial<PrefixSurvey>) => readyOf(plan(survey)).warnings?.join()
   expect(warnings({ ...NOTHING, same: SURVEY.missing })).toContain('a time before it')
   expect(warnings({})).not.toContain('a time before it')

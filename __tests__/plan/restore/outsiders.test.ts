@@ -5,8 +5,8 @@ import { planRestore } from '../../../src/plan/restore/restore.js'
 import * as w from '../world.js'
 import { type Changes, contents, interrupted, OLD_ID, proven, situation } from './scenes.js'
 
-describe('the old members outside hosts', () => {
-  it("minds the snapshot's members only if a blank host was one of them", () => {
+describe('the check for old members that are not in hosts', () => {
+  it("considers the snapshot's members only if a blank host was one of them", () => {
     const blank = situation({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
     expect(oldMembersNotInHosts(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))
     expect(oldMembersNotInHosts(blank, w.cluster.members.slice(1))).toEqual([])
@@ -17,7 +17,7 @@ describe('the old members outside hosts', () => {
     expect(oldMembersNotInHosts(blank, beforeTls).map(({ name }) => name)).toEqual(w.names.slice(1))
   })
 
-  it('finds the members of a begun restore on their hosts, whatever their peer URLs are to be', () => {
+  it('matches the members of a begun restore to their hosts, even if their peer URLs change', () => {
     const members = w.members.map((one) => ({ ...one, peerUrl: one.peerUrl.replace('10.0.0.', '10.9.0.') }))
     const unlisted = (listed: typeof members) =>
       oldMembersNotInHosts(interrupted(['begun'], { desired: { members: listed } }), []).map(
@@ -84,7 +84,7 @@ describe('a member that the snapshot lists at a former address', () => {
     ['the name in its destroyed unit', named, { all: w.bareHost, first: { destroyed } }],
     ['the first peer URL in its unit', nameless, keepingUrl(unitText)],
     ['an address of its host', nameless, WITH_ADDRESS],
-    ['an address of its host, which is its fallback name', { ...named, name: FORMER }, WITH_ADDRESS],
+    ['an address of its host that also serves as its name', { ...named, name: FORMER }, WITH_ADDRESS],
     [
       'its listen= address',
       nameless,
@@ -106,15 +106,15 @@ describe('a member that the snapshot lists at a former address', () => {
   it.each([
     ['no host has its address', [nameless], LOST],
     [
-      'the unit with its URL has another name',
+      'the unit with its URL has another member name',
       [nameless],
       keepingUrl(unitText.replace('--name=', '--name=x')),
     ],
     ['a blank host has its name', [named], { all: w.bareHost }],
-    ['it has a name of its own', [{ ...named, name: 'second' }], WITH_ADDRESS],
-    ['the host has another member by address', [nameless, first!], WITH_ADDRESS],
+    ['it has a different name', [{ ...named, name: 'second' }], WITH_ADDRESS],
+    ['another member matches the host by address', [nameless, first!], WITH_ADDRESS],
     [
-      'the host has another member by name',
+      'another member matches the host by name',
       [nameless, { ...first!, peerUrls: ['https://192.0.2.8:2380'] }],
       WITH_ADDRESS,
     ],
@@ -127,7 +127,7 @@ describe('a member that the snapshot lists at a former address', () => {
     expect(findingsFor(rows, changes, { gone: [advised] })).toEqual([])
   })
 
-  it('does not make the snapshot a clone if its host still has its data', () => {
+  it('causes no warning about a clone if its host still has its data', () => {
     const warningsWith = (id: string) => {
       const members = [{ ...named, id }]
       const plan = planRestore(situation(), { ...proven, contents: { ...contents, members } }, w.now)

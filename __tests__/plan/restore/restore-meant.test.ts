@@ -1,4 +1,4 @@
-/** A restore touches only what was meant, and uses what the hosts remember. */
+/** A restore changes only the intended cluster, and uses the records on the hosts. */
 import { describe, expect, it } from 'vitest'
 import type { RestoreRecord } from '../../../src/cluster/data/restore-record.js'
 import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
@@ -33,28 +33,42 @@ import {
 const kinds = (findings: readonly Pick<Finding, 'kind'>[]) => findings.map(({ kind }) => kind)
 const HOUR = 3_600_000
 
-describe('the inputs of a finished restore', () => {
+describe('whether a restore repeats a finished one', () => {
   const { confirm: _, ...ofEarlierRelease } = record('done')
   const ON_BLANK = { ...ofEarlierRelease, oldClusterId: '' }
   it.each<[string, RestoreRecord, string, number, boolean, boolean]>([
-    ['the same confirm', ofEarlierRelease, OLD_ID, HOUR, false, true],
-    ['the same confirm, which latest follows', record('done'), OLD_ID, HOUR, true, true],
-    ['the same confirm, days later', ofEarlierRelease, OLD_ID, 50 * HOUR, false, false],
-    ['no confirm any more', ofEarlierRelease, '', 0, false, false],
-    ['no confirm any more, and no last record', record('open'), '', 0, false, false],
-    ['no confirm any more, after a destroy', { ...ON_BLANK, confirm: OLD_ID }, '', 0, false, false],
-    ['no confirm, as before', ON_BLANK, '', HOUR, false, true],
-    ['no confirm, and its own first backup', { ...ON_BLANK, phase: 'open' }, '', HOUR, true, true],
-    ['no confirm, and a later backup', ON_BLANK, '', HOUR, true, false],
-    ['no confirm, days later', ON_BLANK, '', 50 * HOUR, false, false],
-  ])('with %s', (_, one, confirm, ms, hasBackup, isRepeat) => {
+    ['yes with the same confirm', ofEarlierRelease, OLD_ID, HOUR, false, true],
+    ['yes with the same confirm, even after a later backup', record('done'), OLD_ID, HOUR, true, true],
+    ['no with the same confirm days later', ofEarlierRelease, OLD_ID, 50 * HOUR, false, false],
+    ['no if confirm is now omitted', ofEarlierRelease, '', 0, false, false],
+    ['no if confirm is now omitted and the final record is missing', record('open'), '', 0, false, false],
+    [
+      'no if confirm is now omitted and the restore followed a destroy',
+      { ...ON_BLANK, confirm: OLD_ID },
+      '',
+      0,
+      false,
+      false,
+    ],
+    ['yes if confirm is omitted both times', ON_BLANK, '', HOUR, false, true],
+    [
+      "yes without confirm if the only backup is the restore's own",
+      { ...ON_BLANK, phase: 'open' },
+      '',
+      HOUR,
+      true,
+      true,
+    ],
+    ['no without confirm after a later backup', ON_BLANK, '', HOUR, true, false],
+    ['no without confirm days later', ON_BLANK, '', 50 * HOUR, false, false],
+  ])('%s', (_, one, confirm, ms, hasBackup, isRepeat) => {
     const site = { since: { ms, hasBackup } }
     const seen = situation({ all: holding(shared.clusterId), records: [one, one, one], confirm, site })
     expect(repeatedRestore(seen) !== undefined).toBe(isRepeat)
   })
 })
 
-describe('another service on the host', () => {
+describe('another etcd service on the host of a restore', () => {
   const other = (dataDir: string, peerPort: number, enabled = true): Partial<HostObserved> => {
     const urls = `--listen-peer-urls=https://10.0.0.1:${peerPort} --listen-client-urls=https://10.0.0.1:${peerPort - 1}`
     const unitText = `[Service]\nExecStart=/usr/bin/etcd --data-dir=${dataDir} ${urls}\n`
@@ -73,14 +87,26 @@ describe('another service on the host', () => {
   const withData = w.but(w.bareHost, { hasMemberData: true })
   const ports = { etcd: { ...w.desired.etcd, clientPort: 2389, peerPort: 2390 } }
   it.each<[string, Changes, boolean]>([
-    ['has the data', { all: withData, first: other(dataDir, 2390) }, true],
-    ['has the data, and is disabled', { all: withData, first: other(dataDir, 2390, false) }, true],
-    ['has the ports', { all: withData, first: other('/srv/main', 2380) }, true],
-    ['has the ports that are new to the member', { first: other('/srv/main', 2390), desired: ports }, true],
-    ['would start on the same data', { first: other(dataDir, 2380) }, true],
-    ['is the unit that ours has replaced', { first: other(dataDir, 2380, false) }, false],
+    ['blocks it if it owns the data', { all: withData, first: other(dataDir, 2390) }, true],
     [
-      'is a container with the same path inside',
+      'blocks it if it owns the data, even while disabled',
+      { all: withData, first: other(dataDir, 2390, false) },
+      true,
+    ],
+    ['blocks it if it uses the same ports', { all: withData, first: other('/srv/main', 2380) }, true],
+    [
+      "blocks it if it uses the member's new ports",
+      { first: other('/srv/main', 2390), desired: ports },
+      true,
+    ],
+    ['blocks it if it would start on the same data', { first: other(dataDir, 2380) }, true],
+    [
+      "is ignored if it is the unit that this action's unit replaced",
+      { first: other(dataDir, 2380, false) },
+      false,
+    ],
+    [
+      'is ignored if it is a container with the same path inside',
       {
         first: {
           foreignEtcd: [{ pid: 9, unit: '', container: 'app', argv: ['etcd', `--data-dir=${dataDir}`] }],
@@ -88,12 +114,16 @@ describe('another service on the host', () => {
       },
       false,
     ],
-    ['has places of its own', { all: withData, first: other('/srv/main', 2390) }, false],
-  ])('that %s', (_, changes, isRefused) =>
+    [
+      'is ignored if it has its own paths and ports',
+      { all: withData, first: other('/srv/main', 2390) },
+      false,
+    ],
+  ])('%s', (_, changes, isRefused) =>
     expect(kinds(ownershipFindings(situation(changes)))).toEqual(isRefused ? ['other-etcd'] : []),
   )
 
-  it('is named by a deploy too, which would start its data', () => {
+  it('also blocks a deploy that would start a member on its data', () => {
     const { desired, observed } = situation({ all: withData, first: other(dataDir, 2380) })
     expect(kinds(startFindings(desired, observed, w.members[0]!, observed.hosts[0]!))).toEqual(['other-etcd'])
   })
@@ -123,18 +153,18 @@ describe('a destroyed cluster', () => {
   it.each([
     ['restore', { ...layout, serviceName: 'etcd' }],
     ['deploy', w.desired.layout],
-  ] as const)('decides the places of a %s or not', (operation, expected) =>
+  ] as const)('provides the paths for a restore, but not for a deploy (%s)', (operation, expected) =>
     expect(fillUnsetInputs(asking(operation), situation({ all }).observed).layout).toEqual(expected),
   )
 
-  it('gives a restore the name of its service', () => {
+  it('provides its service name to a restore', () => {
     const hosts = w.members.map((member) => ({ ...w.bareHost(member), destroyedOthers: [factOf(member)] }))
     expect([otherServiceMeant(asking('restore'), hosts), otherServiceMeant(asking('deploy'), hosts)]).toEqual(
       ['store', undefined],
     )
   })
 
-  it('keeps the revision from going back, also past a new cluster', () => {
+  it('keeps a restore from lowering the revision, even if a new cluster was created since', () => {
     const site = { destroyedRevision: '1000000004' }
     const anew = situation({ all: holding('beef'), first: { destroyed: factOf(w.members[0]!) }, site })
     expect(oldRevision(situation({ all, site }))).toBe('1000000004')
@@ -144,16 +174,16 @@ describe('a destroyed cluster', () => {
     ])
   })
 
-  it('is named to a deploy that expects it', () => {
+  it('has its old data mentioned by a deploy that expects its ID', () => {
     const desired = { ...w.desired, health: { ...w.desired.health, expectClusterId: OLD_ID } }
     const [finding] = findingsIn(makePlan(desired, situation({ all }).observed, { now: w.now }))
     expect(finding?.next).toContain(`/srv/etcd/member.removed-${OLD_ID}`)
   })
 })
 
-describe('the ID that a restore has replaced', () => {
+describe('a cluster ID that a restore has replaced', () => {
   const first = { restored: { clusterId: OLD_ID, oldClusterId: 'beef' } }
-  it('is explained to a deploy and to a restore', () => {
+  it('makes deploy and restore advise the new ID', () => {
     const seen = situation({ first, confirm: 'beef' })
     const desired = { ...w.desired, health: { ...w.desired.health, expectClusterId: 'beef' } }
     const plan = makePlan(desired, { ...seen.observed, cluster: w.cluster }, { now: w.now })
@@ -164,7 +194,7 @@ describe('the ID that a restore has replaced', () => {
   })
 })
 
-describe('what keeps a deploy from starting a member', () => {
+describe('a problem that keeps a deploy from starting a member', () => {
   const UNIT = '/etc/systemd/system/etcd.service'
   const DROP_IN = `${UNIT}.d/mine.conf`
   const FORCE = { text: 'ETCD_FORCE_NEW_CLUSTER=true', line: 2, hidden: false }
@@ -174,7 +204,7 @@ describe('what keeps a deploy from starting a member', () => {
     ['force-flag-left', { ...FORCE, kind: 'file', file: '/etc/etcd.env', by: UNIT }],
     ['environment-file-missing', { ...MISSING, by: DROP_IN }],
     ['environment-file-missing', { ...MISSING, by: UNIT }],
-  ])('keeps a restore from it too: %s (%#)', (kind, row) => {
+  ])('also blocks a restore: %s (%#)', (kind, row) => {
     const first = { environment: { given: [row] } }
     const seen = situation({ first })
     const rest = planRestOfRestore(interrupted(['committed'], { first }), record('committed'), w.now)
@@ -190,11 +220,11 @@ describe('a snapshot without keys', () => {
     asked: { ...situation().asked, from: { kind: 'name', name: 'etcd.db' } },
   } as const
   it.each([
-    ['chosen as the latest', situation(), 5, 'snapshot-empty'],
-    ['chosen for a cluster that does not answer', situation(), undefined, 'snapshot-empty'],
-    ['named', named, 5, 'warned'],
-    ['for a cluster without keys', situation(), 0, ''],
-    ['for blank hosts', situation({ all: w.bareHost }), undefined, ''],
+    ['is refused if it was chosen as the latest', situation(), 5, 'snapshot-empty'],
+    ['is refused if the cluster does not answer', situation(), undefined, 'snapshot-empty'],
+    ['only causes a warning if it was chosen by name', named, 5, 'warned'],
+    ['is accepted for a cluster without keys', situation(), 0, ''],
+    ['is accepted for blank hosts', situation({ all: w.bareHost }), undefined, ''],
   ])('%s', (_, seen, goneKeys, expected) => {
     const plan = planRestore(seen, { ...proven, contents: { ...contents, keys: 0 }, goneKeys }, w.now)
     const isWarned = plan.kind === 'ready' && plan.warnings?.some((line) => line.includes('has no keys'))
@@ -207,7 +237,7 @@ it.each([
   ['3.7.1', '3.4'],
   ['3.4.23', '3.4'],
 ])(
-  'instead of etcd %s for a snapshot of %s, a maintained release is advised, and passes',
+  'if etcd %s cannot restore a snapshot of %s, a maintained release that can is advised',
   (version, minor) => {
     const advised = /set version to ([\d.]+)/.exec(releaseFindings(version, { minor })[0]!.next)![1]!
     expect([advised.slice(0, 3), releaseFindings(advised, { minor })]).toEqual(['3.5', []])

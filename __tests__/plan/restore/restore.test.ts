@@ -51,7 +51,7 @@ describe('the revision of a restore', () => {
     ['40', '999999999', '2000000000'],
     ['3000000040', '3000000900', '1000000000'],
     ['1', '9007199254740993', '9007200000000000'],
-  ])('rises from %s over %j by %s', (revision, old, bump) =>
+  ])('from snapshot revision %s and old revision %j is bumped by %s', (revision, old, bump) =>
     expect(revisionBump({ revision, oldRevision: old })).toBe(bump),
   )
 
@@ -64,7 +64,7 @@ describe('the plan of a restore', () => {
   const WITH_FILES = 'prepare build stop set-aside prove commit install open verify snapshot finish'
   it.each<[string, Changes, string]>([
     ['existing members', {}, PLAIN],
-    ['another sandbox', { desired: { etcd: { ...w.desired.etcd, hardening: false } } }, PLAIN],
+    ['another hardening setting', { desired: { etcd: { ...w.desired.etcd, hardening: false } } }, PLAIN],
     [
       'another CA',
       { desired: { certificates: { ...w.desired.certificates, caPem: w.otherCa.certPem } } },
@@ -76,7 +76,7 @@ describe('the plan of a restore', () => {
       WITH_FILES,
     ],
     ['blank hosts', { all: w.bareHost, confirm: '' }, `fetch ${WITH_FILES}`],
-  ])('has its stages for %s', (_, changes, stages) => {
+  ])('has the expected stages for %s', (_, changes, stages) => {
     expect([
       ...identityFindings(situation(changes)),
       ...preflightFindings(situation(changes), snapshot, w.now),
@@ -91,7 +91,7 @@ describe('the plan of a restore', () => {
     ).toEqual(['3.6.14', '3.6.9'])
   })
 
-  it('has a digest that depends on the file and the cluster, but not on the loss or the token', () => {
+  it('has a digest that depends on the file and the cluster, but not on the lost keys or the token', () => {
     const digest = (changes: Changes, more = {}, token = 'a'): string => {
       const target = withRestoreTarget(situation(changes), { version: '3.6.14', token })
       return digestFor(planRestore(target, { ...proven, ...more }, w.now), w.desired)
@@ -101,20 +101,20 @@ describe('the plan of a restore', () => {
     expect(digest({ all: holding('beef') })).not.toBe(digest({}))
   })
 
-  describe('of authentication', () => {
+  describe('with authentication', () => {
     const accounts = (text: string) => new Map(text.split(' ').map((one) => [one.split('=')[0]!, one]))
     const on = { isOn: true, users: accounts('root etcd app=1 new'), roles: accounts('app=1') }
     const off = { ...on, isOn: false }
     const earlier = { ...on, users: accounts('root etcd app=0 fired'), roles: accounts('app=0') }
     const brought = 'with their passwords and permissions of that time: root, etcd, app'
     it.each([
-      ['it goes off', on, off, ['disables authentication', brought]],
-      ['it comes on', off, on, ['is on in the snapshot', 'enables authentication', brought]],
-      ['it stays as it is', on, on, ['is on in the snapshot', brought]],
-      ['it stays off', off, { ...earlier, isOn: false }, [`${brought}, fired`]],
+      ['the restore disables it', on, off, ['disables authentication', brought]],
+      ['the restore enables it', off, on, ['is on in the snapshot', 'enables authentication', brought]],
+      ['it stays enabled', on, on, ['is on in the snapshot', brought]],
+      ['it stays disabled', off, { ...earlier, isOn: false }, [`${brought}, fired`]],
       ['there are no users', off, { ...off, users: new Map() }, []],
       [
-        'accounts differ',
+        'users and roles differ',
         on,
         earlier,
         [
@@ -123,8 +123,8 @@ describe('the plan of a restore', () => {
           brought,
         ],
       ],
-      ['users are unread', on, { ...on, users: undefined }, ['is on', 'users could not be compared']],
-    ])('warns if %s', (_, now, access, said) => {
+      ['the users cannot be read', on, { ...on, users: undefined }, ['is on', 'users could not be compared']],
+    ])('has the expected warnings if %s', (_, now, access, said) => {
       const seen = situation({ site: { access: now } })
       const plan = planRestore(seen, { ...proven, contents: { ...contents, access } }, w.now)
       expect(plan).toMatchObject({ warnings: said.map((words) => expect.stringContaining(words)) })
@@ -132,9 +132,9 @@ describe('the plan of a restore', () => {
 
     const wrong = { said: 'authentication failed', cause: 'password' } as const
     it.each([
-      ['no user for the certificates', undefined, undefined, ['authentication']],
-      ['a user with that password', 'root', undefined, []],
-      ['another password', 'root', wrong, ['authentication']],
+      ["no user for the certificate's CN", undefined, undefined, ['authentication']],
+      ['a user with the given password', 'root', undefined, []],
+      ['a user with another password', 'root', wrong, ['authentication']],
     ])('is refused only if it locks the action out: %s', (_, etcdUser, loginRefusal, kinds) => {
       const seen = situation({})
       const desired = { ...seen.desired, ...(etcdUser && { etcdUser }) }
@@ -148,7 +148,7 @@ describe('the plan of a restore', () => {
     })
   })
 
-  it('says what comes with the snapshot', () => {
+  it("describes the effects of the snapshot's contents", () => {
     const access = { ...contents.access, isOn: true, users: undefined }
     const all = { ...contents, alarms: ['NOSPACE', 'CORRUPT'], access, members: [] }
     const plan = planRestore(situation({ confirm: '' }), { ...proven, contents: all }, w.now)
@@ -169,7 +169,7 @@ describe('the plan of a restore', () => {
   })
 })
 
-describe('a restore that ran before', () => {
+describe('a restore that an earlier run began', () => {
   const restored = holding(shared.clusterId)
   const next = (seen: RestoreSituation): string => {
     const earlier = committedRestore(seen) ?? repeatedRestore(seen)
@@ -185,11 +185,11 @@ describe('a restore that ran before', () => {
     [['open', 'done', 'open'], { all: restored }, ''],
     [['done', 'done', 'done'], { all: restored, confirm: shared.clusterId }, 'begins'],
     [['done', 'done', 'done'], {}, 'begins'],
-  ])('goes on from %j (case %#)', (phases, more, stages) =>
+  ])('continues from the phases %j (case %#)', (phases, more, stages) =>
     expect(next(interrupted(phases, more))).toBe(stages),
   )
 
-  it('remembers where the old data is, and that its member ran', () =>
+  it('remembers where the old data is and that the member was running', () =>
     expect(stateBeforeRestore(interrupted(['begun']), w.names[0]!, { token: 'new', now: w.now })).toEqual({
       suffix: 'removed-1',
       wasRunning: true,
@@ -300,7 +300,7 @@ describe('a restore is refused', () => {
   it.each(CASES)('with %s (case %#)', (kind, findings) =>
     expect([...new Set(findings.map((one) => one.kind))]).toEqual([kind]),
   )
-  it('in these words', () =>
+  it('with the expected wording', () =>
     expectWording(
       'restore',
       CASES.flatMap(([, findings]) => findings),

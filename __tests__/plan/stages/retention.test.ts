@@ -49,24 +49,34 @@ describe('planRetention', () => {
   it.each<readonly [string, Desired, Observed, readonly number[]]>([
     ['a backup keeps 5 by default', backup, holding(days(1, 6)), [1, 2]],
     ['a deploy deletes no backup by default', deploy, holding(days(1, 9, { takenBy: 'backup' })), []],
-    ['a snapshot of unknown origin is a backup', deploy, holding(days(1, 9)), []],
+    ['a snapshot of unknown origin counts as a backup', deploy, holding(days(1, 9)), []],
     [
-      'a deploy keeps 5 of its own',
+      'a deploy keeps 5 of its own snapshots',
       deploy,
       holding([...days(1, 2), ...days(3, 7, { takenBy: 'deploy' })]),
       [3],
     ],
-    ['the input counts', asking('deploy', 2), holding(days(1, 3, given(7))), [1, 2]],
+    [
+      'snapshot-keep takes precedence over the recorded number',
+      asking('deploy', 2),
+      holding(days(1, 3, given(7))),
+      [1, 2],
+    ],
     ['a deploy follows the recorded number', deploy, holding(days(1, 7, given(7))), [1]],
     ['a backup follows the recorded number', backup, holding(days(1, 6, given(7))), []],
     [
-      'the number that was given last counts, on whichever host',
+      'the most recently recorded number applies, from any host',
       backup,
       holding([...days(3, 9, given(3, 1)), ...days(2, 2, { member: elsewhere, ...given(7, 2) })]),
       [3],
     ],
-    ['other hosts keep theirs', backup, holding(days(1, 9, { member: elsewhere })), []],
-    ['other clusters keep theirs', asking('backup', 1), holding(days(1, 9, { clusterId: 'ab' })), []],
+    ['snapshots on other hosts are kept', backup, holding(days(1, 9, { member: elsewhere })), []],
+    [
+      'snapshots of other clusters are kept',
+      asking('backup', 1),
+      holding(days(1, 9, { clusterId: 'ab' })),
+      [],
+    ],
     [
       'a restored cluster keeps as many as before',
       backup,
@@ -74,39 +84,44 @@ describe('planRetention', () => {
       [2],
     ],
     [
-      'a smaller number of another cluster does not count',
+      'a smaller number recorded by another cluster is ignored',
       backup,
       holding([...days(1, 1, { clusterId: 'ab', ...given(1) }), ...days(2, 5)]),
       [],
     ],
     [
-      'the number of a neighbour does not count',
+      'the number recorded by a neighboring cluster is ignored',
       backup,
       holding([...days(1, 5), ...days(6, 6, { clusterId: 'ab', ...given(7) })]),
       [1],
     ],
-    ['one goes at most while a host cannot be read', backup, holding(days(1, 9), 2), [1]],
+    ['at most one snapshot is deleted while a host cannot be read', backup, holding(days(1, 9), 2), [1]],
     [
-      'one goes at most if a lost record may have had a larger number',
+      'at most one snapshot is deleted if a lost record may have had a larger number',
       backup,
       holding([...days(1, 3, given(2)), ...days(4, 4, { release: '' })]),
       [1],
     ],
     [
-      'a lost record does not count once the number is given again',
+      'a lost record is ignored once the number is recorded again',
       backup,
       holding([...days(1, 1, { release: '' }), ...days(2, 3, given(2, 2))]),
       [1, 2],
     ],
     [
-      'snapshots from before all records are not lost ones',
+      'snapshots older than all records do not count as lost records',
       backup,
       holding(days(1, 6, { release: '' })),
       [1, 2],
     ],
-    ['the one of a restore stays', backup, holding([...days(1, 1, { inUse: true }), ...days(2, 6)]), [2]],
     [
-      'none goes while members differ',
+      'a snapshot that a restore is using is kept',
+      backup,
+      holding([...days(1, 1, { inUse: true }), ...days(2, 6)]),
+      [2],
+    ],
+    [
+      'nothing is deleted while the data of the members differs',
       backup,
       { ...holding(days(1, 9)), cluster: { ...cluster, divergence: { shownBy: 'hashes', sides: [] } } },
       [],
@@ -116,11 +131,11 @@ describe('planRetention', () => {
     expect(deletes.map(({ path }) => Number(path))).toEqual(deleted)
   })
 
-  it('hands the recorded number on with its time, so that it outlasts the snapshots that have it', () => {
+  it('records the number again with its original time, so that it outlasts the older snapshots', () => {
     expect(planRetention(deploy, holding(days(3, 4, given(2))), here).keeps).toEqual(given(2).keep)
   })
 
-  it('names snapshots of other cluster IDs once', () => {
+  it('mentions snapshots of other cluster IDs in a single note', () => {
     expect(otherClustersNotes(holding(days(1, 3)))).toEqual([])
     expect(otherClustersNotes(holding(days(1, 3, { clusterId: 'ab' })))).toEqual([
       mentioning('3 snapshots', '(ab)'),

@@ -13,23 +13,25 @@ const withVersion = (version: string) => ({ ...w.desired, release: { ...w.desire
 const CLUSTER =
   'initial-cluster=etcd-10.0.0.1=https://10.0.0.1:2380,etcd-10.0.0.2=https://10.0.0.2:2380,etcd-10.0.0.3=https://10.0.0.3:2380'
 
-describe('a marker', () => {
-  it('has the token, the members and the version, a line each', () => {
+describe('a bootstrap marker', () => {
+  it('has one line each for the token, the members and the version', () => {
     expect(w.marker).toBe(`initial-cluster-token=etcd-cluster-0\n${CLUSTER}\nversion=3.6.14\n`)
     expect(describeMarker(w.marker)).toBe(`initial-cluster-token=etcd-cluster-0 ${CLUSTER} version=3.6.14`)
   })
 
   it.each<[string, string, boolean]>([
-    ['the same text', w.marker, true],
-    ['blanks at its end', `${w.marker}\n `, true],
-    ['another version', bootstrapMarker(withVersion('3.5.33')), true],
-    ['no version, as an older action wrote it', bootstrapMarker(withVersion('')), true],
-    ['another token', bootstrapMarker(withToken('other')), false],
-    ['other members', w.otherMarker, false],
-    ['nothing', '', false],
-  ])('is of the same bootstrap as one with %s: %3$s', (_, text, same) =>
-    expect(sameMarker(text, w.marker)).toBe(same),
-  )
+    ['matches the same text', w.marker, true],
+    ['matches despite trailing whitespace', `${w.marker}\n `, true],
+    ['matches despite another version', bootstrapMarker(withVersion('3.5.33')), true],
+    [
+      'matches a marker without a version, from an older release of the action',
+      bootstrapMarker(withVersion('')),
+      true,
+    ],
+    ['does not match a marker with another token', bootstrapMarker(withToken('other')), false],
+    ['does not match a marker with other members', w.otherMarker, false],
+    ['does not match an empty text', '', false],
+  ])('%s', (_, text, same) => expect(sameMarker(text, w.marker)).toBe(same))
 
   it.each<[string, string | undefined]>([
     [w.marker, '3.6.14'],
@@ -38,10 +40,10 @@ describe('a marker', () => {
     ['version=', undefined],
     [`initial-cluster-token=version=3.5.33\n${CLUSTER}`, undefined],
     ['', undefined],
-  ])('of %j was begun with %s', (text, version) => expect(versionInMarker(text)).toBe(version))
+  ])('with the text %j has the version %s', (text, version) => expect(versionInMarker(text)).toBe(version))
 })
 
-describe('the token of a bootstrap that was begun', () => {
+describe('the token of an unfinished bootstrap', () => {
   type Host = readonly [token: string | undefined, hasMemberData: boolean]
   const of = (...hosts: readonly Host[]) =>
     begunToken(
@@ -53,9 +55,9 @@ describe('the token of a bootstrap that was begun', () => {
     )
 
   it.each<[string, readonly Host[], string | undefined]>([
-    ['no marker', [[undefined, false]], undefined],
+    ['is unknown without a marker', [[undefined, false]], undefined],
     [
-      'one marker, as the others were not reached',
+      'comes from the only marker if the other hosts have none',
       [
         ['t1', false],
         [undefined, false],
@@ -63,7 +65,7 @@ describe('the token of a bootstrap that was begun', () => {
       't1',
     ],
     [
-      'markers that agree',
+      'comes from markers that agree',
       [
         ['t1', false],
         ['t1', true],
@@ -71,7 +73,7 @@ describe('the token of a bootstrap that was begun', () => {
       't1',
     ],
     [
-      'markers that differ, where nothing was started',
+      'is unknown if the markers differ and no member has started',
       [
         ['t1', false],
         ['t2', false],
@@ -79,18 +81,18 @@ describe('the token of a bootstrap that was begun', () => {
       undefined,
     ],
     [
-      'markers that differ: the one that a member was founded with',
+      'comes from the host with data if the markers differ',
       [
         ['t1', false],
         ['t2', true],
       ],
       't2',
     ],
-    ['an empty token', [['', false]], undefined],
-    ['a token that would be more than a token in a unit', [['a --b %n', true]], undefined],
+    ['is ignored if it is empty', [['', false]], undefined],
+    ['is ignored if it would inject text into a unit', [['a --b %n', true]], undefined],
   ])('%s', (_, hosts, token) => expect(of(...hosts)).toBe(token))
 
-  it('is none where the marker is of other members', () => {
+  it('is ignored if the marker lists other members', () => {
     const host = { bootstrapMarker: w.otherMarker, hasMemberData: true }
     expect(begunToken(w.desired, [host])).toBeUndefined()
   })

@@ -6,16 +6,16 @@ import * as w from '../world.js'
 import { members } from './hosts.js'
 import { type Hosts, worldOf } from './worlds.js'
 
-/** What `deploy` does in a world: the plans that it carries out one after the other, and how it ends. */
+/** What `deploy` does in a given state: the plans that it applies in order, and how it ends. */
 export interface Answer {
   readonly plans: readonly ReadyPlan[]
-  /** Why it stops, in the words of its plan; absent: in the end all is as asked for. */
+  /** Why it stops, as its plan puts it. Absent if it reaches the desired state. */
   readonly stops?: string
-  /** The plan that may not be done; absent: there is none, or it stops for an alarm. */
+  /** The blocked plan. Absent if there is none, or if it stops for an alarm. */
   readonly blocked?: Extract<Plan, { kind: 'blocked' }>
 }
 
-/** After one of these a member serves as it is asked to. */
+/** After any of these stages, a member serves as requested. */
 const MENDS: readonly StageKind[] = [
   'bootstrap',
   'start',
@@ -24,12 +24,15 @@ const MENDS: readonly StageKind[] = [
   'certificates',
   'late-certificates',
 ]
-/** Of each leg at least one host comes out mended. */
+/** Each step repairs at least one host. */
 const MAX_LEGS = 6
 
 const answers = new Map<string, Answer>()
 
-/** Asks the planner, takes what it plans as done, and asks again, as `deploy` does, until there is nothing to do or it refuses. */
+/**
+ * Plans, assumes that the plan was applied, and plans again, as `deploy` does, until the plan is empty or
+ * blocked.
+ */
 export const answerTo = (states: Hosts, alarm = false): Answer => {
   const key = JSON.stringify([states, alarm])
   const answer = answers.get(key) ?? ask(states, alarm)
@@ -79,7 +82,7 @@ const WORDS: ReadonlyMap<StageKind, string> = new Map([
   ['late-certificates', 'renews a certificate'],
 ])
 
-/** "removes a member, adds a member" */
+/** Summarizes the answer, such as "removes a member, adds a member". */
 export const inWords = ({ plans, stops }: Answer): string => {
   const kinds = plans.flatMap(({ stages }) => stages.map(({ kind }) => kind))
   const done = kinds.flatMap((kind) => WORDS.get(kind) ?? [])

@@ -5,24 +5,24 @@ import { authorityOf, desiredCertificates, memberAt } from '../../pki/members.js
 import type { TestCa } from '../../pki/openssl.js'
 import * as w from '../world.js'
 
-/** As many members as any of these clusters has. */
+/** Enough members for the largest of these clusters. */
 export const members: readonly Member[] = [1, 2, 3, 4, 5].map((number) => memberAt(`10.0.0.${number}`))
 
 export const CLUSTER = w.cluster.clusterId
-/** Of the member that has its place at this address. */
+/** The ID of the member at this address. */
 export const idOf = ({ address }: Member): string => `8e9e05c52164694${address.split('.').at(-1)}`
 
-/** A state that a host can be in, and what becomes of its member by it. */
+/** A state of a host, and its effect on the member. */
 export interface HostState {
-  /** Follows "a host that". */
+  /** Completes the phrase "a host that". */
   readonly is: string
-  /** How its member is in the member list: `added` has never been up there. Absent: it is not. */
+  /** The role in the member list; `added` has never started. Absent if the member is not listed. */
   readonly row?: 'voter' | 'learner' | 'added'
-  /** Its member votes when it is asked to. Absent: no. */
+  /** Set if the member takes part in votes. */
   readonly votes?: true
-  /** It cannot be reached: its line is out of `hosts`, and `prune` is true. Absent: it can. */
+  /** Set if the host is unreachable: its line is deleted from `hosts`, and `prune` is true. */
   readonly away?: true
-  /** Its etcd answers who asks it on its own host; the version that it tells. Absent: it does not. */
+  /** The version that etcd reports to local requests. Absent if it does not answer. */
   readonly serves?: string
   readonly host: (member: Member) => HostObserved
 }
@@ -46,7 +46,7 @@ const serving: Build = (member) => {
   return { ...host, ...w.files({ certificate: w.publicFile(valid(member)) })(host), dataOf: own(member) }
 }
 
-/** The same with some facts changed, which may be of its service. */
+/** Returns the builder with changes to the service and to other facts. */
 const but =
   (build: Build, service: Partial<HostObserved['service']>, more: Partial<HostObserved> = {}): Build =>
   (member) => {
@@ -94,7 +94,7 @@ const expired: Build = (member) => {
 
 const VERSION = w.desired.release.version
 
-/** Every state of one host that is known of, by its name. */
+/** Every known host state, by name. */
 export const HOST_STATES = {
   bare: { is: 'is new', host: w.bareHost },
   healthy: { is: 'is healthy', row: 'voter', votes: true, serves: VERSION, host: serving },
@@ -136,7 +136,7 @@ export const HOST_STATES = {
 export type StateName = keyof typeof HOST_STATES
 export const STATE_NAMES = Object.keys(HOST_STATES) as readonly StateName[]
 
-/** The test that has a host in that state on real hosts, in `__tests__/e2e`; absent: the planner alone is asked. */
+/** The test in `__tests__/e2e` that covers each state on real hosts. Other states test only the planner. */
 export const REAL: Partial<Record<StateName, string>> = {
   bare: 'members/members',
   healthy: 'bootstrap/deploy',

@@ -56,7 +56,7 @@ const reasonOf = ({ stops = '', blocked }: Answer): number => {
 
 const fill = (count: number, state: StateName): readonly StateName[] => Array<StateName>(count).fill(state)
 
-/** What the other hosts are like, `count` of them, in a cluster of one more. */
+/** The states of the `count` other hosts in the cluster. */
 const OTHERS: readonly (readonly [
   is: string,
   states: (count: number) => readonly StateName[],
@@ -72,7 +72,7 @@ const OTHERS: readonly (readonly [
   ['are running with an alarm', (count) => fill(count, 'healthy'), true],
 ]
 
-/** States of which a cluster of one member can tell that it is in them. */
+/** The states that can be detected in a single-member cluster. */
 const ALONE: readonly StateName[] = [
   'bare',
   'healthy',

@@ -6,7 +6,7 @@ import type { MemberListed } from '../../../src/cluster/status/answers.js'
 import * as w from '../world.js'
 import { CLUSTER, HOST_STATES, type HostState, idOf, members, type StateName } from './hosts.js'
 
-/** What is asked for, and what is seen. */
+/** The desired state and the observed state. */
 export interface World {
   readonly desired: Desired
   readonly observed: Observed
@@ -18,10 +18,10 @@ interface Seat {
   readonly host: HostObserved
 }
 
-/** States of all hosts of a cluster, one after the other; undefined: there is none any more. */
+/** The state of each host of a cluster; undefined if the host no longer exists. */
 export type Hosts = readonly (StateName | undefined)[]
 
-/** A cluster whose hosts are in these states; who answers, and what, follows from that. `alarm`: one is raised. */
+/** A cluster whose hosts are in these states, from which its answers are derived. `alarm` raises NOSPACE. */
 export const worldOf = (states: Hosts, alarm = false): World => {
   const all = states.flatMap((name, at): readonly Seat[] => {
     if (name === undefined) return []
@@ -102,10 +102,10 @@ const remainsOf = ({ host }: Seat, rows: readonly MemberListed[]): readonly Offl
         },
       ]
 
-/** States that take another member with data: whose copy it is, or who rejects its files. */
+/** States that require another member with data: the source of the copy, or a peer that rejects the CA. */
 const BESIDE_OTHERS: readonly HostState[] = [HOST_STATES.copied, HOST_STATES.otherCa]
 
-/** Can a cluster be like that? Whoever is in a member list is so in that of a member with data. */
+/** Whether a cluster can be in these states. A member can be listed only if some member has data. */
 export const isPossible = (states: Hosts): boolean => {
   const all = states.flatMap((name): readonly HostState[] => (name === undefined ? [] : [HOST_STATES[name]]))
   const knows = all.some(

@@ -73,7 +73,7 @@ describe('an approval survives housekeeping, and limits the deletions', () => {
     )
   })
 
-  it('also in the first of several steps', () => {
+  it('in the first of several steps too', () => {
     const older = (snapshots: number): Observed => ({
       ...running('3.5.16', '3.5.16', '3.5.16'),
       snapshots: clusterWith({ snapshots: [0, snapshots] }).snapshots!,
@@ -82,7 +82,7 @@ describe('an approval survives housekeeping, and limits the deletions', () => {
     expect(plan.steps!.map(deletedBy)).toEqual([['/snapshots/1.db'], []])
   })
 
-  it('but not another value of remove-old-data', () => {
+  it('but does not survive another value of remove-old-data', () => {
     const observed = clusterWith({ oldData: [1, 5] })
     const expectPlan = digestOf(backup, observed)
     expect(() => decide({ ...backup, removeOldDataMs: 1, expectPlan }, observed)).toThrow('the inputs differ')
@@ -159,7 +159,7 @@ describe('a refused digest', () => {
   const causeOf = (...given: Parameters<typeof refusal>): string =>
     refusal(...given).why!.split('; this plan has')[0]!
 
-  it('has 64 hexadecimal digits, and a kind that programs can match', () => {
+  it('has 64 hexadecimal digits, and its error has a kind that programs can match', () => {
     expect(approved).toMatch(/^[0-9a-f]{64}$/)
     expect(refusal(approved, halfway).kinds).toEqual(['plan-not-approved'])
   })
@@ -180,7 +180,7 @@ describe('a refused digest', () => {
       'the cluster has changed since the approval, for example because an earlier run did some or all of the work',
     ))
 
-  it('attributes a value that an omitted input takes from the cluster to the cluster', () =>
+  it('blames the cluster if an omitted input takes a changed value from it', () =>
     expect(causeOf(approved, before, args, upgrade)).toMatch(/^the cluster has changed/))
 
   it('reports that nothing is left to do', () => {
@@ -189,7 +189,7 @@ describe('a refused digest', () => {
     expect(next).toMatch(/^if you expected changes, run the plan operation/)
   })
 
-  it('reports an update of etcd-deploy, which alone is no reason to refuse', () => {
+  it('reports an update of etcd-deploy, which by itself does not invalidate a digest', () => {
     expect(causeOf(ofOtherRelease, halfway)).toMatch(
       /^the inputs are the same, but another release of etcd-deploy/,
     )

@@ -52,7 +52,7 @@ describe('the plan of a whole run', () => {
     [{ size: [3, 3], directory: true, port: true }, 'relocate, roll'],
     [{ size: [3, 5], runs: '3.4.23' }, 'join, roll, roll'],
     [{ size: [5, 3], ca: true }, 'remove, roll, certificates, roll'],
-  ])('for %j is: %s', async (wishes, steps) => {
+  ])('for %j has the steps: %s', async (wishes, steps) => {
     const plan = await planOf(wishes)
     expect(outline(plan)).toBe(steps)
     expect(readyOf(plan).openEnd).toBeUndefined()
@@ -73,7 +73,7 @@ describe('the plan of a whole run', () => {
     expect(JSON.stringify(plan)).not.toContain('"units"')
   })
 
-  it('has another digest if only a later step differs', async () => {
+  it('has a different digest if only a later step differs', async () => {
     const wishes: Wishes = { size: [1, 3], runs: '3.6.12' }
     const asked = inputsFor(wishes)
     const observed = look(await clusterBefore(wishes), asked)
@@ -95,21 +95,24 @@ describe('the plan of a whole run', () => {
   it.each([
     [['stopped', 'stopped', 'stopped'], 'start'],
     [['healthy', 'healthy', 'wiped'], 'join'],
-  ] as const)('repairs %j though the rest is impossible, and says that its end is open', (states, steps) => {
-    const { desired, observed } = worldOf(states)
-    const plan = makePlan({ ...desired, release: { ...desired.release, version: '3.4.23' } }, observed, {
-      now: w.now,
-    })
-    expect(outline(plan)).toBe(steps)
-    expect(planLines(plan).find((line) => line.startsWith('  Not the whole run: '))).toMatch(
-      /planned after that, because .*; with expect-plan, the run stops before them$/,
-    )
-  })
+  ] as const)(
+    'repairs %j even if the later steps are impossible, and says that it is not the whole run',
+    (states, steps) => {
+      const { desired, observed } = worldOf(states)
+      const plan = makePlan({ ...desired, release: { ...desired.release, version: '3.4.23' } }, observed, {
+        now: w.now,
+      })
+      expect(outline(plan)).toBe(steps)
+      expect(planLines(plan).find((line) => line.startsWith('  Not the whole run: '))).toMatch(
+        /planned after that, because .*; with expect-plan, the run stops before them$/,
+      )
+    },
+  )
 })
 
-describe('two wishes at once', () => {
+describe('two requested changes in one run', () => {
   it.each<Wishes>([{ size: [5, 3] }, { size: [1, 3] }, { size: [3, 3], port: true }])(
-    '%j with another directory lacks only move-data',
+    '%j with another directory is refused only for the missing move-data',
     async (wishes) => {
       const { moveData, ...asked } = inputsFor({ ...wishes, directory: true })
       const findings = findingsOf(await planOf(wishes, asked))
@@ -118,7 +121,7 @@ describe('two wishes at once', () => {
     },
   )
 
-  it('data is moved on the release that runs, not on the one that follows', async () => {
+  it('data is moved on the running release, before the upgrade', async () => {
     expect(readyOf(await planOf(GROWING)).steps?.map(({ version }) => version)).toEqual([
       '3.6.13',
       '3.6.13',
@@ -157,7 +160,7 @@ describe('two wishes at once', () => {
     expect(outline(await withArchive('etcd-{version}.tar.gz'))).toBe('join, roll')
   })
 
-  it('a move of data that was killed is completed at the old port', async () => {
+  it('a data move that was killed is completed at the old port', async () => {
     const wishes: Wishes = { size: [3, 3], directory: true, port: true }
     const asked = inputsFor(wishes)
     const {
@@ -189,35 +192,39 @@ describe('binding approval', () => {
     // These need two runs.
     .filter(({ size: [from, to], ca, port }) => !(to > from && ca) && !(to < from && port))
 
-  it('an approved run does exactly what its plan showed, whoever leads', { timeout: 300_000 }, async () => {
-    await fc.assert(
-      fc.asyncProperty(anyWishes, fc.nat(4), async (wishes, leader) => {
-        const asked = inputsFor(wishes)
-        let model = await clusterBefore(wishes)
-        const { run } = runWith({ ...asked, expectPlan: digestOf(asked, look(model, asked)) })
-        const done: Decision[] = []
-        while (done.at(-1)?.target.isFinal !== true) {
-          expect(done.length).toBeLessThan(10)
-          done.push(decideNextStep(run, look(model, asked, leader + done.length), done.at(-1)))
-          model = await carryOut(model, done.at(-1)!)
-        }
-        const real = done.map(({ plan, target }) => firstStep(plan, target))
-        const work = (steps: typeof real) =>
-          steps
-            .map((step) =>
-              actionsIn(step)
-                .map(({ key }) => key)
-                .sort(),
-            )
-            .filter(({ length }) => length > 0)
-        expect(work(real)).toEqual(work([real[0]!, ...done[0]!.remaining]))
-        expect(makePlan(asked, look(model, asked), { now: w.now })).toMatchObject({ stages: [] })
-      }),
-      { numRuns: IS_LONG_RUN ? 20 : 5 },
-    )
-  })
+  it(
+    'an approved run does exactly what its plan showed, whichever member leads',
+    { timeout: 300_000 },
+    async () => {
+      await fc.assert(
+        fc.asyncProperty(anyWishes, fc.nat(4), async (wishes, leader) => {
+          const asked = inputsFor(wishes)
+          let model = await clusterBefore(wishes)
+          const { run } = runWith({ ...asked, expectPlan: digestOf(asked, look(model, asked)) })
+          const done: Decision[] = []
+          while (done.at(-1)?.target.isFinal !== true) {
+            expect(done.length).toBeLessThan(10)
+            done.push(decideNextStep(run, look(model, asked, leader + done.length), done.at(-1)))
+            model = await carryOut(model, done.at(-1)!)
+          }
+          const real = done.map(({ plan, target }) => firstStep(plan, target))
+          const work = (steps: typeof real) =>
+            steps
+              .map((step) =>
+                actionsIn(step)
+                  .map(({ key }) => key)
+                  .sort(),
+              )
+              .filter(({ length }) => length > 0)
+          expect(work(real)).toEqual(work([real[0]!, ...done[0]!.remaining]))
+          expect(makePlan(asked, look(model, asked), { now: w.now })).toMatchObject({ stages: [] })
+        }),
+        { numRuns: IS_LONG_RUN ? 20 : 5 },
+      )
+    },
+  )
 
-  /** Adds two members, lets somebody change the first host, and returns how to decide on the upgrade. */
+  /** Adds two members, changes the first host by hand, and returns a function that plans the upgrade step. */
   const interfere = async (
     approved: boolean,
     change: (unit: string) => { unit?: string; version?: string },
@@ -237,20 +244,20 @@ describe('binding approval', () => {
   }
   const editUnit = (unit: string) => ({ unit: unit.replace('snapshot-count=50000', 'snapshot-count=7') })
 
-  it('an approved run stops before a step that differs, and names the difference', async () => {
+  it('an approved run stops before a step that differs, and reports the difference', async () => {
     const { next } = await interfere(true, editUnit)
     expect(next).toThrow(
       /not in the plan approved by expect-plan.*etcd-10.0.0.1: .*--snapshot-count: 7 -> 50000/s,
     )
   })
 
-  it('any other run names the difference, and goes on', async () => {
+  it('a run without expect-plan reports the difference and continues', async () => {
     const { next, lines } = await interfere(false, editUnit)
     expect(outline(next().plan)).toBe('roll')
     expect(lines.join('\n')).toMatch(/^not in the plan that was shown: etcd-10.0.0.1: .*7 -> 50000/m)
   })
 
-  it('work that is done already is not a difference', async () => {
+  it('work that is already done is not a difference', async () => {
     const { next, lines } = await interfere(true, () => ({ version: '3.6.14' }))
     next()
     expect(lines.join('\n')).toMatch(/^continuing as planned: .*restart 2 of 3 members/m)

@@ -21,8 +21,8 @@ const acts = (plan: ReadyPlan) => actsOf(plan).map(shortly)
 const rolled = (part: string) => [1, 2, 0].map((index) => `roll ${w.names[index]} ${part}`)
 const renewed = [1, 2, 0].map((index) => `certificates ${w.names[index]}`)
 
-describe('a new CA', () => {
-  it('is trusted beside the old one first, which is where it pauses', () => {
+describe('a CA rotation', () => {
+  it('first makes the members trust both CAs, and then pauses', () => {
     const { plan, target: desired } = planned(asking('pause'), begun)
     const ready = readyOf(plan)
     expect(acts(ready).slice(3)).toEqual(rolled('ca'))
@@ -34,13 +34,13 @@ describe('a new CA', () => {
     )
   })
 
-  it('changes nothing more while it pauses, and goes on saying so', () => {
+  it('changes nothing more while paused, and repeats the warning', () => {
     const ready = readyOf(planned(asking('pause'), at({ ca: both })).plan)
     expect(planKind(ready)).toBe('none')
     expect(ready.warnings?.[0]).toEqual(mentioning('CN=plan', 'CN=other', 'ca-rotation', 'finish'))
   })
 
-  it('signs nothing while it pauses, as clients may not trust it, but for a member that nobody takes', () => {
+  it('issues no certificates while paused, except for a member without a usable one', () => {
     const asked = asking('pause', { sans: ['new.example.com'] })
     const paused = readyOf(planned(asked, at({ ca: both })).plan)
     expect(planKind(paused)).toBe('none')
@@ -60,7 +60,7 @@ describe('a new CA', () => {
     expect(mended.warnings?.[0]).toContain('from the old one, except for etcd-10.0.0.1')
   })
 
-  it('is finished with certificates of its own, and without the old one', () => {
+  it('finishes by issuing certificates from the new CA and then dropping the old CA', () => {
     const renewal = readyOf(planned(asking('finish'), at({ ca: both })).plan)
     expect(acts(renewal)).toEqual(renewed)
     expect(planJson(renewal).later).toMatchObject([{ caStep: 'drop' }])
@@ -72,7 +72,7 @@ describe('a new CA', () => {
     expect(planKind(planned(asking('finish'), at({ ca: young, leaf: 'young' })).plan)).toBe('none')
   })
 
-  it('can be taken back with the key of the old one, in two deploys', () => {
+  it('can be undone in two deploys with the key of the old CA', () => {
     const back = asking('pause', { caPem: both })
     const desired = { ...back, certificates: { ...back.certificates, issuerPem: old } }
     const first = readyOf(planned(desired, at({ ca: young, leaf: 'young' })).plan)
@@ -80,7 +80,7 @@ describe('a new CA', () => {
     expect(acts(readyOf(planned(desired, at({ ca: both, leaf: 'young' })).plan))).toEqual(renewed)
   })
 
-  it('tells the whole way where one run goes to its end, and whom each leg shuts out', () => {
+  it('shows all steps, and the clients that each locks out, if one run finishes it', () => {
     const ready = readyOf(planned(asking('finish'), begun).plan)
     expect(planJson(ready).later?.map(({ caStep }) => caStep)).toEqual(['renew', 'drop'])
     expect(ready.summary).toMatchInlineSnapshot(
@@ -94,7 +94,7 @@ describe('a new CA', () => {
 `)
   })
 
-  it('comes with another release in the same roll, and after all releases on the way', () => {
+  it('shares its first restart with an upgrade, and continues after all intermediate releases', () => {
     const states = at({ version: '3.4.23' })
     const ready = readyOf(planned(asking('finish'), states).plan)
     expect(acts(ready).slice(-3)).toEqual(rolled('release,unit,ca'))
@@ -105,19 +105,19 @@ describe('a new CA', () => {
     ])
   })
 
-  it('is approved as a whole: who approved the pause has not approved the end', () => {
+  it('has different digests for pause and finish', () => {
     const digest = (rotation: 'pause' | 'finish', caPem = young) => {
       const { plan, target: desired } = planned(asking(rotation, { caPem }), begun)
       return digestFor(plan, desired)
     }
     expect(digest('finish')).not.toBe(digest('pause'))
-    // As by hand: it is the same work.
+    // Listing both CAs by hand is the same work.
     expect(digest('pause')).toBe(digest('pause', young + old))
   })
 })
 
-describe('in one step', () => {
-  it('no CA is changed: where hosts do not agree on the old one, that is refused, with the reason', () => {
+describe('a change of ca-cert outside a normal rotation', () => {
+  it('is refused, with the reason, if the hosts do not agree on the old CA', () => {
     const [first, ...others] = begun
     const plan = planned(asking('finish'), [{ ...first!, ca: young, read: young }, ...others]).plan
     expect(findingsOf(plan)).toContainEqual(
@@ -129,7 +129,7 @@ describe('in one step', () => {
     )
   })
 
-  it('the advice of that refusal leads to the pause, and no certificate changes before it', () => {
+  it("reaches the pause if that refusal's advice is followed, without changing any certificate", () => {
     const [first, ...others] = begun
     const disagreeing = [{ ...first!, ca: young, read: young }, ...others]
     const findings = findingsOf(planned(asking('pause'), disagreeing).plan)
@@ -142,7 +142,7 @@ describe('in one step', () => {
     expect(paused.warnings?.[0]).toContain('the CA rotation pauses')
   })
 
-  it('a CA goes that one host alone has, and is spread to no other', () => {
+  it('removes a CA that only one host has, and does not copy it to the others', () => {
     const [first, ...others] = begun
     const strange = { ...first!, ca: old + young, read: old + young }
     const { plan, target: desired } = planned(w.desired, [strange, ...others])
@@ -150,7 +150,7 @@ describe('in one step', () => {
     expect(desired.certificates.caPem).toBe(old)
   })
 
-  it('a certificate of the same CA is exchanged, as nobody is shut out', () => {
+  it('replaces a reissued certificate of the same CA in one step, since no client is locked out', () => {
     const desired = asking('pause', { caPem: r.oldAgain })
     const again = { ...desired, certificates: { ...desired.certificates, issuerPem: r.oldAgain } }
     const { plan, target: leg } = planned(again, begun)
@@ -160,17 +160,17 @@ describe('in one step', () => {
   })
 })
 
-describe('whatever happens on the way', () => {
+describe('a CA rotation with random interruptions and host order', () => {
   const someRun = fc.record({
     rotation: fc.constantFrom('pause' as const, 'finish' as const),
-    /** After how many changes of a member it is killed. */
+    /** The number of member changes after which the run is killed. */
     killedAfter: fc.nat({ max: 7 }),
     leader: fc.nat({ max: 2 }),
     sans: fc.constantFrom([], ['new.example.com']),
     version: fc.constantFrom('3.5.33', '3.6.14'),
   })
 
-  it('members never refuse each other, clients that are ready are always served, and the next run goes on', () => {
+  it('never makes members reject each other or prepared clients, and can always be continued', () => {
     fc.assert(
       fc.property(
         fc.constantFrom('3.4.23', '3.5.33', '3.6.14'),
@@ -184,7 +184,7 @@ describe('whatever happens on the way', () => {
             { rotation: 'finish' as const, killedAfter: 99, leader: 0, version: '3.6.14', sans: [] },
           ]
           for (const run of all) {
-            // Nobody asks for an older release than before.
+            // No run requests an older release than the previous run.
             newest = [newest, run.version].sort().at(-1)!
             if (run.rotation === 'finish') isPaused = false
             let left = run.killedAfter
@@ -198,13 +198,14 @@ describe('whatever happens on the way', () => {
               )
               const ready = readyOf(plan)
               if (ready.stages.length === 0) break
-              // Whoever approved the first leg has approved this one.
+              // The approval of the first step covers this step too.
               if (shown)
                 expect(compareWithShown(firstStep(ready, desired), shown)).toMatchObject({ kind: 'as-shown' })
               for (const now of r.carriedOut(ready, desired, states)) {
                 states = now
                 expect(r.refusalsIn(states)).toEqual([])
-                // It trusts both, and shows the new certificate from when every member takes that.
+                // A prepared client trusts both CAs, and uses its new certificate once every member accepts
+                // it.
                 const isReady = states.every(({ read }) => read.includes(young))
                 expect(r.serves(states, both, isReady ? 'young' : 'old')).toBe(true)
                 if (isPaused) expect(r.serves(states, old, 'old')).toBe(true)
@@ -223,7 +224,7 @@ describe('whatever happens on the way', () => {
     )
   }, 120_000)
 
-  it('the plan is the same in any order of answers', () => {
+  it('has the same plan for any order of the hosts', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(begun, at({ ca: both })),
@@ -251,7 +252,7 @@ describe('removing an intermediate CA', () => {
     ['pause', { ca: one + root.certPem }],
     ['finish', { ca: one + root.certPem }],
     ['finish', { ca: young + one + root.certPem, leaf: 'young' }],
-  ])('promises a lock-out only if its root is removed too (%s, %#)', (rotation, state) => {
+  ])('promises to lock out its clients only if its root is removed too (%s, %#)', (rotation, state) => {
     const promise = /CN=plan.* (are rejected|locks out all)/
     const withRoot = said(rotation, young + root.certPem, state)
     expect(withRoot).not.toMatch(promise)

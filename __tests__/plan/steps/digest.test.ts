@@ -31,13 +31,13 @@ const WORLDS: readonly [name: string, world: Observed][] = [
 ]
 
 describe('the digest of a plan', () => {
-  it('is 64 hexadecimal digits, and another one for each plan', () => {
+  it('has 64 hexadecimal digits, and differs for each plan', () => {
     const digests = WORLDS.map(([, world]) => digestOf(world))
     for (const digest of digests) expect(digest).toMatch(/^[0-9a-f]{64}$/)
     expect(new Set(digests).size).toBe(WORLDS.length)
   })
 
-  it('changes if and only if what is done changes', () => {
+  it('changes if and only if the planned work changes', () => {
     const essence = (observed: Observed) => {
       const plan = planChange(w.desired, observed, { now: w.now })
       return JSON.stringify([
@@ -47,7 +47,7 @@ describe('the digest of a plan', () => {
         readyOf(plan).clusterId,
       ])
     }
-    // Twice, from two looks at the same world.
+    // Each state is planned twice.
     const seen = [...WORLDS, ...WORLDS].map(([, world]) => ({
       digest: digestOf(world),
       essence: essence(world),
@@ -59,7 +59,7 @@ describe('the digest of a plan', () => {
     )
   })
 
-  it('does not depend on who leads, on the time, or on what does not matter on the hosts', () => {
+  it('does not depend on the leader, the time, clock offsets or restart counts', () => {
     const world = (leader: number, restarts: number): Observed => {
       const versions = ['3.6.13', '3.6.13', '3.6.13']
       const base = running(...versions)
@@ -82,7 +82,7 @@ describe('the digest of a plan', () => {
     )
   })
 
-  it('stays while a certificate comes nearer to its end', () => {
+  it('does not change as a certificate approaches its expiry', () => {
     const desired = {
       ...w.desired,
       certificates: { ...w.desired.certificates, renewBeforeMs: 3700 * 86_400_000 },
@@ -97,7 +97,7 @@ describe('the digest of a plan', () => {
     expect(at(0)).toBe(at(3))
   })
 
-  it('changes with what is asked for', () => {
+  it('changes with the inputs', () => {
     const world = running('3.6.13')
     const digests = [
       w.desired,
@@ -108,7 +108,7 @@ describe('the digest of a plan', () => {
     expect(new Set(digests).size).toBe(digests.length)
   })
 
-  it('is there for a bootstrap, and empty for what may not be done', () => {
+  it('exists for a bootstrap, and is empty for a blocked plan', () => {
     const plan = makePlan(w.desired, w.freshWorld, { now: w.now })
     expect(digestFor(plan, w.desired)).toMatch(/^[0-9a-f]{64}$/)
     expect(digestOf(running('3.5.16'))).toBe('')
@@ -143,7 +143,7 @@ describe('the inputs for certificates', () => {
     expect(soon).not.toBe(later)
   })
 
-  it('do not change the digest of a plan that issues none', () =>
+  it('do not change the digest of a plan that issues no certificate', () =>
     expect(digestOf(running('3.6.13'), asking({ days: 400 }))).toBe(digestOf(running('3.6.13'))))
 })
 

@@ -30,7 +30,7 @@ export type Model = readonly Installed[]
 export interface Wishes {
   /** The number of members before and after. */
   readonly size: readonly [from: number, to: number]
-  /** The release before; 3.6.14 is asked for. */
+  /** The release before the run, which requests 3.6.14. */
   readonly runs?: string
   readonly directory?: boolean
   readonly port?: boolean

@@ -26,10 +26,12 @@ const leavesOf = async (ca: typeof w.otherCa) => {
 }
 const LEAVES = { old: await leavesOf(w.testCa), young: await leavesOf(w.otherCa) }
 
-/** A CA with the name and the key of the old one, whose certificate was made anew. */
+/** A reissued CA certificate with the name and key of the old CA. */
 export const oldAgain = makeCa({ keyPem: w.testCa.keyPem, subject: '/CN=plan', days: 400 }).certPem
 
-/** What matters here of a member: what is on its disk, what its process has read, which certificate it shows. */
+/**
+ * A member's CA file on disk, the CA file that its process loaded, its certificate's issuer and its version.
+ */
 export interface State {
   readonly ca: string
   readonly read: string
@@ -89,7 +91,7 @@ export const plannedFrom = (desired: Desired, observed: Observed) =>
 export const planned = (desired: Desired, states: readonly State[], leader = 0) =>
   plannedFrom(desired, observedOf(states, leader))
 
-/** Every state that the members go through as a plan is carried out, one change of one member at a time. */
+/** Yields every state of the members while a plan is applied, one member change at a time. */
 export function* carriedOut(
   { stages }: ReadyPlan,
   desired: Desired,
@@ -119,7 +121,7 @@ export function* carriedOut(
 
 const leafOf = (states: readonly State[], index: number): string => LEAVES[states[index]!.leaf][index]!
 
-/** Pairs of members one of which refuses the certificate of the other. */
+/** Lists the pairs of members in which one rejects the other's certificate. */
 export const refusalsIn = (states: readonly State[]): readonly string[] =>
   states.flatMap(({ read }, index) =>
     states.flatMap((_, other) =>

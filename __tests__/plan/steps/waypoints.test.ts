@@ -30,7 +30,7 @@ const versionsTo = (version: string, observed: Observed): readonly string[] =>
 const planned = (desired: Desired, observed: Observed) => planRun(desired, observed, { now: w.now })
 const findingsFor = (desired: Desired, observed: Observed) => findingsOf(planned(desired, observed).plan)
 
-describe('the way to a release', () => {
+describe('the upgrade path to a release', () => {
   it.each([
     [['3.4.23'], '3.6.14', ['3.5.33', '3.6.14']],
     [['3.4.23'], '3.7.1', ['3.5.33', '3.6.15', '3.7.1']],
@@ -41,10 +41,10 @@ describe('the way to a release', () => {
     [['3.5.33'], '3.6.14', ['3.6.14']],
     [['3.4.23'], '3.5.30', ['3.5.30']],
     [['3.6.14'], '3.6.14', ['3.6.14']],
-    // Half-way over a stop of an earlier version of this action: nobody is sent back, or there anew.
+    // An earlier release of this action used another intermediate version. No member repeats or undoes it.
     [['3.6.14'], '3.7.1', ['3.7.1']],
     [['3.6.14', '3.5.33', '3.5.33'], '3.7.1', ['3.6.15', '3.7.1']],
-    // No way leads there: what was asked is what the plan refuses.
+    // If no path exists, the requested version is returned, and the plan refuses it.
     [['3.4.23'], '3.6.2', ['3.6.2']],
     [['3.7.1'], '3.5.33', ['3.5.33']],
     [['3.6.14', '3.5.25'], '3.6.14', ['3.6.14']],
@@ -53,7 +53,7 @@ describe('the way to a release', () => {
     expect(versionsTo(version, running(one, two, three))).toEqual(way)
   })
 
-  it('is allowed step by step, ends where it was asked to, is none where one step does, and is the same in any order of hosts', () => {
+  it('has only valid steps, ends at the requested version, is direct if possible, and ignores host order', () => {
     const patch = fc.integer({ min: 0, max: 50 })
     const release = fc.tuple(fc.constantFrom('3.4', '3.5', '3.6', '3.7'), patch).map((of) => of.join('.'))
     fc.assert(
@@ -75,7 +75,7 @@ describe('the way to a release', () => {
     )
   })
 
-  it('leads over releases whose digest is known', () => {
+  it('uses only intermediate releases with a pinned digest', () => {
     for (const version of versionsTo('3.7.1', all('3.4.0')).slice(0, -1))
       for (const arch of ['amd64', 'arm64'] as const)
         expect(pinnedDigest(version, arch)).toMatch(/^[0-9a-f]{64}$/)
@@ -86,22 +86,20 @@ describe('the way to a release', () => {
     ['3.7.3', ['10', '10', undefined]],
     ['3.7.4', ['10', undefined, undefined]],
     ['3.6.15', ['10', undefined]],
-  ])(
-    'has members leave no old entries in their log where the next release would not start on them: to %s',
-    (version, counts) =>
-      expect(
-        waypointsTo(to(version), all('3.5.16'), w.now).map(
-          ({ etcd }) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value,
-        ),
-      ).toEqual(counts),
+  ])('lowers snapshot-count if the next release cannot start on old log entries: to %s', (version, counts) =>
+    expect(
+      waypointsTo(to(version), all('3.5.16'), w.now).map(
+        ({ etcd }) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value,
+      ),
+    ).toEqual(counts),
   )
 })
 
-describe('the plan of a way', () => {
+describe('the plan of an upgrade across several releases', () => {
   const first = planned(to('3.6.14'), all('3.4.23'))
   const plan = first.plan as ReadyPlan
 
-  it('names every release on the path', () => {
+  it('lists every release on the path', () => {
     expect(plan.summary).toMatchInlineSnapshot(
       `"upgrade cluster cdf818194e3a8c32 from 3.4.23 to 3.5.33: restart 3 of 3 members, one at a time; then to 3.6.14 in the same way"`,
     )
@@ -113,7 +111,7 @@ describe('the plan of a way', () => {
     expect(first.target.release.version).toBe('3.5.33')
   })
 
-  it('tells of a cluster of one without a turn', () => {
+  it('describes a single-member cluster without "one at a time"', () => {
     const members = w.members.slice(0, 1)
     const target = { ...to('3.6.14', { members }), waypoints: [], isFinal: true }
     expect(describeWaypoint(to('3.5.33', { members }), target)).toMatchInlineSnapshot(
@@ -129,7 +127,7 @@ describe('the plan of a way', () => {
     )
   })
 
-  it('has a digest that stands for the whole way', () => {
+  it('has a digest that covers the whole path', () => {
     const digestOf = ({ plan: of, target: desired }: ReturnType<typeof planned>) => digestFor(of, desired)
     const digests = ['3.6.14', '3.6.13', '3.5.33'].map((version) =>
       digestOf(planned(to(version), all('3.4.23'))),
@@ -140,13 +138,13 @@ describe('the plan of a way', () => {
 
   const refusals: readonly [string, Desired, Partial<Observed>, unknown][] = [
     [
-      'a flag that a release between does not know',
+      'a flag that an intermediate release does not know',
       to('3.6.14', args('feature-gates')),
       {},
       finding('flag-unknown-to-release', 'etcd-args', '3.6.14', '--feature-gates', '3.5.33'),
     ],
     [
-      'authentication that is switched on',
+      'enabled authentication',
       to('3.6.14'),
       { upgrade: { authentication: true } },
       finding('release-unreachable', 'version', 'authentication'),
@@ -158,7 +156,7 @@ describe('the plan of a way', () => {
       finding('release-unreachable', 'version', 'etcd-1', 'v2 API'),
     ],
     [
-      'an archive of one release',
+      'an archive that has only one release',
       to('3.6.14', { release: { ...w.desired.release, archive: 'etcd-{arch}.tar.gz' } }),
       {},
       finding('archive-has-one-release', 'archive', '3.5.33', '3.6.14'),
@@ -168,18 +166,18 @@ describe('the plan of a way', () => {
     expect(findingsFor(desired, { ...all('3.4.23'), ...more })).toEqual([expected])
   })
 
-  it('words each refusal', () =>
+  it('has the expected wording for each refusal', () =>
     expectWording(
       'waypoints',
       refusals.flatMap(([, desired, more]) => findingsFor(desired, { ...all('3.4.23'), ...more })),
     ))
 
-  it('is not refused for what is in the log alone, as that is gone by then', () => {
+  it('is not refused for v2 content that is only in the WAL, which an earlier step clears', () => {
     const v2 = [{ member: 'm', kind: 'found', reason: 'detected custom v2 content in WAL records' }] as const
     expect(planned(to('3.6.14'), { ...all('3.5.16'), upgrade: { v2 } }).plan.kind).toBe('ready')
   })
 
-  it('needs room for two releases more, and says so at once', () => {
+  it('requires space for two more releases before it starts', () => {
     const { hosts, ...others } = all('3.4.23')
     const withRoom = (mib: number): Observed => ({
       ...others,

@@ -52,7 +52,7 @@ const expectKept = (hosts: readonly HostObserved[], given: Texts, expected: Text
     leftOut: [],
   })
 
-describe('inputs that are left out', () => {
+describe('omitted inputs', () => {
   it.each<Texts>([
     {},
     { hosts: '10.0.0.1 name=a\n10.0.0.2 name=b\n10.0.0.3' },
@@ -65,7 +65,7 @@ describe('inputs that are left out', () => {
     { 'certificate-mode': 'shared', 'certificate-sans': 'lb.example\n10.0.0.9' },
     { 'certificate-sans': '10.0.0.1\n10.0.0.2' },
     { 'certificate-subject': 'O=A\\, B,CN=kv', 'certificate-key': 'ecdsa-p384' },
-  ])('keep %j, also for a blank host', async (texts) => {
+  ])('keep the deployed values %j, also for a blank host', async (texts) => {
     const hosts = await deployed(texts)
     expectKept(hosts, {}, texts)
     expectKept(hosts.with(2, w.bareHost(w.members[2]!)), {}, texts)
@@ -84,7 +84,7 @@ describe('inputs that are left out', () => {
     ['certificate-sans', 'lb.example', 'none'],
     ['hardening', 'false', 'true'],
     ['peer-port', '7001', '2380'],
-  ])('%s goes from %s back to the default with %s', async (input, before, word) => {
+  ])('%s returns from %s to the default if it is set to %s', async (input, before, word) => {
     expectKept(await deployed({ [input]: before }), { [input]: word }, {})
   })
 
@@ -94,19 +94,19 @@ describe('inputs that are left out', () => {
       etcd: { ...asked().etcd, membersOnly: true },
     }))
 
-  it('do not take a copied certificate or disk for a shared certificate', async () => {
+  it('do not mistake a copied certificate or disk for a shared certificate', async () => {
     const hosts = await deployed({})
     for (const copy of [{ ...hosts[1]!, files: hosts[0]!.files }, { ...hosts[0]! }])
       expectKept(hosts.with(1, copy), {}, {})
   })
 
-  it('do not keep the addresses in shared certificates that were issued one after the other', async () => {
+  it('do not keep the member addresses of shared certificates that were issued separately', async () => {
     const texts = { 'certificate-mode': 'shared' }
     const [first, second] = await Promise.all([deployed(texts), deployed(texts)])
     expectKept([first[0]!, second[1]!, w.bareHost(w.members[2]!)], texts, texts)
   })
 
-  it('keep the shared mode of two members whose certificates were issued one after the other', async () => {
+  it('keep the shared mode of two members whose certificates were issued separately', async () => {
     const given = {
       hosts: '10.0.0.1,10.0.0.2',
       'allow-even-members': 'true',
@@ -117,7 +117,7 @@ describe('inputs that are left out', () => {
     expectKept([first[0]!, second[1]!], given, texts)
   })
 
-  it('keep the shared mode of a single member, and of certificates that do not say so', async () => {
+  it('keep the shared mode of a single member, and of identical certificates that do not record it', async () => {
     const texts = { hosts: '10.0.0.1', 'certificate-mode': 'shared' }
     expectKept(await deployed(texts), { hosts: '10.0.0.1' }, texts)
     const hosts = await deployed({ 'certificate-sans': '10.0.0.2\n10.0.0.3' })
@@ -125,13 +125,13 @@ describe('inputs that are left out', () => {
     expectKept(copies, {}, { 'certificate-mode': 'shared' })
   })
 
-  it('keep the same names before and after a cluster shrinks to one member', async () => {
+  it('keep the same certificate-sans when a cluster shrinks to one member', async () => {
     const texts = { 'certificate-sans': '10.0.0.2\n10.0.0.3' }
     const last = { hosts: '10.0.0.1' }
     expectKept((await deployed(texts)).slice(0, 1), last, { ...texts, ...last })
   })
 
-  it('keep the first address of a member that has moved in a shared certificate, until it leaves', async () => {
+  it("keep a moved member's original address in a shared certificate until that member leaves", async () => {
     const texts = { 'certificate-mode': 'shared', 'certificate-sans': '10.0.0.9' }
     const hosts = (await deployed(texts)).map(({ service, ...host }) => {
       const text = service.unit!.text.replace(
@@ -159,7 +159,7 @@ describe('inputs that are left out', () => {
     expect(fillUnsetInputs(settled, w.world(hosts)).etcd.inherited).toMatchObject([{ member: 'a' }])
   })
 
-  it('follow most members, and not the units of removed ones', async () => {
+  it('follow the majority of members, and ignore the units of removed members', async () => {
     const [usual, odd] = await Promise.all([
       deployed({}),
       deployed({ hardening: 'false', 'certificate-sans': 'a.example' }),
@@ -174,7 +174,7 @@ describe('inputs that are left out', () => {
   })
 })
 
-describe('a line with leave and another address', () => {
+describe('a line in hosts with leave and a different address', () => {
   const STAYING = '10.0.0.1\n10.0.0.2\n'
   const LINE = '10.9.9.9 name=etcd-10.0.0.3 leave'
   const leavingAt = (hosts: string, third: HostObserved) =>
@@ -184,7 +184,7 @@ describe('a line with leave and another address', () => {
     }).leaving?.[0]
   const third = w.convergedWorld.hosts[2]!
 
-  it('means the listed member of that name, on the host that it names', () =>
+  it('selects the listed member with that name, and connects to the given host', () =>
     expect(leavingAt(STAYING + LINE, third)).toEqual({
       ...w.members[2],
       ssh: expect.objectContaining({ host: '10.9.9.9' }) as unknown,
@@ -192,11 +192,13 @@ describe('a line with leave and another address', () => {
 
   it.each([
     ['whose host is blank', STAYING + LINE, w.bareHost(w.members[2]!)],
-    ['that another line has', `10.0.0.1\n10.0.0.3 name=b\n${LINE}`, third],
-  ])('does not mean one %s', (_, hosts, host) => expect(leavingAt(hosts, host)?.address).toBe('10.9.9.9'))
+    ['whose address is in another line', `10.0.0.1\n10.0.0.3 name=b\n${LINE}`, third],
+  ])('does not select a member %s', (_, hosts, host) =>
+    expect(leavingAt(hosts, host)?.address).toBe('10.9.9.9'),
+  )
 })
 
-describe('other clusters of ours on the hosts', () => {
+describe('other clusters of this action on the same hosts', () => {
   const SECOND = { 'service-name': 'b', 'client-port': '12379', 'peer-port': '12380' }
   const THIRD = { 'service-name': 'c', 'client-port': '22379', 'peer-port': '22380' }
   const running = (...clusters: Texts[]): HostObserved[] =>
@@ -217,7 +219,7 @@ describe('other clusters of ours on the hosts', () => {
     [{}, [SECOND, { 'service-name': 'a' }], 'a'],
     [{ 'client-port': '22379' }, [SECOND, THIRD], 'c'],
     [{ 'service-name': 'etcd' }, [SECOND], undefined],
-  ])('%j among %j means %s', (given, clusters, service) => {
+  ])('the inputs %j among the clusters %j select the service %s', (given, clusters, service) => {
     expect(otherServiceMeant(asked(given), running(...clusters))).toBe(service)
   })
 
@@ -229,13 +231,13 @@ describe('other clusters of ours on the hosts', () => {
       expect(peerPortOfServiceToRename(asked(given), running(SECOND))).toBeUndefined()
   })
 
-  it('go on being renamed at the port of the first, whatever ports are asked for', () => {
+  it('continue a partial rename at the port of the first host, whatever ports are requested', () => {
     const hosts = running({ 'service-name': 'old' }).with(0, w.convergedWorld.hosts[0]!)
     expect(peerPortOfServiceToRename(asked({ ...THIRD, 'service-name': 'etcd' }), hosts)).toBe(2380)
   })
 
   it.each(['https://10.0.0.1:7001', 'https://10.0.0.9:12380'])(
-    'are found where they listen, though they began at %s',
+    'are found at their listen address, although their initial peer URL was %s',
     (first) => {
       const argv = [...running(SECOND)[0]!.foreignEtcd[0]!.argv, `--initial-advertise-peer-urls=${first}`]
       const etcd = { owner: 'b.service', serviceName: 'b', argv }
@@ -245,7 +247,7 @@ describe('other clusters of ours on the hosts', () => {
     },
   )
 
-  it('keep their places for themselves', () => {
+  it('make a new cluster use separate paths and ports', () => {
     const hosts = running({})
     expect(fillUnsetInputs(asked(SECOND), w.world(hosts))).toMatchObject({
       layout: { binDir: '/opt/etcd-deploy/b/bin', caDir: '/etc/etcd-deploy/b', dataDir: '/var/lib/etcd-b' },
@@ -257,14 +259,14 @@ describe('other clusters of ours on the hosts', () => {
   })
 })
 
-describe('a certificate that a host has made for itself', () => {
+describe("a certificate on a host that the cluster's CA did not issue", () => {
   const WANTED = {
     ...QUICK,
     'certificate-subject': 'O=system:masters,CN=root',
     'certificate-sans': 'api.example',
   }
 
-  it('gets neither its subject nor its names signed, even on most hosts', async () => {
+  it('never provides the subject or names for new certificates, even if most hosts have it', async () => {
     const desired = asked(WANTED)
     const { certificatePem } = await issueForRequest(
       authorityOf(w.otherCa, w.now),

@@ -60,7 +60,7 @@ const anyMember = (index: number): fc.Arbitrary<HostObserved> => {
     }))
 }
 
-/** Members that mostly run the same. */
+/** Random clusters whose members mostly run the same version. */
 const anyCluster: fc.Arbitrary<Observed> = fc
   .record({
     hosts: fc.tuple(anyMember(0), anyMember(1), anyMember(2)),
@@ -84,8 +84,8 @@ const anyCluster: fc.Arbitrary<Observed> = fc
     return w.world(seen, { cluster: { ...w.cluster, ...(told.length > 0 ? { statuses: told } : {}) } })
   })
 
-describe('with version and cluster-token left out', () => {
-  it('no plan changes, fetches or installs a release, or names a token', () => {
+describe('with version and cluster-token omitted', () => {
+  it('no plan changes, fetches or installs a release, or mentions a token', () => {
     const kinds = new Map<string, number>()
     fc.assert(
       fc.property(anyCluster, (observed) => {
@@ -104,18 +104,18 @@ describe('with version and cluster-token left out', () => {
           'initial-cluster-token',
         )
         if (plan.kind === 'blocked') return
-        // Every member starts again as what it runs now.
+        // Every member restarts with the version that it runs now.
         for (const { binaries } of observed.hosts)
           expect(binaries.etcd?.version).toBe(desired.release.version)
       }),
-      // Few worlds are as they should be: one is always among them.
+      // Random clusters are rarely converged, so one converged cluster is always included.
       { numRuns: IS_LONG_RUN ? 150 : 60, examples: [[w.convergedWorld]] },
     )
-    // Else it would hold for want of a plan.
+    // Otherwise the property might hold only because some kind of plan never occurs.
     for (const kind of ['none', 'change', 'blocked']) expect(kinds.get(kind) ?? 0, kind).toBeGreaterThan(0)
   })
 
-  it('the same world gives the same plan and the same digest', () => {
+  it('the same observation gives the same plan and the same digest', () => {
     const anyWorld = fc.oneof(anyCluster, fc.constant(w.freshWorld))
     fc.assert(
       fc.property(anyWorld, (observed) => {
@@ -154,15 +154,15 @@ const runningWith = (args: readonly EtcdFlag[], member: Member): HostObserved =>
   }
 }
 
-/** A cluster whose members of these numbers were deployed with the flags. */
+/** A cluster in which the members at these indexes were deployed with the flags. */
 const clusterWith = (args: readonly EtcdFlag[], holders = [0, 1, 2]): Observed =>
   w.world(
     w.members.map((member, index) => runningWith(holders.includes(index) ? args : [], member)),
     { cluster: w.cluster },
   )
 
-describe('a flag that no member is given anew', () => {
-  it.each(KEPT)('--$name stays, with a warning, where all members run with it', (flag) => {
+describe('an unsafe flag that may be kept but not added', () => {
+  it.each(KEPT)('--$name is kept with a warning if all members run with it', (flag) => {
     const made = plan(clusterWith([flag]), flag)
     expect(planKind(made)).toBe('none')
     const warnings = (readyOf(made).warnings ?? []).filter((line) => line.includes(`--${flag.name}=`))
@@ -170,20 +170,23 @@ describe('a flag that no member is given anew', () => {
     expect(warnings[0]).toContain('it stays until you remove it from etcd-args')
   })
 
-  it.each(KEPT)('--$name is refused for a new cluster, and where members would get it now', async (flag) => {
-    const fresh = plan(w.freshWorld, flag)
-    expect(planKind(fresh)).toBe('blocked')
-    expect(findingsOf(fresh)[0]).toEqual(finding('flag-unsafe', 'etcd-args', `--${flag.name}`))
-    await expectWording(`unsafe-${flag.name}`, findingsOf(fresh))
-    expect(findingsOf(plan(clusterWith([]), flag))[0]).toEqual(
-      finding('flag-unsafe', 'etcd-args', `--${flag.name}`),
-    )
-    expect(findingsOf(plan(clusterWith([flag], [0, 1]), flag))[0]).toEqual(
-      advice('flag-unsafe', 'etcd-args', w.names[2]!),
-    )
-  })
+  it.each(KEPT)(
+    '--$name is refused for a new cluster, and if any member would newly get it',
+    async (flag) => {
+      const fresh = plan(w.freshWorld, flag)
+      expect(planKind(fresh)).toBe('blocked')
+      expect(findingsOf(fresh)[0]).toEqual(finding('flag-unsafe', 'etcd-args', `--${flag.name}`))
+      await expectWording(`unsafe-${flag.name}`, findingsOf(fresh))
+      expect(findingsOf(plan(clusterWith([]), flag))[0]).toEqual(
+        finding('flag-unsafe', 'etcd-args', `--${flag.name}`),
+      )
+      expect(findingsOf(plan(clusterWith([flag], [0, 1]), flag))[0]).toEqual(
+        advice('flag-unsafe', 'etcd-args', w.names[2]!),
+      )
+    },
+  )
 
-  it('is refused with the same advice, whichever it is', () => {
+  it('is refused with the same advice for every such flag', () => {
     const plans = KEPT.flatMap((flag) => [plan(w.freshWorld, flag), plan(clusterWith([flag], [0, 1]), flag)])
     expect(new Set(plans.map((refused) => findingsOf(refused)[0]?.next))).toMatchInlineSnapshot(`
   Set {
@@ -193,7 +196,7 @@ describe('a flag that no member is given anew', () => {
 `)
   })
 
-  it('is reported with all that blocks a bootstrap', () => {
+  it('is reported together with the other findings that block a bootstrap', () => {
     const [first, ...others] = w.members.map(w.readyHost)
     const world = w.world([{ ...first!, init: 'openrc' }, ...others])
     const alone = findingsOf(plan(world)).length
@@ -201,7 +204,7 @@ describe('a flag that no member is given anew', () => {
     expect(findingsOf(plan(world, ...KEPT))).toHaveLength(alone + KEPT.length)
   })
 
-  it('is known by the name that it had in the release that runs', () => {
+  it('is recognized under its name in the running release', () => {
     const [, , old] = KEPT
     const renamed = { name: 'peer-skip-client-san-verification', value: 'true' }
     expect(planKind(plan(clusterWith([old!]), renamed))).toBe('change')

@@ -15,7 +15,7 @@ const markedWith = (version: string) => bootstrapMarker(asking(version))
 const onDisk = (version: string) =>
   w.but(w.bareHost, { binaries: { etcd: { sha256: `disk ${version}`, version } } })
 
-describe('version left out at a bootstrap', () => {
+describe('a bootstrap without version', () => {
   const waiting = (version: string, diskVersion = version) =>
     w.but(w.waitingHost, {
       bootstrapMarker: markedWith(version),
@@ -27,39 +27,39 @@ describe('version left out at a bootstrap', () => {
   const recommended = `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`
 
   it.each<[string, Observed, string, string]>([
-    ['of bare hosts', w.freshWorld, RECOMMENDED, recommended],
+    ['uses the recommended release on blank hosts', w.freshWorld, RECOMMENDED, recommended],
     [
-      'of hosts with an older release in bin-dir',
+      'uses the recommended release even if bin-dir has an older one',
       w.world(w.hostsOf(onDisk('3.4.23'), onDisk('3.4.23'), onDisk('3.4.23'))),
       RECOMMENDED,
       recommended,
     ],
     [
-      'that was begun with another one, and nothing is there yet but its note',
+      'uses the version in the marker file if nothing else exists yet',
       w.world(w.hostsOf(marked('3.5.33'), w.bareHost, w.bareHost)),
       '3.5.33',
       begun('3.5.33'),
     ],
     [
-      'that was begun and left members waiting',
+      'uses the version in the marker file if members are waiting',
       w.world(w.hostsOf(waiting('3.5.33'), marked('3.5.33'), marked('3.5.33'))),
       '3.5.33',
       begun('3.5.33'),
     ],
     [
-      'that was begun over an older release, and died before all hosts had the new one',
+      'uses the version in the marker file if some hosts still have an older release',
       w.world(w.hostsOf(waiting('3.5.33'), waiting('3.5.33', '3.4.23'), waiting('3.5.33', '3.4.23'))),
       '3.5.33',
       begun('3.5.33'),
     ],
     [
-      'that an older action began, which noted no version: what its members run',
+      'uses the running version if an older release of the action recorded none',
       w.world(w.hostsOf(waiting('', '3.5.30'), waiting('', '3.5.30'), marked(''))),
       '3.5.30',
       begun('3.5.30'),
     ],
     [
-      'that an older action began and left no member of',
+      'uses the recommended release if no version was recorded and no member runs',
       w.world(w.hostsOf(marked(''), marked(''), marked(''))),
       RECOMMENDED,
       recommended,
@@ -73,7 +73,7 @@ describe('version left out at a bootstrap', () => {
     expect(logLines).toEqual([line])
   })
 
-  it('refuses one that was begun with several', async () => {
+  it('is refused if the markers have different versions', async () => {
     const { plan } = planned(w.world(w.hostsOf(waiting('3.5.33'), waiting('3.5.30'), marked('3.5.30'))))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual(
@@ -84,7 +84,7 @@ describe('version left out at a bootstrap', () => {
     await expectWording('release-begun', findingsOf(plan))
   })
 
-  it.each(['3.5.33', '3.6.14', '3.9.99'])('is never asked where version is %s', (version) => {
+  it.each(['3.5.33', '3.6.14', '3.9.99'])('is not inferred if version is set to %s', (version) => {
     const { target: desired, logLines } = planned(w.freshWorld, asking(version))
     expect(desired.release).toEqual({ ...w.desired.release, version })
     expect(logLines).toEqual([])

@@ -14,12 +14,12 @@ const asking = (version: string): Desired => ({ ...w.desired, release: { ...w.de
 const leftOut = asking('')
 const planned = (observed: Observed, desired = leftOut) => planRun(desired, observed, { now: w.now })
 
-/** The disk has this release, whatever runs. */
+/** The disk has this release, whichever release runs. */
 const onDisk =
   (version: string): Change =>
   (host) => ({ binaries: { ...host.binaries, etcd: { sha256: `disk ${version}`, version } } })
 
-/** All of these changes, one after the other. */
+/** Applies all these changes in order. */
 const all =
   (...changes: readonly Change[]): Change =>
   (host) =>
@@ -32,24 +32,24 @@ const runs =
     process: { ...host.process!, exeSha256: version },
   })
 
-describe('version left out where a cluster exists is what runs', () => {
+describe('an omitted version on an existing cluster', () => {
   it.each<[string, Observed, string]>([
-    ['what this action recommends', running(RECOMMENDED, RECOMMENDED, RECOMMENDED), RECOMMENDED],
-    ['an older minor', running('3.5.30', '3.5.30', '3.5.30'), '3.5.30'],
-    ['the oldest line', running('3.4.23', '3.4.23', '3.4.23'), '3.4.23'],
-    ['a release that no table knows', running('3.9.99', '3.9.99', '3.9.99'), '3.9.99'],
+    ['keeps the recommended release', running(RECOMMENDED, RECOMMENDED, RECOMMENDED), RECOMMENDED],
+    ['keeps an older minor version', running('3.5.30', '3.5.30', '3.5.30'), '3.5.30'],
+    ['keeps the oldest supported minor version', running('3.4.23', '3.4.23', '3.4.23'), '3.4.23'],
+    ['keeps a release that this action does not know', running('3.9.99', '3.9.99', '3.9.99'), '3.9.99'],
     [
-      'a member that is down: what it would start',
+      'uses the installed binary of a member that is down',
       changed({ 0: runs('3.5.30'), 1: all(runs('3.5.30'), down), 2: runs('3.5.30') }),
       '3.5.30',
     ],
     [
-      'nobody who answers: what their processes are',
+      'uses the running processes if no member answers',
       changed({ 0: runs('3.5.30'), 1: runs('3.5.30'), 2: runs('3.5.30') }, { cluster: undefined }),
       '3.5.30',
     ],
     [
-      'all of them down: what they would start',
+      'uses the installed binaries if all members are down',
       changed(
         {
           0: all(runs('3.5.30'), down),
@@ -80,17 +80,17 @@ describe('version left out where a cluster exists is what runs', () => {
     expect(parts.filter((part) => part !== 'process')).toEqual([])
   })
 
-  it('plans nothing where nothing else differs, as the same version asked for would', () => {
+  it('gives an empty plan if nothing else differs, like setting the running version', () => {
     const observed = running('3.5.30', '3.5.30', '3.5.30')
     expect(planned(observed).plan).toMatchObject({ kind: 'ready', stages: [] })
     expect(planned(observed, asking('3.5.30')).plan).toMatchObject({ kind: 'ready', stages: [] })
-    // What was planned when the default of the action was taken for a wish.
+    // Treating the default version as a request would have planned an upgrade.
     expect(planKind(makePlan(asking('3.6.14'), running('3.5.33', '3.5.33', '3.5.33'), { now: w.now }))).toBe(
       'change',
     )
   })
 
-  it('installs no tool that is missing, which a version that is given does', () => {
+  it('does not install a missing tool, although a given version does', () => {
     const without: Change = (host) => ({
       binaries: { etcd: host.binaries.etcd!, etcdctl: host.binaries.etcdctl! },
     })
@@ -99,7 +99,7 @@ describe('version left out where a cluster exists is what runs', () => {
     expect(actsOf(planned(observed, asking('3.6.14')).plan)).toHaveLength(3)
   })
 
-  it('takes another build of the same version for what it is', () => {
+  it('accepts another build of the same version', () => {
     const rebuilt: Change = (host) => ({
       binaries: { ...host.binaries, etcd: { sha256: 'debian', version: '3.6.14' } },
       process: { ...host.process!, exeSha256: 'debian' },
@@ -113,7 +113,7 @@ describe('version left out where a cluster exists is what runs', () => {
   const versions = (...list: readonly string[]) => ({ cluster: { ...cluster, statuses: statuses(0, list) } })
   const refusals: readonly [string, Observed, readonly unknown[]][] = [
     [
-      'one that is down and would start another',
+      'a member that is down and would start another version',
       changed(
         { 1: all(runs('3.5.33'), down) },
         { cluster: { ...cluster, statuses: statuses().slice(0, 1) } },
@@ -121,17 +121,17 @@ describe('version left out where a cluster exists is what runs', () => {
       [ambiguous(0, '3.6.14'), ambiguous(1, '3.5.33'), ambiguous(2, '3.6.14')],
     ],
     [
-      'a file that was exchanged under a member that tells',
+      'a binary that was replaced under a member that answers',
       changed({ 2: onDisk('3.7.1') }, versions('3.6.14', '3.6.14', '3.6.14')),
       [ambiguous(2, ETCD, '3.7.1')],
     ],
     [
-      'a file that was exchanged under one that does not tell',
+      'a binary that was replaced under a member that does not answer',
       changed({ 2: onDisk('3.7.1') }, { cluster: { ...cluster, statuses: statuses().slice(0, 2) } }),
       [ambiguous(0, '3.6.14'), ambiguous(1, '3.6.14'), ambiguous(2, ETCD, '3.7.1')],
     ],
     [
-      'a bin-dir that is not the one of the cluster',
+      'a bin-dir that the cluster does not use',
       changed({
         0: (host) => ({
           binaries: {},
@@ -147,10 +147,10 @@ describe('version left out where a cluster exists is what runs', () => {
       }),
       [ambiguous(0, ETCD, '/usr/local/bin/etcd', 'bin-dir')],
     ],
-    ['a bin-dir that is empty now', changed({ 0: () => ({ binaries: {} }) }), [ambiguous(0, ETCD)]],
+    ['an empty bin-dir', changed({ 0: () => ({ binaries: {} }) }), [ambiguous(0, ETCD)]],
     ['a binary that does not run', changed({ 0: onDisk('') }), [ambiguous(0, ETCD)]],
     [
-      'no etcdctl',
+      'a missing etcdctl',
       changed({ 1: (host) => ({ binaries: { etcd: host.binaries.etcd! } }) }),
       [ambiguous(1, '/opt/kube/bin/etcdctl')],
     ],
@@ -159,13 +159,13 @@ describe('version left out where a cluster exists is what runs', () => {
     expect(findingsOf(planned(observed).plan)).toEqual(expected)
   })
 
-  it('words each refusal', () =>
+  it('has the expected wording for each refusal', () =>
     expectWording(
       'release-meant',
       refusals.flatMap(([, observed]) => findingsOf(planned(observed).plan)),
     ))
 
-  it('refuses what another input rules out before it', () => {
+  it('reports an unexpected cluster before mixed versions', () => {
     const health = { ...w.desired.health, expectClusterId: 'abc' }
     const { plan } = planned(running('3.6.14', '3.5.33', '3.5.33'), { ...leftOut, health })
     expect(findingsOf(plan)).toMatchObject([{ kind: 'unexpected-cluster' }])

@@ -25,24 +25,24 @@ const withArgs = (desired: Desired, args: readonly EtcdFlag[]): Desired => ({
   etcd: { ...desired.etcd, args },
 })
 
-describe('cluster-token left out', () => {
+describe('an omitted cluster-token', () => {
   const marker = bootstrapMarker(withToken(w.desired, 'begun'))
   const marked = w.but(w.bareHost, { bootstrapMarker: marker })
   const waiting = w.but(w.waitingHost, { bootstrapMarker: marker })
   it.each<[string, Observed, string]>([
-    ['is one of its own at a bootstrap', w.freshWorld, NEW_TOKEN],
+    ['becomes a unique token at a bootstrap', w.freshWorld, NEW_TOKEN],
     [
-      'is the one that a bootstrap was begun with, and nothing is there yet but its note',
+      'comes from the marker file of an unfinished bootstrap without members',
       w.world(w.hostsOf(marked, w.bareHost, w.bareHost)),
       'begun',
     ],
     [
-      'is the one that a bootstrap was begun with, and members wait',
+      'comes from the marker file of an unfinished bootstrap with waiting members',
       w.world(w.hostsOf(waiting, waiting, marked)),
       'begun',
     ],
     [
-      'is one of its own where the note is of other members',
+      'becomes a unique token if the marker file lists other members',
       w.world(w.hostsOf(w.but(w.bareHost, { bootstrapMarker: w.otherMarker }))),
       NEW_TOKEN,
     ],
@@ -52,7 +52,7 @@ describe('cluster-token left out', () => {
     expect(tokensOf(desired)).toEqual([expected, expected, expected])
   })
 
-  it('writes a unit at a bootstrap even where one of an earlier cluster is there', () => {
+  it('makes a bootstrap rewrite the unit of an earlier cluster', () => {
     const steps = actsOf(planned(w.world(w.hostsOf(w.readyHost, w.readyHost, w.readyHost))).plan)
     expect(steps.filter(({ kind }) => kind === 'write-unit').map(({ reason }) => reason)).toEqual(
       w.members.map(
@@ -61,7 +61,7 @@ describe('cluster-token left out', () => {
     )
   })
 
-  it('refuses data of a bootstrap with another token than the first one with data', () => {
+  it('refuses data from a bootstrap with another token than the first host with data', () => {
     const other = w.but(w.waitingHost, { bootstrapMarker: bootstrapMarker(withToken(w.desired, 'x')) })
     const { plan } = planned(w.world(w.hostsOf(waiting, other, marked)))
     expect(planKind(plan)).toBe('blocked')
@@ -70,23 +70,23 @@ describe('cluster-token left out', () => {
     )
   })
 
-  it('says of a token that is given what it always said', () => {
+  it('does not change the advice for a given token that differs from the marker file', () => {
     const { plan } = planned(w.world(w.hostsOf(waiting, waiting, marked)), withToken(w.desired, 'other'))
     expect(findingsOf(plan)[0]).toEqual(advice('data-of-other-bootstrap', w.names[0]!, 'cluster-token'))
   })
 })
 
-describe('cluster-token where a cluster exists', () => {
+describe('cluster-token on an existing cluster', () => {
   const observed = changed({
     0: token('--initial-cluster-token=one'),
     1: token('--initial-cluster-token=two'),
   })
 
-  it.each(['', 'etcd-cluster-0', 'another'])('is no difference where it is %j', (asked) =>
+  it.each(['', 'etcd-cluster-0', 'another'])('causes no change if it is %j', (asked) =>
     expect(planned(observed, withToken(w.desired, asked)).plan).toMatchObject({ kind: 'ready', stages: [] }),
   )
 
-  it('stays in each unit as it is, where the unit is written anew for something else', () => {
+  it('stays unchanged in each unit that is rewritten for another reason', () => {
     const more = withArgs(leftOut, [anotherArgument('200')])
     const { plan, target: desired } = planned(observed, more)
     expect(planKind(plan)).toBe('change')
@@ -95,7 +95,7 @@ describe('cluster-token where a cluster exists', () => {
       expect(diff.join('\n')).not.toMatch(/^[-+].*cluster-token/m)
   })
 
-  it('is that of the others for a member whose unit is gone, and none where nobody has one', () => {
+  it('is copied from the other members for a missing unit, and omitted if no member has one', () => {
     const gone: Change = (host) => ({ service: { ...host.service, unit: undefined }, process: undefined })
     const without: Change = (host) => ({
       ...token('')(host),
@@ -106,14 +106,14 @@ describe('cluster-token where a cluster exists', () => {
     expect(tokensOf(desired)).toEqual([undefined, undefined, undefined])
   })
 
-  it('comes from what runs where a member has no unit', () => {
+  it('comes from the running process if a member has no unit', () => {
     const gone: Change = (host) => ({ service: { ...host.service, unit: undefined } })
     expect(tokensOf(planned(changed({ 0: gone, 1: gone, 2: gone })).target)).toEqual(
       Array(3).fill('etcd-cluster-0'),
     )
   })
 
-  it('is the one that is asked for where one is, once the unit is written anew', () => {
+  it('takes the given value once the unit is rewritten', () => {
     const { target: desired } = planned(
       observed,
       withArgs(withToken(w.desired, 'given'), [anotherArgument('200')]),
@@ -122,7 +122,7 @@ describe('cluster-token where a cluster exists', () => {
   })
 })
 
-describe('a tuning value that this action used to set', () => {
+describe('a tuning value that was a default in an earlier release of this action', () => {
   const table = (before: readonly string[]) => [{ name: 'snapshot-count', value: '99', before }]
   const countIn = (
     host: Change,
@@ -139,13 +139,13 @@ describe('a tuning value that this action used to set', () => {
   const asIs: Change = (host: HostObserved) => host
 
   it.each<[string, Change, readonly string[], string | undefined]>([
-    ['stays', asIs, ['50000'], '50000'],
-    ['stays after two changes', asIs, ['10000', '50000'], '50000'],
-    ['is put right where it was set by hand', count('7'), ['50000'], undefined],
-    ['is put right where it never was one', asIs, [], undefined],
+    ['is kept', asIs, ['50000'], '50000'],
+    ['is kept after the default changed twice', asIs, ['10000', '50000'], '50000'],
+    ['is reset if it was set by hand', count('7'), ['50000'], undefined],
+    ['is reset if it never was a default', asIs, [], undefined],
   ])('%s', (_, host, before, kept) => expect(countIn(host, [], before)).toBe(kept))
 
-  it('is the one that etcd-args ask for', () => {
+  it('is not kept if etcd-args sets the flag', () => {
     const args = [{ name: 'snapshot-count', value: '50000' }]
     const desired = withKeptFlags(
       withArgs(leftOut, args),
@@ -158,7 +158,7 @@ describe('a tuning value that this action used to set', () => {
     )
   })
 
-  it('is in the flags that a member is started with', () => {
+  it('appears in the flags of the member that keeps it', () => {
     const [first, second] = w.members
     const kept = [{ member: first!.name, flags: [{ name: 'snapshot-count', value: '10000' }] }]
     const desired = { ...w.desired, etcd: { ...w.desired.etcd, kept } }

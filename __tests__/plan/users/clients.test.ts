@@ -37,26 +37,61 @@ describe.each([
   const renamed = withCertificates({ subject: [['CN', 'other']] })
 
   it.each<[string, Partial<Desired>, UsersSeen, string[]]>([
-    ['a client has no CN and no user', NAMELESS, seen(true), ['members-name-lent']],
-    ['a client has no CN and a limited user', NAMELESS, withApp(true), ['members-name-lent']],
-    ['members restart first', { ...NAMELESS, ...RESTART }, seen(true), ['members-name-lent']],
-    ["the members' user is left over", { ...NAMELESS, ...LOGIN }, seen(true), ['members-name-lent']],
-    ["the members' user is deleted", { ...NAMELESS, ...LOGIN }, withoutMembersUser(seen(true)), []],
-    ['the client has the role root', NAMELESS, withApp(true, { roles: ['root'] }), []],
-    ["the members' new CN has no user", renamed, seen(true), ['new-name-without-root']],
+    ['are refused for a client without a CN or a user', NAMELESS, seen(true), ['members-name-lent']],
     [
-      'the members lose their CN',
+      'are refused for a client without a CN whose user has limited permissions',
+      NAMELESS,
+      withApp(true),
+      ['members-name-lent'],
+    ],
+    [
+      'are refused for a client without a CN even if the members restart first',
+      { ...NAMELESS, ...RESTART },
+      seen(true),
+      ['members-name-lent'],
+    ],
+    [
+      "are refused for a client without a CN while the members' user still exists",
+      { ...NAMELESS, ...LOGIN },
+      seen(true),
+      ['members-name-lent'],
+    ],
+    [
+      "are allowed for a client without a CN once the members' user is deleted",
+      { ...NAMELESS, ...LOGIN },
+      withoutMembersUser(seen(true)),
+      [],
+    ],
+    [
+      'are allowed for a client without a CN that has the root role',
+      NAMELESS,
+      withApp(true, { roles: ['root'] }),
+      [],
+    ],
+    ["are refused if the members' new CN has no user", renamed, seen(true), ['new-name-without-root']],
+    [
+      'are refused if the members lose their CN',
       withCertificates({ subject: [['O', 'a']] }),
       seen(true),
       ['new-name-without-root'],
     ],
-    ['the new CN has the role root', renamed, seen(true, [{ name: 'other', roles: ['root'] }]), []],
-    ['the action has a password', { ...renamed, ...LOGIN }, seen(true), []],
+    [
+      'are allowed if the new CN has the root role',
+      renamed,
+      seen(true, [{ name: 'other', roles: ['root'] }]),
+      [],
+    ],
+    [
+      'are allowed with a new CN if the action logs in with a password',
+      { ...renamed, ...LOGIN },
+      seen(true),
+      [],
+    ],
   ])('%s', (_, more, users, kinds) =>
     expect(refusalsOf(planOf(world(users), asking('', { ...input, ...more })))).toEqual(kinds),
   )
 
-  it('warns of a missing user, and says that access is denied only if the CN is the login', () => {
+  it('cause a warning about a missing user, which mentions denied access only if the CN is the login', () => {
     const warnings = (more: Partial<Desired>) =>
       warningsOf(planOf(world(withoutMembersUser(seen(true))), asking('', { ...input, ...LOGIN, ...more })))
     expect(warnings(withCertificates({ clients: [{ name: 'app', folder: '/run/app' }] }))).toContain(

@@ -31,7 +31,7 @@ import {
   world,
 } from './worlds.js'
 
-/** The stages of each step, and in place of the stage `users` its calls of etcdctl. */
+/** The stages of each step, with the stage `users` replaced by its etcdctl calls. */
 const workOf = (plan: Plan): readonly string[] =>
   allStages(readyOf(plan)).flatMap((stage) =>
     stage.kind === 'users'
@@ -45,14 +45,24 @@ const workOf = (plan: Plan): readonly string[] =>
 
 const TYPED = '--interactive=false app'
 
-describe('the difference', () => {
+describe('the planned changes to users and authentication', () => {
   it.each<[string, Desired, UsersSeen, readonly string[]]>([
-    ['nothing differs', asking(APP, ON), withApp(true), []],
-    ['the password is the same', asking(WITH_PASSWORD, ON), withApp(true, { password: 'same' }), []],
-    ['no password can be compared, as it is off', asking(WITH_PASSWORD), withApp(false), []],
-    ['it stays on if the input is omitted', asking(APP), withApp(true), []],
+    ['are empty if nothing differs', asking(APP, ON), withApp(true), []],
     [
-      'other roles give the same rights',
+      'are empty if the password is the same',
+      asking(WITH_PASSWORD, ON),
+      withApp(true, { password: 'same' }),
+      [],
+    ],
+    [
+      'are empty if the password cannot be compared because authentication is disabled',
+      asking(WITH_PASSWORD),
+      withApp(false),
+      [],
+    ],
+    ['leave authentication enabled if the input is omitted', asking(APP), withApp(true), []],
+    [
+      'are empty if other roles give the same permissions',
       asking(APP),
       seen(true, [{ name: 'app', roles: ['r', 'w'] }], {
         r: [{ ...onApp, right: 'read' }],
@@ -61,7 +71,7 @@ describe('the difference', () => {
       [],
     ],
     [
-      'a user is added while it is off',
+      'add a user while authentication is disabled',
       asking(APP),
       NOBODY,
       [
@@ -72,7 +82,7 @@ describe('the difference', () => {
       ],
     ],
     [
-      'the switch needs root and the name of the members',
+      "add root and the members' user before enabling authentication",
       asking('', ON),
       NOBODY,
       [
@@ -85,7 +95,7 @@ describe('the difference', () => {
       ],
     ],
     [
-      'the switch gives etcd-user its password',
+      'set the password of etcd-user before enabling authentication',
       asking('', { ...ON, etcdUser: 'root' }),
       seen(false),
       [
@@ -97,7 +107,7 @@ describe('the difference', () => {
       ],
     ],
     [
-      'a password is set before the switch',
+      'set the passwords of users before enabling authentication',
       asking(WITH_PASSWORD, { ...ON, ...LOGIN }),
       withoutMembersUser(withApp(false)),
       [
@@ -112,20 +122,25 @@ describe('the difference', () => {
       ],
     ],
     [
-      'a password differs',
+      'change a password that differs',
       asking(WITH_PASSWORD),
       withApp(true, { password: 'different' }),
       [`user passwd ${TYPED}`, 'logins'],
     ],
-    ['a password is not known', asking(WITH_PASSWORD), withApp(true), [`user passwd ${TYPED}`, 'logins']],
     [
-      'a user takes no password',
+      'set a password that could not be compared',
+      asking(WITH_PASSWORD),
+      withApp(true),
+      [`user passwd ${TYPED}`, 'logins'],
+    ],
+    [
+      're-create a user that was created without a password',
       asking(WITH_PASSWORD, LOGIN),
       withoutMembersUser(withApp(true, { password: 'none' })),
       ['user delete app', `user add ${TYPED}`, 'user grant-role app etcd-deploy:app', 'logins'],
     ],
     [
-      'rights are given before others are taken',
+      'grant new permissions before revoking old ones',
       asking('app: { read: [/app/, /b/] }'),
       withApp(true, { roles: ['etcd-deploy:app', 'root'] }, [
         onApp,
@@ -143,10 +158,15 @@ describe('the difference', () => {
         'logins',
       ],
     ],
-    ['it is switched off', asking(APP, { authentication: false }), withApp(true), ['authentication']],
+    [
+      'disable authentication on request',
+      asking(APP, { authentication: false }),
+      withApp(true),
+      ['authentication'],
+    ],
   ])('%s', (_, desired, users, work) => expect(workOf(planOf(world(users), desired))).toEqual(work))
 
-  it('is worded', () => {
+  it('have the expected wording', () => {
     const users = seen(false, [
       { name: 'app', roles: ['shared'] },
       { name: 'other', roles: [] },
@@ -167,7 +187,7 @@ describe('the difference', () => {
   })
 })
 
-describe("the members' name, which the gateway lends out", () => {
+describe("the members' CN, whose permissions the JSON gateway gives to its callers", () => {
   const same = withApp(true, { password: 'same' })
   const withEtcd = (more: Partial<Desired['etcd']>) => ({ ...ON, etcd: { ...w.desired.etcd, ...more } })
   const noGateway = withEtcd({ args: [{ name: 'enable-grpc-gateway', value: 'false' }] })
@@ -178,38 +198,63 @@ describe("the members' name, which the gateway lends out", () => {
   }
 
   it.each<[string, Desired, UsersSeen, RegExp]>([
-    ['it becomes a user', asking(WITH_PASSWORD, ON), NOBODY, /^refused: set etcd-user to root, and [^;]*$/],
     [
-      'it is left over',
+      'is refused as a new user if password users exist',
+      asking(WITH_PASSWORD, ON),
+      NOBODY,
+      /^refused: set etcd-user to root, and [^;]*$/,
+    ],
+    [
+      'is refused as a leftover user when authentication is enabled',
       asking(WITH_PASSWORD, { ...ON, ...LOGIN }),
       seen(false),
       /^refused: delete etcd with/,
     ],
     [
-      'it is declared',
+      'is refused as a declared user',
       asking(`${WITH_PASSWORD}\netcd: { root: true }`, { ...ON, ...LOGIN }),
       NOBODY,
       /^refused: take etcd out of users$/,
     ],
-    ['it is root', asking(WITH_PASSWORD, asRoot), NOBODY, /^refused: first give the members another CN/],
     [
-      'a password is added',
+      'is refused if it is root',
+      asking(WITH_PASSWORD, asRoot),
+      NOBODY,
+      /^refused: first give the members another CN/,
+    ],
+    [
+      'blocks adding a password user while it is a user',
       asking(WITH_PASSWORD),
       seen(true),
       /^refused: deploy only a further.*then delete etcd/,
     ],
-    ['the advised user is added', asking('admin: { root: true, login: password }'), seen(true), /^$/],
-    ['it is so already', asking(WITH_PASSWORD), same, /^whoever has a certificate.*make it etcd-user/],
-    ['a password changes', asking(WITH_PASSWORD), withApp(true), /^whoever has a certificate/],
     [
-      'only on loopback',
+      'does not block adding the advised root user with a password',
+      asking('admin: { root: true, login: password }'),
+      seen(true),
+      /^$/,
+    ],
+    [
+      'causes only a warning if the cluster already has this problem',
+      asking(WITH_PASSWORD),
+      same,
+      /^whoever has a certificate.*make it etcd-user/,
+    ],
+    [
+      'causes only a warning if a password changes',
+      asking(WITH_PASSWORD),
+      withApp(true),
+      /^whoever has a certificate/,
+    ],
+    [
+      'causes a warning about the plain HTTP listener on loopback',
       asking(APP, withEtcd({ localHttpListener: true })),
       NOBODY,
       /^whoever reaches.*on loopback/,
     ],
-    ['it is no user', asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY, /^$/],
-    ['the gateway is off', asking(WITH_PASSWORD, noGateway), NOBODY, /^$/],
-    ['all certificates have a name', asking(APP, ON), NOBODY, /^$/],
+    ['is harmless if it is not a user', asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY, /^$/],
+    ['is harmless if the gateway is disabled', asking(WITH_PASSWORD, noGateway), NOBODY, /^$/],
+    ['is harmless if all users log in with certificates', asking(APP, ON), NOBODY, /^$/],
   ])('%s', (_, desired, users, expected) => {
     const plan = planOf(world(users), desired)
     const said =
@@ -220,19 +265,22 @@ describe("the members' name, which the gateway lends out", () => {
   })
 })
 
-it.each(['Patroni from before', 'a gRPC client'])('warns only at a switch with passwords: %s', (start) => {
-  const warns = (desired: Desired, users: UsersSeen) =>
-    readyOf(planOf(world(users), desired)).warnings?.some((one) => one.startsWith(start)) === true
-  expect(warns(asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY)).toBe(true)
-  expect(warns(asking(WITH_PASSWORD, ON), withApp(true))).toBe(false)
-  expect(warns(asking(APP, ON), NOBODY)).toBe(false)
-})
+it.each(['Patroni from before', 'a gRPC client'])(
+  'the warning "%s" appears only when authentication is enabled with password users',
+  (start) => {
+    const warns = (desired: Desired, users: UsersSeen) =>
+      readyOf(planOf(world(users), desired)).warnings?.some((one) => one.startsWith(start)) === true
+    expect(warns(asking(WITH_PASSWORD, { ...ON, ...LOGIN }), NOBODY)).toBe(true)
+    expect(warns(asking(WITH_PASSWORD, ON), withApp(true))).toBe(false)
+    expect(warns(asking(APP, ON), NOBODY)).toBe(false)
+  },
+)
 
-describe('a run', () => {
+describe('a run that manages users', () => {
   const kindsIn = (plan: Plan) =>
     stepsIn(readyOf(plan)).map(({ stages }) => stages.map(({ kind }) => kind).join(' '))
 
-  it('sets users up after all restarts, and as a part of a bootstrap', () => {
+  it('sets up users after all restarts, and as part of a bootstrap', () => {
     expect(kindsIn(planOf(world(NOBODY), asking(APP, { ...ON, ...RESTART })))).toEqual([
       'staging roll verify',
       'verify users authentication logins',
@@ -244,14 +292,14 @@ describe('a run', () => {
   })
 
   it.each<[string, Desired, string[]]>([
-    ['the same', asking(APP, ON), ['revert-authentication', 'verify authentication logins']],
-    ['none', w.desired, ['revert-authentication']],
-  ])('undoes an unproven switch first, with %s of the inputs', (_, desired, kinds) => {
+    ['the same inputs', asking(APP, ON), ['revert-authentication', 'verify authentication logins']],
+    ['no user inputs', w.desired, ['revert-authentication']],
+  ])('first rolls back an unverified enabling of authentication, with %s', (_, desired, kinds) => {
     const observed = world(withApp(true), () => ({ unprovenSwitch: w.cluster.clusterId }))
     expect(kindsIn(planOf(observed, desired))).toEqual(kinds)
   })
 
-  it('undoes it also if it is locked out, and not in another cluster', () => {
+  it('rolls back authentication even if it is locked out, but not for a marker of another cluster', () => {
     const dataOf = { clusterId: 'abc', memberId: '1' }
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: user name is empty' }))
     const outdated = (unprovenSwitch: string) =>
@@ -261,7 +309,7 @@ describe('a run', () => {
     expect(outdated('def')).toMatchObject([{ items: [{ isOutdated: true }] }])
   })
 
-  it('tries the logins that an earlier run has not seen work', () =>
+  it('tests the logins that an earlier run did not verify', () =>
     expect(
       kindsIn(
         planOf(
@@ -272,7 +320,7 @@ describe('a run', () => {
     ).toEqual(['verify logins']))
 })
 
-describe('an approval', () => {
+describe('the approval of a plan with users', () => {
   const decide = (desired: Desired, observed: Observed): string => {
     const ci = { info: () => {}, warning: () => {} }
     const run = { ci, inputs: { desired }, given: desired, progress: {}, startedAt: w.now } as unknown as Run
@@ -283,7 +331,7 @@ describe('an approval', () => {
   const blind = decide(asking(WITH_PASSWORD, { ...LOGIN, mode: 'plan' }), closed())
 
   it.each(['same', 'different', 'none'] as const)(
-    'without the passwords covers one that is %s',
+    'made without the passwords is valid if the current password is %s',
     (password) => {
       const deploy = () =>
         decide(asking(WITH_PASSWORD, { ...LOGIN, expectPlan: blind }), closed({ password }))
@@ -291,7 +339,7 @@ describe('an approval', () => {
     },
   )
 
-  it('covers no password that it has seen to be the same, and no other rights', () => {
+  it('does not cover a password that was the same at planning time, or other permissions', () => {
     const expectPlan = decide(asking(WITH_PASSWORD), world(withApp(true, { password: 'same' })))
     const differs = world(withApp(true, { password: 'different' }))
     expect(() => decide(asking(WITH_PASSWORD, { expectPlan }), differs)).toThrow('expect-plan')
@@ -307,7 +355,7 @@ describe('an approval', () => {
   })
 })
 
-describe('a refusal', () => {
+describe('a change of users', () => {
   const subject = { ...w.desired.certificates, subject: [['CN', 'other']] as const }
   const CASES: [string, Desired, Observed][] = [
     ['user-is-the-action', asking('etcd: { read: /a/ }'), world(seen(true))],
@@ -328,19 +376,19 @@ describe('a refusal', () => {
     ['users-unread', asking(APP), changed({}, { usersUnread: 'no answer within 20 s' })],
   ]
 
-  it.each(CASES)('%s', (kind, desired, observed) =>
+  it.each(CASES)('is refused as %s', (kind, desired, observed) =>
     expect(new Set(findingsOf(planOf(observed, desired)).map((found) => found.kind))).toEqual(
       new Set([kind]),
     ),
   )
 
-  it('is worded', () =>
+  it('has the expected wording for its refusals', () =>
     expectWording(
       'users',
       CASES.flatMap(([, desired, observed]) => findingsOf(planOf(observed, desired))),
     ))
 
-  it('is not made for a new name that has the role root', () => {
+  it('is not refused for a new CN that has the root role', () => {
     const users = seen(true, [{ name: 'other', roles: ['root'] }])
     expect(planOf(world(users), asking('', { ...ON, certificates: subject })).kind).toBe('ready')
   })
@@ -361,7 +409,7 @@ it.each([
     'a: { readwrite: /a/ }\nb: { read: /b/ }',
     ['may use its keys', 'not read /b/etcd-deploy-trial', 'not write /b/etcd-deploy-trial'],
   ],
-])('the trials of %j', (text, expected) => {
+])('the permission tests for the users %j', (text, expected) => {
   const users = declared(text)
   expect(
     trialsOf(users[0]!, users).map(({ isAllowed, what }) => `${isAllowed ? 'may' : 'not'} ${what}`),

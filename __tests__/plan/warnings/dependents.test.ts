@@ -16,7 +16,7 @@ import * as w from '../world.js'
 const shown = (observed: Observed) =>
   readyOf(withDependentEffects(makePlan(w.desired, observed, { now: w.now }), observed.hosts))
 
-/** Returns stages with one item each, from words like `roll:a`. */
+/** Returns stages with one item each, from a text like `roll:a`. */
 const stagesOf = (words: string): readonly Stage[] =>
   words.split(' ').map((word) => {
     const [kind, member, act] = word.split(':')
@@ -36,14 +36,15 @@ describe('units that depend on etcd', () => {
     ['restore-stop:a restore-open:a verify:b', 'not started again'],
     ['remove:a retire:a', 'not started again'],
     ['shut-down:a', 'not started again'],
-  ])('are named for %s', (stages, fate) =>
+  ])('are listed in the plan for the stages %s', (stages, fate) =>
     expect(dependentEffects(stagesOf(stages), hosts)).toEqual([
       expect.stringMatching(new RegExp(`^a: patroni.service .*${fate}`)),
     ]),
   )
 
-  it.each(['roll:b', 'certificates:a', 'defragment:a', 'start:a'])('are not named for %s', (stages) =>
-    expect(dependentEffects(stagesOf(stages), hosts)).toEqual([]),
+  it.each(['roll:b', 'certificates:a', 'defragment:a', 'start:a'])(
+    'are not listed in the plan for the stages %s',
+    (stages) => expect(dependentEffects(stagesOf(stages), hosts)).toEqual([]),
   )
 
   it('are in the plan, and not in its digest', () => {
@@ -66,17 +67,20 @@ describe('units that depend on etcd', () => {
     ['start:a', ['patroni.service'], 0],
     ['shut-down:a', [], 0],
     ['start:b', [], 0],
-  ])('that stay down after %s are warned of, unless noted in %j', (stages, notedDependents, warnings) => {
-    const service = { idleDependents: ['patroni.service'], notedDependents }
-    expect(idleDependentWarnings(stagesOf(stages), [{ member: 'a', service }])).toEqual(
-      Array(warnings).fill(expect.stringMatching(/^a: .*systemctl start patroni.service$/)),
-    )
-  })
+  ])(
+    'that stay down after %s cause a warning, unless they are recorded in %j',
+    (stages, notedDependents, warnings) => {
+      const service = { idleDependents: ['patroni.service'], notedDependents }
+      expect(idleDependentWarnings(stagesOf(stages), [{ member: 'a', service }])).toEqual(
+        Array(warnings).fill(expect.stringMatching(/^a: .*systemctl start patroni.service$/)),
+      )
+    },
+  )
 
-  it('give a run nothing to do', () =>
+  it('do not cause any change by themselves', () =>
     expect(shown(changed({ 0: service({ dependents: ['patroni.service'] }) })).stages).toEqual([]))
 
-  it('are warned of while an earlier run has left them down, and hold up no plan', () => {
+  it('cause a warning, but do not block the plan, while an earlier run has left them down', () => {
     const { stages, warnings } = shown(changed({ 1: service({ downDependents: ['patroni.service'] }) }))
     expect(stages).toEqual([])
     expect(warnings).toContainEqual(

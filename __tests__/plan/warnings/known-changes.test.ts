@@ -32,14 +32,14 @@ describe('the releases that an upgrade crosses', () => {
     ['3.6.15', '3.7.1', undefined],
     ['3.6.8', '3.5.33', '3.5.28'],
     ['3.5.33', '3.5.16', undefined],
-  ])('from %s to %s, the stricter authentication is new with %s', (from, target, since) => {
+  ])('from %s to %s include stricter authentication, introduced in: %s', (from, target, since) => {
     expect(loginNeededSince(from, target)).toBe(since)
   })
 
   it.each([
     ['3.6.14', '3.6.15'],
     ['3.6.15', '3.5.33'],
-  ])('reports nothing from %s to %s', (from, target) => {
+  ])('include no known change from %s to %s', (from, target) => {
     expect(changesBetween(from, target, member)).toEqual([])
   })
 })

@@ -40,7 +40,7 @@ const planned = (asked: Desired, observed: Observed, origins?: Record<string, st
 const named = (asked: Desired, observed: Observed, origins = ALL): readonly string[] =>
   (planned(asked, observed, origins).notes ?? []).filter((note) => / comes? from | is not set$/.test(note))
 
-describe('the plan says where a value came from', () => {
+describe('the note on where an input came from', () => {
   const { certificates } = w.desired
   it.each([
     ['version', w.desired, running('3.6.13', '3.6.13', '3.6.13')],
@@ -49,21 +49,21 @@ describe('the plan says where a value came from', () => {
     ['hardening', withEtcd({ hardening: false }), changed({})],
     ['keep-proxy', withEtcd({ keepProxy: true }), changed({})],
     ['certificate-sans', { ...w.desired, certificates: { ...certificates, sans: ['a.test'] } }, changed({})],
-  ])('only for %s, which changes something', (input, asked, observed) =>
+  ])('appears only for %s, which changes something', (input, asked, observed) =>
     expect(named(asked, observed)).toEqual([`${input} comes from f:1`]),
   )
 
-  it('in one note for a new cluster', () => {
+  it('is a single note for a new cluster', () => {
     const origins = { hosts: 'f:1', 'ca-cert': 'f:12', soak: 'S', version: 'V' }
     expect(named(w.desired, w.freshWorld, origins)).toEqual(['the settings come from f and V'])
   })
 
-  it('or that it came from nowhere', () =>
+  it('says that an input is not set', () =>
     expect(named(w.desired, deployedWith(QUOTA), {})).toEqual(['etcd-args is not set']))
 
-  it('for none if nothing changes', () => expect(named(w.desired, changed({}))).toEqual([]))
+  it('is omitted if nothing changes', () => expect(named(w.desired, changed({}))).toEqual([]))
 
-  it('and keeps its digest, so that a moved line voids no approval', () => {
+  it('does not change the digest, so moving a line keeps an approval valid', () => {
     const asked = withEtcd({ args: [QUOTA] })
     const [one, other] = [ALL, undefined].map((origins) => planned(asked, changed({}), origins))
     expect(digestFor(one!, asked)).toBe(digestFor(other!, asked))
@@ -74,7 +74,7 @@ describe('a flag that the members run with', () => {
   const warningsOf = (args: EtcdFlag[], observed: Observed) =>
     (planned(withEtcd({ args }), observed).warnings ?? []).filter((line) => line.startsWith(w.names[0]!))
 
-  it('is warned of if etcd-args lacks it, and stays if the advice is followed', () => {
+  it('causes a warning if etcd-args omits it, and is kept if the advice is followed', () => {
     const observed = deployedWith(QUOTA, HEARTBEAT)
     expect(warningsOf([], observed)).toEqual([
       `${w.names[0]}: etcd runs with --quota-backend-bytes=12884901888, and this plan sets it back to 8589934592; to keep it, add it to etcd-args`,
@@ -83,9 +83,9 @@ describe('a flag that the members run with', () => {
     expect(planned(withEtcd({ args: [QUOTA, HEARTBEAT] }), observed).stages).toEqual([])
   })
 
-  it('is not warned of if etcd-args gives it another value', () =>
+  it('causes no warning if etcd-args gives it another value', () =>
     expect(warningsOf([{ ...HEARTBEAT, value: '120' }], deployedWith(HEARTBEAT))).toEqual([]))
 
-  it('is not warned of if an upgrade has set it for a while', () =>
+  it('causes no warning if an upgrade set it temporarily', () =>
     expect(warningsOf([], deployedWith({ name: 'snapshot-count', value: '10' }))).toEqual([]))
 })

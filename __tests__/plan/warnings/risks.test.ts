@@ -33,14 +33,14 @@ const warnings = (change: (host: HostObserved) => Partial<HostObserved>): readon
     (line) => !line.includes('do not run with the same'),
   )
 
-describe('what a member runs with by its own hand', () => {
+describe('a risky setting that was added to a member by hand', () => {
   it.each([
     ['--listen-client-http-urls=http://0.0.0.0:2400', 'opens another port to all data'],
     ['--unsafe-no-fsync', 'loses writes'],
     ['--experimental-peer-skip-client-san-verification=true', 'from any address'],
     ['--peer-client-cert-auth=false', 'without a certificate'],
     ['--auto-tls', 'creates itself'],
-  ])('%s is warned of, and taken out', (flag, says) => {
+  ])('%s causes a warning and is removed', (flag, says) => {
     const plan = planOf(changed({ 1: runningWith(flag) }))
     expect(planKind(plan)).toBe('change')
     const [warning] = warnings(runningWith(flag))
@@ -54,7 +54,7 @@ describe('what a member runs with by its own hand', () => {
     ['ETCD_UNSAFE_NO_FSYNC=true', 'file'],
     ['ETCD_STRICT_RECONFIG_CHECK=false', 'process'],
     ['ETCD_PEER_AUTO_TLS=1', 'manager'],
-  ] as const)('%s in its environment is warned of, and refused by nobody', (text, kind) => {
+  ] as const)('%s in the environment causes a warning but no refusal', (text, kind) => {
     const plan = planOf(changed({ 1: given(text, kind) }))
     expect(planKind(plan)).toBe('none')
     expect(warnings(given(text, kind))).toEqual([
@@ -68,11 +68,9 @@ describe('what a member runs with by its own hand', () => {
     '--auto-tls=false',
     '--log-outputs=/x',
     '--enable-pprof',
-  ])('%s is not: it opens nothing, and risks nothing', (flag) =>
-    expect(warnings(runningWith(flag))).toEqual([]),
-  )
+  ])('%s is harmless and causes no warning', (flag) => expect(warnings(runningWith(flag))).toEqual([]))
 
-  it('is warned of before a bootstrap too', () => {
+  it('causes a warning before a bootstrap too', () => {
     const host = { ...w.readyHost(w.members[1]!), ...given('ETCD_UNSAFE_NO_FSYNC=true')() }
     const world = w.world([w.readyHost(w.members[0]!), host, w.readyHost(w.members[2]!)])
     const plan = makePlan(w.desired, world, { now: w.now })
@@ -83,7 +81,7 @@ describe('what a member runs with by its own hand', () => {
   })
 })
 
-describe('a flag that the release does not have, where version is left out', () => {
+describe('a flag that the release does not know, with version omitted', () => {
   const asking = (name: string) => ({
     ...w.desired,
     release: { ...w.desired.release, version: '' },
@@ -112,22 +110,22 @@ const fullOf = (dbSize: number, ...flags: readonly string[]): readonly string[] 
   })
 
 it.each([
-  ['near what is given', 0.9 * GIB, ['--quota-backend-bytes', `${GIB}`], true],
+  ['reports a database near the given quota', 0.9 * GIB, ['--quota-backend-bytes', `${GIB}`], true],
   [
-    'far from what is given last',
+    'uses the last quota flag',
     0.9 * GIB,
     [`--quota-backend-bytes=${GIB}`, '--quota-backend-bytes=9999999999'],
     false,
   ],
-  ['near the default', 1.7 * GIB, [], true],
-  ['far from the default', GIB, [], false],
-  ['near the default, by 0', 1.7 * GIB, ['--quota-backend-bytes=0'], true],
-  ['without a quota', 99 * GIB, ['--quota-backend-bytes=-1'], false],
-])('a database %s', (_, dbSize, flags, full) => {
+  ['reports a database near the default quota', 1.7 * GIB, [], true],
+  ['ignores a database far below the default quota', GIB, [], false],
+  ['treats a quota of 0 as the default', 1.7 * GIB, ['--quota-backend-bytes=0'], true],
+  ['ignores a database without a quota', 99 * GIB, ['--quota-backend-bytes=-1'], false],
+])('fullDatabases %s', (_, dbSize, flags, full) => {
   expect(fullOf(dbSize, ...flags)).toEqual(full ? ['a'] : [])
 })
 
-it('is near what a variable gives', () => {
+it('fullDatabases uses a quota that is set by a variable', () => {
   const text = `ETCD_QUOTA_BACKEND_BYTES=${GIB}`
   const environment = { given: [], process: [{ kind: 'process', text, hidden: false }] }
   const hosts = [{ member: 'a', process: { argv: ['etcd'] }, environment } as unknown as HostObserved]

@@ -46,7 +46,7 @@ const planOf = (desired: Desired, observed: Observed) => makePlan(desired, obser
 const aboutV2 = (sentences: readonly string[] = []) =>
   sentences.filter((one) => one.includes('keys of the v2'))
 
-describe('a snapshot', () => {
+describe('the warning that a snapshot omits v2 keys', () => {
   const always = { snapshot: { ...w.desired.snapshot, when: 'always' } } as const
   const plans = (v2Keys: V2Keys) =>
     [
@@ -55,20 +55,20 @@ describe('a snapshot', () => {
     ].map((desired) => aboutV2(readyOf(planOf(desired, serving(v2Keys))).warnings))
 
   it.each<[string, V2Keys, readonly string[]]>([
-    ['that were listed', LISTED, [KEYS, '/v2/keys/']],
-    ['of a large store', { ...LISTED, listed: { ...TALLY, moreNames: 90 } }, ['/service and 90 more']],
-    ['behind a login', DENIED, ['could not be listed', 'Insufficient credentials']],
-    ['whose API is off', OFF, [KEYS, '--enable-v2=true']],
-  ])('names the keys %s', (_, v2Keys, facts) => {
+    ['keys that could be listed', LISTED, [KEYS, '/v2/keys/']],
+    ['a large v2 store', { ...LISTED, listed: { ...TALLY, moreNames: 90 } }, ['/service and 90 more']],
+    ['keys that need a login', DENIED, ['could not be listed', 'Insufficient credentials']],
+    ['a store whose v2 API is disabled', OFF, [KEYS, '--enable-v2=true']],
+  ])('describes %s', (_, v2Keys, facts) => {
     expect(plans(v2Keys)).toEqual([[mentioning(...facts)], [mentioning(...facts)]])
   })
 
-  it('lacks nothing of a store without keys, or of one in the database', () => {
+  it('is omitted if the v2 store is empty or is kept in the database', () => {
     expect([EMPTY, IN_DATABASE].flatMap(plans).flat()).toEqual([])
   })
 })
 
-describe('a restore', () => {
+describe('a restore that drops v2 keys', () => {
   const { cluster } = serving(LISTED)
   const judge = (v2Keys: V2Keys, base = situation(), isUp = true) => {
     const seen = { ...base, observed: { ...base.observed, v2Keys, cluster: isUp ? cluster : undefined } }
@@ -78,48 +78,49 @@ describe('a restore', () => {
     }
   }
 
-  it('is refused for keys that were listed or may hide behind a login', async () => {
+  it('is refused for keys that were listed or may exist behind a login', async () => {
     const findings = [LISTED, DENIED].flatMap((v2Keys) => judge(v2Keys).findings)
     expect(findings).toHaveLength(2)
     await expectWording('v2-restore', findings)
   })
 
   it.each<[string, Parameters<typeof judge>, string]>([
-    ['with consent', [LISTED, situation({ desired: { allowV2Loss: true } })], KEYS],
+    ['with allow-v2-loss', [LISTED, situation({ desired: { allowV2Loss: true } })], KEYS],
     ['after an interruption', [LISTED, interrupted(['begun'], { all: w.runningHost })], KEYS],
-    ['of a cluster that is down', [{ enabledOn: w.names }, situation(), false], 'could not be listed'],
-    ['of a cluster without a quorum', [DENIED, situation(), false], 'could not be listed'],
-    ['of a cluster whose API is off', [OFF], KEYS],
+    ['for a cluster that is down', [{ enabledOn: w.names }, situation(), false], 'could not be listed'],
+    ['for a cluster without a quorum', [DENIED, situation(), false], 'could not be listed'],
+    ['for a cluster whose v2 API is disabled', [OFF], KEYS],
   ])('only warns %s', (_, given, fact) => {
     expect(judge(...given)).toEqual({ findings: [], warnings: [mentioning(fact, 'member.removed-')] })
   })
 
-  it.each([EMPTY, IN_DATABASE])('says nothing if it drops no key', (v2Keys) => {
+  it.each([EMPTY, IN_DATABASE])('causes no refusal or warning if no key is lost', (v2Keys) => {
     expect(judge(v2Keys)).toEqual({ findings: [], warnings: [] })
   })
 })
 
-describe('a deploy that switches the API off', () => {
+describe('a deploy that disables the v2 API', () => {
   const refused = (fact: string) => [finding('v2-switched-off', w.names.join(', '), fact)]
 
   it.each<[string, readonly EtcdFlag[], V2Keys, string]>([
     ['by a flag', [v2Flag('false')], LISTED, KEYS],
-    ['by leaving the flag out', [], LISTED, KEYS],
+    ['by omitting the flag', [], LISTED, KEYS],
     ['while its keys are in the database', [], IN_DATABASE, KEYS],
     ['while its keys cannot be listed', [], DENIED, 'Insufficient credentials'],
-  ])('%s needs consent', (_, args, v2Keys, fact) => {
+  ])('%s needs allow-v2-loss', (_, args, v2Keys, fact) => {
     expect(findingsOf(planOf(asking(args), serving(v2Keys)))).toEqual(refused(fact))
     const allowed = readyOf(planOf(asking(args, { allowV2Loss: true }), serving(v2Keys)))
     expect(allowed.clientEffects).toEqual([mentioning(...w.names, fact)])
   })
 
-  it('is worded', () => expectWording('v2-deploy', findingsOf(planOf(asking([]), serving(LISTED)))))
+  it('has the expected wording for its refusal', () =>
+    expectWording('v2-deploy', findingsOf(planOf(asking([]), serving(LISTED)))))
 
-  it('needs none if there is no key', () => {
+  it('needs no allow-v2-loss if there are no v2 keys', () => {
     expect(readyOf(planOf(asking([]), serving(EMPTY))).clientEffects).toBeUndefined()
   })
 
-  it('is refused from the start if a later step does it', () => {
+  it('is refused from the start if a later step disables it', () => {
     const observed = serving(LISTED)
     const [first, second, third] = w.members
     const roll = { ...w.desired.roll, allowDowntime: true }
@@ -130,7 +131,7 @@ describe('a deploy that switches the API off', () => {
     })
   })
 
-  it('by layout: own needs consent, unless the flag is taken over', () => {
+  it('by layout: own needs allow-v2-loss, unless the flag is inherited', () => {
     const observed = serving(LISTED)
     const hosts = observed.hosts.map((host, index): HostObserved => {
       const { name, clientUrl, peerUrl } = w.members[index]!

@@ -35,19 +35,22 @@ it.each<[string, Desired]>([
   ['port 9979 can read the metrics', withEtcd({ ...SAFE.etcd, metricsUrls: ['http://0.0.0.0:9979'] })],
   ['without a sandbox', withEtcd({ ...SAFE.etcd, hardening: false })],
   ['home directories', { ...SAFE, layout: { ...SAFE.layout, dataDir: '/home/etcd/data' } }],
-])('"%s" is said once, also when the input is left out, until the weakness goes', (says, weak) => {
-  expect(warnings(SAFE, weak)).toEqual([mentioning(...w.names, says)])
-  expect(warnings(weak, { ...SAFE, leftOut: KEPT_INPUTS })).toEqual([mentioning(...w.names, says)])
-  expect(warnings(weak, SAFE)).toEqual([])
-})
+])(
+  'the warning "%s" appears once, even if the input is omitted, until the weakness is removed',
+  (says, weak) => {
+    expect(warnings(SAFE, weak)).toEqual([mentioning(...w.names, says)])
+    expect(warnings(weak, { ...SAFE, leftOut: KEPT_INPUTS })).toEqual([mentioning(...w.names, says)])
+    expect(warnings(weak, SAFE)).toEqual([])
+  },
+)
 
-it('warns of a flag while the members will have it', () => {
+it('warns about a risky flag only if the members will have it after the run', () => {
   const weak = withEtcd({ ...SAFE.etcd, args: [{ name: 'max-wals', value: '0' }] })
   expect(warnings(SAFE, weak)).toEqual([mentioning('--max-wals=0 keeps all old files')])
   expect(warnings(weak, SAFE)).toEqual([])
 })
 
-it('has no objection to metrics on loopback or with TLS', () => {
+it('does not warn about metrics on loopback or with TLS', () => {
   const metricsUrls = ['https://0.0.0.0:9979', 'http://127.0.0.1:9980', 'http://[::1]:9981']
   expect(warnings(SAFE, withEtcd({ ...SAFE.etcd, metricsUrls }))).toEqual([])
 })
@@ -55,14 +58,14 @@ it('has no objection to metrics on loopback or with TLS', () => {
 it.each<[string, Record<string, string>, number]>([
   ['for clients', { 'auto-tls': 'True' }, 1],
   ['for peers', { 'peer-auto-tls': 'true', 'cert-file': '/a.crt' }, 1],
-  ['that a certificate overrides', { 'auto-tls': 'true', 'cert-file': '/a.crt' }, 0],
-  ['that is off', { 'auto-tls': 'false' }, 0],
-])('judges auto-tls %s', (_, settings, warned) => {
+  ['when a certificate overrides it', { 'auto-tls': 'true', 'cert-file': '/a.crt' }, 0],
+  ['when it is disabled', { 'auto-tls': 'false' }, 0],
+])('has the expected warning for auto-tls %s', (_, settings, warned) => {
   const flags = Object.entries(settings).map(([name, value]) => ({ name, value }))
   expect(settingWarnings(flags).filter((text) => text.includes('its own certificates'))).toHaveLength(warned)
 })
 
-it('names no input for a member in a container', () => {
+it('a warning for a member in a container suggests no input', () => {
   const flags = [{ name: 'listen-client-urls', value: 'https://10.0.0.1:2379,http://127.0.0.1:2379' }]
   expect(settingWarnings(flags)).toEqual([mentioning('of loopback; local-http-listener')])
   expect(settingWarnings(flags, true)).toEqual([expect.stringMatching(/of loopback$/)])
