@@ -19,7 +19,7 @@ import {
 const running: Canary[] = []
 afterEach(() => Promise.all(running.splice(0).map((canary) => canary.stop())))
 
-/** A cluster's leases and keys in memory, with members that may refuse, hang or forget. */
+/** An in-memory cluster of leases and keys, whose members can refuse requests or hang. */
 const cluster = (size: number) => {
   const leases = new Map<string, Set<string>>()
   const keys = new Map<string, string>()
@@ -74,7 +74,7 @@ const begin = async (options: CanaryOptions): Promise<Canary> => {
 const puts = (member: { readonly puts: number } | undefined, count: number): Promise<void> =>
   vi.waitFor(() => expect(member?.puts ?? 0).toBeGreaterThanOrEqual(count), 10_000)
 
-describe('a canary', () => {
+describe('the write canary', () => {
   it('writes one key through one member, and leaves nothing behind', async () => {
     const { endpoints, members, keys, leases, state } = cluster(3)
     const canary = await begin({ endpoints })
@@ -87,7 +87,7 @@ describe('a canary', () => {
   })
 
   it.each(['refuses', 'hangs'] as const)(
-    'goes on to the next when its member %s, and stays there',
+    'fails over to the next member and stays there if its member %s',
     async (how) => {
       const { endpoints, members } = cluster(3)
       const canary = await begin({ endpoints })
@@ -103,7 +103,7 @@ describe('a canary', () => {
     },
   )
 
-  it('a write that no member takes has failed, and the gap that is open grows', async () => {
+  it('counts a write that no member accepts as failed, and keeps extending the open gap', async () => {
     const { endpoints, members } = cluster(2)
     const canary = await begin({ endpoints })
     await puts(members[0], 3)
@@ -123,7 +123,7 @@ describe('a canary', () => {
     expect(canary.gap()).toEqual(atEnd)
   })
 
-  it('takes a new lease in time, and lets go of the old one without losing the key', async () => {
+  it('replaces its lease before it expires, and revokes the old lease without losing the key', async () => {
     const { endpoints, members, keys, leases, state } = cluster(1)
     const canary = await begin({ endpoints, leaseSeconds: 0.06 })
     await vi.waitFor(() => expect(state.granted).toBeGreaterThan(4), 10_000)
@@ -134,7 +134,7 @@ describe('a canary', () => {
     expect([keys.size, leases.size]).toEqual([0, 0])
   })
 
-  it('takes another lease where its own ended meanwhile', async () => {
+  it('gets a new lease if its lease has expired', async () => {
     const { endpoints, members, leases, keys } = cluster(2)
     const canary = await begin({ endpoints })
     leases.clear()
@@ -146,7 +146,7 @@ describe('a canary', () => {
     ['etcdserver: permission denied', 'denied'],
     ['etcdserver: user name is empty', 'denied'],
     ['its JSON gateway is disabled', 'unusable'],
-  ])('does not start on "%s": %s', async (error, kind) => {
+  ])('does not start after the error "%s" (%s)', async (error, kind) => {
     const { endpoints, state } = cluster(2)
     state.error = error
     const start = await startCanary({ endpoints })
@@ -155,7 +155,7 @@ describe('a canary', () => {
   })
 
   it.each(['refuses', 'hangs'] as const)(
-    'starts through the first member that takes a write: one %s',
+    'starts through the next member if the first one %s',
     async (how) => {
       const { endpoints, members } = cluster(3)
       members[0]!.how = how
@@ -164,7 +164,7 @@ describe('a canary', () => {
     },
   )
 
-  it('stops in a few seconds also where nobody answers any more', async () => {
+  it('stops within a few seconds even if no member answers', async () => {
     const { endpoints, members } = cluster(3)
     const canary = await begin({ endpoints })
     for (const member of members) member.how = 'hangs'
@@ -172,7 +172,7 @@ describe('a canary', () => {
     expect(canary.gap().failed).toBeLessThanOrEqual(1)
   })
 
-  it('keeps no process alive', () => {
+  it('does not keep the Node process alive', () => {
     const module = resolve(import.meta.dirname, '../../src/apply/canary.ts')
     const code = `import { startCanary } from ${JSON.stringify(module)}
       const writer = { grant: async () => '1', put: async () => {}, revoke: async () => {} }
@@ -195,7 +195,9 @@ const events = fc.array(
 )
 const START = 1000
 
-/** What the events come to, and the times of the acknowledgements with the start and the end. */
+/**
+ * Replays the events. Returns the gaps, the end time, and the times of the start and each acknowledgement.
+ */
 const played = (list: readonly Event[]): { gaps: WriteGaps; now: number; times: number[] } => {
   let now = START
   let gaps = newWriteGaps(now)
@@ -215,7 +217,7 @@ const widest = (times: readonly number[]): number =>
   Math.max(0, ...times.slice(1).map((time, index) => time - (times[index] ?? 0)))
 
 describe('write gaps', () => {
-  it('the longest gap is the widest one between acknowledgements, the open one included', () => {
+  it('the longest gap is the maximum interval between acknowledgements, including the open interval', () => {
     fc.assert(
       fc.property(events, fc.integer({ min: 0, max: 5000 }), (list, openMs) => {
         const { gaps, now, times } = played(list)
@@ -234,7 +236,7 @@ describe('write gaps', () => {
     )
   })
 
-  it('a figure that was told never gets smaller', () => {
+  it('the reported longest gap never decreases', () => {
     fc.assert(
       fc.property(events, events, (before, after) => {
         const early = played(before)
@@ -251,7 +253,7 @@ describe('write gaps', () => {
     expect(writeGapSoFar(gaps, 510)).toEqual({ longestMs: 500, failed: 1 })
   })
 
-  it('counts the longest gap of a turn apart, with one that is open when the turn begins or ends', () => {
+  it("the longest gap of a member's turn is tracked separately, including gaps open at its start or end", () => {
     let gaps = withAcknowledgedWrite(withAcknowledgedWrite(newWriteGaps(0), 500), 600)
     expect(longestGapInTurn(gaps, 650)).toBe(500)
     gaps = withAcknowledgedWrite(withTurnGapReset(gaps), 900)
@@ -267,6 +269,6 @@ it.each([
   [5, undefined, 42],
   [9, undefined, 75],
   [9, 2000, 25],
-])('with %i members and max-write-gap %s, a write follows after %i ms', (size, maxWriteGapMs, ms) =>
+])('with %i members and max-write-gap %s, the canary writes every %i ms', (size, maxWriteGapMs, ms) =>
   expect(canaryInterval({ members: Array(size), roll: { maxWriteGapMs } } as never)).toBe(ms),
 )

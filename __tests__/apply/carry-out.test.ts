@@ -14,17 +14,22 @@ const ACTIVE = 'LoadState=loaded\nActiveState=active\nSubState=running\nResult=s
 
 const WORLDS: Readonly<Record<string, Observed>> = {
   'a bootstrap': w.freshWorld,
-  'a roll': changed({ 0: unit('RestartSec=15', 'RestartSec=1'), 2: unit('RestartSec=15', 'RestartSec=1') }),
-  'a roll to another release': running('3.6.11', '3.6.11', '3.6.11'),
-  'a renewal': changed({ 1: w.files({ certificate: undefined }) }),
-  'a correction': changed({
+  'a rolling restart': changed({
+    0: unit('RestartSec=15', 'RestartSec=1'),
+    2: unit('RestartSec=15', 'RestartSec=1'),
+  }),
+  'a rolling upgrade': running('3.6.11', '3.6.11', '3.6.11'),
+  'a certificate renewal': changed({ 1: w.files({ certificate: undefined }) }),
+  'a host correction': changed({
     1: service({ unitFileState: 'disabled' }),
     2: unit('[Service]', '# x\n[Service]'),
   }),
-  'what was left unconfirmed': changed({ 1: () => ({ unconfirmed: true }) }),
+  'the handling of an unconfirmed change': changed({ 1: () => ({ unconfirmed: true }) }),
 }
 
-/** Carries out these stages of the plan for a world; gives every command on a host, and every member that the engine was given. */
+/**
+ * Applies the chosen stages of the plan. Returns every host command and every member passed to the engine.
+ */
 const recorded = async (
   world: Observed,
   choose: (stages: readonly Stage[]) => readonly Stage[] = (stages) => stages,
@@ -60,16 +65,16 @@ describe.each(Object.entries(WORLDS))(
   (_, world) => {
     const stages = stagesBeforeReplan(stagesOf(planRun(desired, world, { now: w.now }).plan))
 
-    it('does of all stages what is done of each of them alone', async () => {
+    it('running all stages together executes the same commands as running each stage alone', async () => {
       expect(stages).not.toEqual([])
       const alone = await Promise.all(stages.map((stage) => recorded(world, () => [stage])))
       expect(await recorded(world)).toEqual(alone.flat().sort())
       expect(await recorded(world, () => [])).toEqual([])
     })
 
-    it('touches no member that has no item', async () => {
+    it('a stage does not touch a member that has no item in it', async () => {
       for (const stage of stages) {
-        // The engine is given the plan.
+        // These stages pass the whole plan to the engine, not only their items.
         if (stage.kind === 'roll' || stage.kind === 'revert-leftovers') continue
         for (const member of w.names) {
           const items = stage.items.filter((item) => item.member !== member)
@@ -82,8 +87,8 @@ describe.each(Object.entries(WORLDS))(
   },
 )
 
-describe('stages that are carried out', () => {
-  it('say that they touch hosts before they do, and notes of ours do not count', async () => {
+describe('carryOut', () => {
+  it('calls markChanged for stages that change hosts, but not for read-only or bookkeeping stages', async () => {
     const touched = async (world: Observed, kinds: readonly StageKind[]): Promise<number> => {
       let times = 0
       const markChanged = () => void times++
@@ -96,7 +101,7 @@ describe('stages that are carried out', () => {
     expect(await touched(waiting, ['prepare', 'guard'])).toBe(0)
   })
 
-  it('leave nothing staged where one of them fails, or a cancel does not let its part begin', async () => {
+  it('removes the staged files from all hosts if a cancel prevents a stage from starting', async () => {
     const { ran, context } = hostsThat()
     const staging: Stage = { kind: 'staging', items: [{ member: w.names[0]!, parts: ['unit'], reason: '' }] }
     const reason = new Error('the run was cancelled')
@@ -106,7 +111,7 @@ describe('stages that are carried out', () => {
     expect(ran).toEqual(w.names.map((name) => `${name}: remove the files staged for the member`))
   })
 
-  it('are parts of the run with the titles of the table of contents', async () => {
+  it('groups the stages into titled sections of the log', async () => {
     const titles: string[] = []
     const part = <T>(title: string, work: () => Promise<T>): Promise<T> => {
       titles.push(title)

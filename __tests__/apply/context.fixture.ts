@@ -11,7 +11,9 @@ export interface Answer {
   readonly stderr?: string
 }
 
-/** Hosts on which every command ends well, unless `answer` says otherwise; what was done, in order, as "MEMBER: LABEL". */
+/**
+ * Fake hosts on which commands succeed unless `answer` overrides them. `ran` lists "MEMBER: LABEL" in order.
+ */
 export const hostsThat = (
   answer: (member: string, command: Command) => Answer = () => ({}),
   plan: Pick<ReadyPlan, 'stages'> = { stages: [] },

@@ -11,8 +11,8 @@ const stages: readonly Stage[] = [
   { kind: 'roll', items: [{ member: third, parts: ['unit'], reason: 'as asked' }] },
 ]
 
-describe('the task of a roll', () => {
-  it('has those roll that the plan restarts, and knows who was left unconfirmed', () => {
+describe('the engine task for a rolling change', () => {
+  it('marks the members that the plan restarts and the members left unconfirmed', () => {
     const { members, act } = rollTask({ desired: w.desired, observed, plan: { stages } })
     expect(members.map(({ name, roll, unconfirmed }) => [name, roll, unconfirmed])).toEqual([
       [first, false, false],
@@ -22,7 +22,7 @@ describe('the task of a roll', () => {
     expect(act).toBeUndefined()
   })
 
-  it('has every member vote but learners', () => {
+  it('marks every member except learners as a voter', () => {
     const [listed, ...others] = w.cluster.members
     const cluster = { ...w.cluster, members: [{ ...listed!, isLearner: true }, ...others] }
     const votes = (seen: Observed) =>
@@ -31,7 +31,7 @@ describe('the task of a roll', () => {
     expect(votes({ ...observed, cluster: undefined })).toEqual([true, true, true])
   })
 
-  it('expects no quorum where new certificates are to bring it', () => {
+  it('expects no quorum if the plan renews certificates to restore it', () => {
     const items = [{ member: first, reason: '', cutOff: true }]
     const actWith = (...kinds: readonly ('certificates' | 'verify')[]) =>
       leftoversTask({
@@ -43,7 +43,7 @@ describe('the task of a roll', () => {
   })
 })
 
-it('the task of a renewal holds no member to the version that was seen before a roll', () => {
+it('the engine task for a renewal does not require the version observed before a rolling change', () => {
   const renewals = [
     { member: first, reason: 'it is due', cutOff: true },
     { member: second, reason: 'it is due' },
@@ -56,7 +56,7 @@ it('the task of a renewal holds no member to the version that was seen before a 
   ])
 })
 
-describe('the task of a change of members', () => {
+describe('the engine task for a membership change', () => {
   const { members, release } = w.desired
   const versions = (act: 'join' | 'remove', secondRuns: string) => {
     const statuses = members.map(({ name }, at) => ({
@@ -70,10 +70,10 @@ describe('the task of a change of members', () => {
     return task.members.map(({ version }) => version)
   }
 
-  it('holds every member to the release that all run', () =>
+  it('requires the common version from every member', () =>
     expect(versions('join', release.version)).toEqual(members.map(() => release.version)))
 
-  it('holds only a new member to a release half-way through an upgrade or a downgrade', () => {
+  it('requires a version only from the new member during a partial upgrade or downgrade', () => {
     expect(versions('join', '3.7.1')).toEqual(['', '', release.version])
     expect(versions('remove', '3.7.1')).toEqual(['', '', ''])
   })

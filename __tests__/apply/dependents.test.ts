@@ -34,8 +34,8 @@ const afterFailedRun = (stateAfterStart: string) => {
   return { cluster, roll, calls }
 }
 
-describe('a unit that an earlier run has left down', () => {
-  it('keeps the next member and its hooks untouched, and the failure names the way out', async () => {
+describe('a dependent unit that an earlier run left down', () => {
+  it('blocks the next member and its hooks, and the error explains how to continue', async () => {
     const { roll, calls } = afterFailedRun('failed')
     const { message, facts } = await failureOf(roll('etcd-1', 'etcd-2'))
     expect(facts.kinds).toEqual(['dependent-unit-down'])
@@ -45,16 +45,16 @@ describe('a unit that an earlier run has left down', () => {
     expect(calls().filter((call) => !call.startsWith('hashKv'))).toEqual([])
   })
 
-  it('lets the run go on once it starts', async () =>
+  it('lets the run continue once the unit starts', async () =>
     expect((await afterFailedRun('active').roll('etcd-1', 'etcd-2')).rolled).toEqual(['etcd-2', 'etcd-1']))
 
-  it('lets its own member have a turn, and must run after that', async () =>
+  it('does not block the member on its own host, but stops the run if it is still down afterwards', async () =>
     expect((await failureOf(afterFailedRun('failed').roll('etcd-1', 'etcd-3'))).result).toMatchObject({
       rolled: ['etcd-3'],
       untouched: ['etcd-1'],
     }))
 
-  it.each([1, 2])('is not in the way of the repair of a member that is down: %i', async (index) => {
+  it.each([1, 2])('does not block the repair of a member that is down (member index %i)', async (index) => {
     const { cluster, roll } = afterFailedRun('failed')
     const host = cluster.hosts[index]!
     cluster.kill(host)

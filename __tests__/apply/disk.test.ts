@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest'
 import { startDiskCheck } from '../../src/apply/disk.js'
 import { hostsThat } from './context.fixture.js'
 
-/** What dd says of a hundred writes; `slow` of them take 30 ms. */
+/** The output of dd for 100 writes, of which `slow` take 30 ms. */
 const writes = (slow: number): string =>
   Array.from(
     { length: 100 },
     (_, at) => `8192 bytes (8.2 kB, 8.0 KiB) copied, ${at < slow ? '0.03' : '0.0004'} s, 23 MB/s`,
   ).join('\n')
 
-/** Asks the first host, which answers each time with the next of these. */
+/** Checks the disk of the first host, which returns these outputs in order. */
 const ask = async (maxFsyncMs: number | undefined, ...answers: readonly string[]) => {
   const left = [...answers]
   const { context, said, ran } = hostsThat(() => ({ stdout: left.shift() ?? '' }))
@@ -22,8 +22,8 @@ const ask = async (maxFsyncMs: number | undefined, ...answers: readonly string[]
   return { said: said.join('\n'), failure, times: ran.length }
 }
 
-describe('the disk of a new member', () => {
-  it('is told of, with a warning where it is slow', async () => {
+describe('the disk latency check for a new member', () => {
+  it('logs the latency, as a warning if the disk is slow', async () => {
     const quick = await ask(undefined, writes(1))
     expect(quick).toEqual({
       failure: '',
@@ -37,7 +37,7 @@ describe('the disk of a new member', () => {
     )
   })
 
-  it('is refused above max-fsync, once it was asked with nothing beside it', async () => {
+  it('measures again if the latency exceeds max-fsync, and fails if it still does', async () => {
     expect(await ask(20, writes(2), writes(1))).toMatchObject({ failure: '', times: 2 })
     const refused = await ask(20, writes(2), writes(2))
     expect(refused.times).toBe(2)
@@ -45,7 +45,7 @@ describe('the disk of a new member', () => {
     expect(await ask(40, writes(2))).toMatchObject({ failure: '', times: 1 })
   })
 
-  it('may be unknown where nobody set a limit', async () => {
+  it('tolerates a failed measurement only if max-fsync is not set', async () => {
     const unknown = await ask(undefined, "dd: error writing '/proc/self/fd/3': No space left on device")
     expect(unknown).toMatchObject({ failure: '', said: expect.stringContaining('no space left on the disk') })
     expect((await ask(20)).failure).toContain('cannot measure the speed of its disk')

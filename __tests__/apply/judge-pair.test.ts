@@ -33,17 +33,17 @@ const stage = async (
   return { trials, log: said.join('\n') }
 }
 
-describe('the pair that a member is restarted with', () => {
+describe("the trial of a member's key and certificate before its restart", () => {
   it.each<[Restarted[], number]>([
     [['unit', 'process'], 0],
     [['release'], 1],
     [['ca'], 1],
     [['release', 'ca', 'certificate'], 1],
-  ])('is tried for a change of %j %i times', async (parts, times) => {
+  ])('for a change of %j runs %i times', async (parts, times) => {
     expect((await stage(parts, [ACCEPTED])).trials).toHaveLength(times)
   })
 
-  it('is the renewed one if an earlier stage replaced it, with the key on the host', async () => {
+  it('uses the certificate that an earlier stage renewed, with the key on the host', async () => {
     const { trials } = await stage(
       ['release'],
       [ACCEPTED],
@@ -52,16 +52,16 @@ describe('the pair that a member is restarted with', () => {
     expect(String(trials[0]!.stdin)).toMatch(/<renewed>$/)
   })
 
-  it('stops the run if only the change makes etcd reject it', async () => {
+  it('stops the run if etcd rejects the certificate only with the change', async () => {
     await expect(stage(['ca'], [REJECTED, ACCEPTED])).rejects.toThrow(
       /with the new ca-cert rejects the member's current certificate: x509: invalid certificate policies; no member was restarted/,
     )
   })
 
   it.each([
-    ['fails the same test without the change', [REJECTED, REJECTED]],
-    ['cannot be tried', [{ code: 21, stderr: 'no space' }]],
-    ['gets no verdict', [{ stderr: 'context deadline exceeded' }]],
+    ['also fails without the change', [REJECTED, REJECTED]],
+    ['cannot be run', [{ code: 21, stderr: 'no space' }]],
+    ['is inconclusive', [{ stderr: 'context deadline exceeded' }]],
   ])('is logged, and does not stop the run, if it %s', async (_, answers) => {
     const { log, trials } = await stage(['release'], answers)
     expect(log).toContain('could not check')

@@ -3,7 +3,7 @@ import { clearStagedOnFailure } from '../../src/apply/carry-out.js'
 import { siteOf } from '../host/site.js'
 import { names } from '../plan/world.js'
 
-/** Sessions on which nothing can be done on the first host. */
+/** Sessions in which every command fails on the first host. */
 const sites = () => {
   const ran: string[] = []
   const cleanupSites = names.map((member) =>
@@ -24,21 +24,21 @@ const sites = () => {
 const { signal } = new AbortController()
 const reason = new Error('the run was cancelled')
 
-describe('what is staged', () => {
-  it('stays where all of it came to its end', async () => {
+describe('staged files', () => {
+  it('are kept if the work succeeds', async () => {
     const { ran, cleanupSites } = sites()
     await clearStagedOnFailure({ cleanupSites, signal }, () => Promise.resolve())
     expect(ran).toEqual([])
   })
 
-  it('goes from every host where it failed or was cancelled, and that is what is told', async () => {
+  it('are removed from every host after a failure or cancel, and the original error is rethrown', async () => {
     const { ran, cleanupSites } = sites()
     const failing = clearStagedOnFailure({ cleanupSites, signal }, () => Promise.reject(reason))
     await expect(failing).rejects.toBe(reason)
     expect(ran).toEqual(names.map((name) => `${name}: remove the files staged for the member`))
   })
 
-  it('holds a cancel up for a moment only, where a host does not answer any more', async () => {
+  it('delay a cancel only briefly if a host no longer answers', async () => {
     const silent = siteOf({
       member: 'm',
       target: 'x',

@@ -20,7 +20,7 @@ const observe = (hosts: readonly { site: Site }[]) =>
     siteOf: (name) => hosts.find(({ site }) => site.member === name)?.site,
   })
 
-/** What the gateways say of the member with that name; lists are answered as by a healthy one. */
+/** Observes through fake JSON gateways that answer with `status` and a healthy member list. */
 const throughGateways = (
   hosts: readonly { site: Site }[],
   status: (name: string) => Promise<Answer<StatusEntry>>,
@@ -53,8 +53,8 @@ const withoutEtcdctl = (member: string) =>
   })
 const never = (): Promise<CommandResult> => new Promise(() => undefined)
 
-describe('lookOverSsh', () => {
-  it('asks each host for its own member, and one of them for the lists', async () => {
+describe('observeOverSsh', () => {
+  it('asks each host for the status of its own member, and only one host for the member list', async () => {
     const hosts = names.map((name) => host(name))
     const view = await observe(hosts)
     expect(
@@ -69,7 +69,7 @@ describe('lookOverSsh', () => {
     )
   })
 
-  it('reads the metrics of each member once, and takes the highest version of the cluster that any of them tells', async () => {
+  it('reads the metrics of each member once, and uses the highest cluster version reported', async () => {
     const asked: string[] = []
     const metricsOf = (version: string) =>
       `etcd_cluster_version{cluster_version="${version}"} 1\n` +
@@ -89,14 +89,14 @@ describe('lookOverSsh', () => {
     expect(asked.sort()).toEqual([...names].sort())
   })
 
-  it('sees a member whose change is not confirmed', async () => {
+  it('detects a member with an unconfirmed change', async () => {
     const state = (_command: Command, words: string) =>
       words.includes('--endpoints') ? undefined : Promise.resolve(ok('Unconfirmed=yes\nActiveState=active\n'))
     const view = await observe([host(FIRST, { run: state }), host(SECOND), host(THIRD)])
     expect(view.members.map(({ armed }) => armed)).toEqual([true, false, false])
   })
 
-  it('looks once more at a member that was starting when it was asked, and serves by the time it answers', async () => {
+  it('reads the unit state again if a member finished starting during the observation', async () => {
     let serves = false
     const starting = host(SECOND, {
       run: (_command, words) => {
@@ -121,7 +121,7 @@ describe('lookOverSsh', () => {
     expect(starting.ran.filter((what) => what === 'state')).toHaveLength(2)
   })
 
-  it('asks a learner for nothing that it never serves', async () => {
+  it('does not send a health request to a learner', async () => {
     const learner = host(SECOND, {
       run: (_command, words) => {
         if (words.endsWith('endpoint status')) {
@@ -143,7 +143,7 @@ describe('lookOverSsh', () => {
     expect(learner.ran.filter((what) => what.startsWith('endpoint health'))).toEqual([])
   })
 
-  it('starts no etcdctl for a member where nobody listens', async () => {
+  it('does not run etcdctl for a member whose port is closed', async () => {
     const down = host(SECOND, { openTcp: () => Promise.reject(new OpenFailure('refused', 'refused')) })
     const view = await observe([host(FIRST), down, host(THIRD)])
     expect(view.members[1]).toMatchObject({
@@ -154,13 +154,13 @@ describe('lookOverSsh', () => {
     expect(down.ran).toEqual(['state'])
   })
 
-  it('asks a neighbour where the own host cannot tell', async () => {
+  it('queries a member from another host if etcdctl fails on its own host', async () => {
     const broken = withoutEtcdctl(SECOND)
     const view = await observe([host(FIRST), broken, host(THIRD)])
     expect(view.members[1]?.status?.version).toBe('3.5.16')
   })
 
-  it('judges a member to whose host no session leads by what it says to the others', async () => {
+  it('queries a member from another host if there is no session to its own host', async () => {
     const alone = await observe([host(FIRST), host(THIRD)])
     expect(alone.members[1]).toMatchObject({
       activeState: 'active',
@@ -169,7 +169,7 @@ describe('lookOverSsh', () => {
     })
   })
 
-  it('takes the lists from the next one where the first fails after all', async () => {
+  it('gets the member list from the next host if the first host fails', async () => {
     const half = host(FIRST, {
       run: (_command, words) =>
         words.endsWith('member list') ? Promise.reject(new Error('lost')) : undefined,
@@ -177,7 +177,7 @@ describe('lookOverSsh', () => {
     expect((await observe([half, host(SECOND), host(THIRD)])).listed).toHaveLength(1)
   })
 
-  it('starts no etcdctl where the gateways answer', async () => {
+  it('does not run etcdctl if the JSON gateways answer', async () => {
     const { openTcp } = await hostWith(createServer((_request, response) => response.end('ok')))
     const serving = names.map((name) => host(name, { openTcp }))
     const view = await throughGateways(serving, () => Promise.resolve(statusBy('3.6.14')))
@@ -190,11 +190,31 @@ describe('lookOverSsh', () => {
   })
 
   it.each([
-    ['of members that are ready', ['CORRUPT', 'CORRUPT', 'CORRUPT'], 'yes yes yes', ['CORRUPT']],
-    ['of members of which none is ready', ['CORRUPT', '', 'CORRUPT'], 'no no no', ['CORRUPT']],
-    // It may have been down when that was disarmed, and not have heard of it yet.
-    ['not of one that is not ready, where others are', ['', '', 'NOSPACE'], 'yes yes no', []],
-    ['as untold where none that is ready says that there are none', ['', '', ''], 'no no no', undefined],
+    [
+      'reports the alarms from members that are ready',
+      ['CORRUPT', 'CORRUPT', 'CORRUPT'],
+      'yes yes yes',
+      ['CORRUPT'],
+    ],
+    [
+      'reports the alarms from unready members if no member is ready',
+      ['CORRUPT', '', 'CORRUPT'],
+      'no no no',
+      ['CORRUPT'],
+    ],
+    // The member may have been down when the alarm was disarmed, and not have caught up yet.
+    [
+      'ignores an alarm from an unready member if other members are ready',
+      ['', '', 'NOSPACE'],
+      'yes yes no',
+      [],
+    ],
+    [
+      'reports the alarms as unknown if no member is ready and none has an alarm',
+      ['', '', ''],
+      'no no no',
+      undefined,
+    ],
   ])('gives the alarms %s', async (_, alarms, ready, told) => {
     const hosts = await Promise.all(
       names.map(async (name, index) => {
@@ -214,14 +234,14 @@ describe('lookOverSsh', () => {
   it.each([
     ['refuses', () => Promise.resolve({ ok: false as const, reason: 'auth: user name is empty' })],
     ['hangs', () => new Promise<Answer<StatusEntry>>(() => undefined)],
-  ])('asks by etcdctl where a gateway %s', async (_, says) => {
+  ])('falls back to etcdctl if a gateway %s', async (_, says) => {
     const view = await throughGateways([host(FIRST), host(SECOND), host(THIRD)], (name) =>
       name === SECOND ? says() : Promise.resolve(statusBy('3.6.14')),
     )
     expect(view.members.map(({ status }) => status?.version)).toEqual(['3.6.14', '3.5.16', '3.6.14'])
   })
 
-  it('takes the answer of a slow gateway where etcdctl has none, and the reason of etcdctl where neither has', async () => {
+  it('uses a slow gateway if etcdctl fails, and reports the etcdctl error if both fail', async () => {
     const broken = withoutEtcdctl(SECOND)
     const slow = await throughGateways([broken], () => sleep(800, statusBy('3.6.14')))
     expect(slow.members[1]?.status?.version).toBe('3.6.14')
@@ -229,7 +249,7 @@ describe('lookOverSsh', () => {
     expect(silent.members[1]).toMatchObject({ status: undefined, reason: 'not found' })
   })
 
-  it('starts no etcdctl while a gateway is slow', async () => {
+  it('does not run etcdctl while a gateway is slow', async () => {
     const view = await throughGateways([host(FIRST)], () => sleep(800, statusBy('3.6.14')))
     expect(view.members[0]?.status?.version).toBe('3.6.14')
   })
@@ -249,7 +269,7 @@ describe('lookOverSsh', () => {
     expect(view.listed).toHaveLength(1)
   })
 
-  it('fails where no host can be asked for anything, with the reason of each', async () => {
+  it('fails with the error of each host if no host can be queried', async () => {
     const gone = names.map((name) =>
       host(name, { run: () => Promise.reject(new Error('the connection is lost')) }),
     )

@@ -8,14 +8,14 @@ import { rejectedPasswordFailure } from '../../src/ssh/sudo-failure.js'
 import { type ConnectTrouble, TroubleError } from '../../src/ssh/trouble.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 
-/** What a look finds: the answer of the host, or that the connection is gone and how the next login ends. */
+/** The result of one poll: the host's answer, or a lost connection and the result of the next login. */
 type Moment = string | Failure | { readonly login: ConnectTrouble | 'works' }
 
 const [OLD, BOOTING, UP] = ['old\nstopping\nactive', 'new\nstarting\ninactive', 'new\nstarting\nactive']
 const AWAY = { login: { kind: 'socket', code: 'ECONNREFUSED', message: '' } } as const
 const BACK = { login: 'works' } as const
 
-/** Reboots a host that goes through these moments, and stays in the last. */
+/** Reboots a fake host that goes through these states and stays in the last one. */
 const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt = Infinity } = {}) => {
   const events: string[] = []
   const controller = new AbortController()
@@ -65,20 +65,20 @@ const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt 
 }
 
 describe('a reboot', () => {
-  it('keeps the old connection while it answers, and locks the new boot before that has ended', async () => {
+  it('uses the old connection while it answers, and takes the lock again before the boot has finished', async () => {
     const { done, events } = rebooting([OLD, AWAY, BACK, BOOTING, UP])
     await done
     expect(events.join(' ')).toBe('look look login look login look lock look lock')
   })
 
-  it('is not proven by a host that answers with the same boot ID', async () =>
+  it('fails if the host comes back with the same boot ID', async () =>
     expect(await rebooting([AWAY, BACK, 'old\nrunning\nactive'], { timeoutMs: 200 }).failure()).toMatchObject(
       {
         kinds: ['host-not-back'],
       },
     ))
 
-  it('ends at once at another host key, and locks nothing there', async () => {
+  it('fails immediately, without taking the lock, if the host key has changed', async () => {
     const key = { type: 'ssh-ed25519', fingerprint: 'SHA256:a' }
     const login = { kind: 'host-key', verdict: { kind: 'not-the-first', first: key }, key, line: '' } as const
     const { failure, events } = rebooting([{ login }, BACK, UP])
@@ -88,7 +88,7 @@ describe('a reboot', () => {
     ])
   })
 
-  it('ends at once if sudo rejects the password afterwards', async () => {
+  it('fails immediately if sudo rejects the password afterwards', async () => {
     const rejected = rejectedPasswordFailure('ops', 'etcd-1')
     expect(await rebooting([BACK, rejected, UP]).failure()).toBe(rejected.facts)
   })

@@ -11,7 +11,9 @@ const member = members[0]!
 const ca = makeCa({ key: 'P-256', subject: '/CN=still' })
 const serving = () => hostWith(createServer({ cert: ca.certPem, key: ca.keyPem }))
 
-/** The first connection finds `before`, those after the correction `after`. */
+/**
+ * Corrects a host that uses `before` for connections before the correction and `after` for those after it.
+ */
 const corrected = async (before: Site['openTcp'], after: Site['openTcp']): Promise<boolean> => {
   let done = false
   const openTcp: Site['openTcp'] = (...at) => (done ? after : before)(...at)
@@ -23,23 +25,23 @@ const corrected = async (before: Site['openTcp'], after: Site['openTcp']): Promi
 const no = (kind: OpenFailure['kind']) => () => Promise.reject(new OpenFailure(kind, 'open failed'))
 const broken = () => Promise.reject(new Error('alert internal error'))
 
-describe('a host that is corrected', () => {
-  it('goes on serving', async () => {
+describe('the connection check around a host correction', () => {
+  it('passes if the member still accepts connections', async () => {
     const { openTcp } = await serving()
     expect(await corrected(openTcp, openTcp)).toBe(true)
   })
 
   it.each([
-    ['breaks handshakes off', broken],
-    ['listens no longer', no('refused')],
-  ])('stops the run where it %s since', async (_name, after) => {
+    ['aborts TLS handshakes', broken],
+    ['no longer listens', no('refused')],
+  ])('stops the run if the member %s after the correction', async (_name, after) => {
     const { openTcp } = await serving()
     await expect(corrected(openTcp, after)).rejects.toThrow(
       /no new connections since .*: .*; it was not restarted, and no host after it was corrected/,
     )
   })
 
-  it('may be what was broken before, and says nothing of who cannot be asked', async () => {
+  it('passes if connections already failed before, or cannot be tested', async () => {
     expect(await corrected(broken, broken)).toBe(true)
     expect(await corrected(no('prohibited'), no('prohibited'))).toBe(true)
     const { openTcp } = await serving()

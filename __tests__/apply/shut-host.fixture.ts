@@ -8,12 +8,12 @@ export const statusOf = (endpoint: string): string =>
 const health = (endpoint: string): string => `[{"endpoint":"${endpoint}","health":true,"took":"1ms"}]`
 
 interface Behaviour {
-  /** Answers a command; undefined: as a healthy host does. */
+  /** Answers a command. Returning undefined gives the answer of a healthy host. */
   readonly run?: (command: Command, words: string) => Promise<CommandResult> | undefined
   readonly openTcp?: Site['openTcp']
 }
 
-/** A host whose SSH server forwards nothing, so that everything goes through commands. */
+/** A fake host whose SSH server forbids port forwarding, so that every query is a command. */
 export const host = (member: string, { run, openTcp }: Behaviour = {}): { site: Site; ran: string[] } => {
   const ran: string[] = []
   const site = siteOf({

@@ -3,19 +3,29 @@ import { judgeSnapshotRevision, restoreDifference } from '../../src/apply/snapsh
 
 const member = { hash: '7', compactRevision: '30', revision: '50' }
 
-describe('a scratch member beside the one whose snapshot it holds', () => {
+describe('comparing a test restore of a snapshot with its source member', () => {
   it.each([
-    ['is the same at one revision, wherever both are by now', { ...member, revision: '42' }, '42', undefined],
-    ['is the same where both are at their newest', member, '0', undefined],
-    ['holds something else', { ...member, hash: '8' }, '42', /keys hash to 8, and those of its member to 7/],
     [
-      'was compacted elsewhere',
+      'finds no difference if the hashes match at a fixed revision',
+      { ...member, revision: '42' },
+      '42',
+      undefined,
+    ],
+    ['finds no difference if both are at the same latest revision', member, '0', undefined],
+    [
+      'reports different hashes',
+      { ...member, hash: '8' },
+      '42',
+      /keys hash to 8, and those of its member to 7/,
+    ],
+    [
+      'reports different compact revisions',
       { ...member, compactRevision: '29' },
       '42',
       /compacted to revision 30.*to 29/,
     ],
     [
-      'cannot be told apart from one that lacks writes',
+      'reports a restore that ends at an earlier revision',
       { ...member, revision: '49' },
       '0',
       /ends at revision 49/,
@@ -28,14 +38,28 @@ describe('a scratch member beside the one whose snapshot it holds', () => {
 })
 
 it.each([
-  ['all that its member had, and no more', '50', '50', '50', '1', 'right'],
-  ['what was written while it was saved', '55', '50', '60', '1', 'right'],
-  ['nothing, as its member does', '0', '1', '1', '0', 'right'],
-  ['no longer its newest change, or is older', '48', '50', '50', '50', 'unsure'],
-  ['less than its member had before', '49', '50', '50', '49', /ends at revision 49, .* was already at 50/],
-  ['more than its member has now', '61', '50', '60', '1', /has revision 61, .* is only at 60/],
-  ['less, by number and not by text', '9', '10', '10', '1', /ends at revision 9/],
-])('a snapshot holds %s', async (_, revision, before, after, compacted, expected) => {
+  ['accepts the exact revision of the member', '50', '50', '50', '1', 'right'],
+  ['accepts writes made while the snapshot was saved', '55', '50', '60', '1', 'right'],
+  ['accepts an empty snapshot of an empty member', '0', '1', '1', '0', 'right'],
+  ['is unsure if compaction may have removed the newest change', '48', '50', '50', '50', 'unsure'],
+  [
+    'rejects a revision below that of the member before the save',
+    '49',
+    '50',
+    '50',
+    '49',
+    /ends at revision 49, .* was already at 50/,
+  ],
+  [
+    'rejects a revision above the current one of the member',
+    '61',
+    '50',
+    '60',
+    '1',
+    /has revision 61, .* is only at 60/,
+  ],
+  ['compares revisions as numbers, not as text', '9', '10', '10', '1', /ends at revision 9/],
+])('the snapshot revision check %s', async (_, revision, before, after, compacted, expected) => {
   const age = await judgeSnapshotRevision(revision, {
     before,
     after,

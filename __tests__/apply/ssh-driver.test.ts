@@ -10,12 +10,12 @@ const desired = desiredOf()
 const [from, to] = desired.members as [(typeof desired.members)[0], (typeof desired.members)[0]]
 
 it.each([
-  // Etcd takes 5 s and two elections for what it is asked.
+  // etcd's request timeout is 5 s plus two election timeouts.
   ['usual', 7000, '--command-timeout=8000ms', 15_000],
   ['long', 15_000, '--command-timeout=16000ms', 23_000],
   ['longest', 105_000, '--command-timeout=106000ms', 113_000],
 ])(
-  'a new leader is waited for as long as etcd may need: %s elections',
+  "a leadership transfer waits longer than etcd's request timeout (%s election timeout)",
   async (_, requestMs, limit, least) => {
     const asked: { words: string; timeoutMs: number }[] = []
     const { site } = host(from.name, {
@@ -26,12 +26,12 @@ it.each([
     })
     await moveLeadership(site, from, { name: to.name, id: 'ab' }, requestMs)
     expect(asked.map(({ words }) => words)).toEqual([expect.stringMatching(`${limit} .*move-leader ab$`)])
-    // The process on the host outlives the limit that it was given, so that it can say why.
+    // The SSH timeout is longer than etcdctl's own, so that etcdctl can report the reason.
     expect(asked[0]!.timeoutMs).toBeGreaterThanOrEqual(least)
   },
 )
 
-describe('the member list is changed', () => {
+describe('memberListEditor', () => {
   const PEER = 'https://10.0.0.4:2380'
   const row = (id: number, more = {}) => ({
     ID: id,
@@ -49,7 +49,7 @@ describe('the member list is changed', () => {
   })
   const listed = (...members: readonly unknown[]): CommandResult => ok({ header: { cluster_id: 1 }, members })
 
-  /** A member whose etcdctl gives these answers in their order; what it was asked is in `asked`. */
+  /** A member whose etcdctl gives these answers in order. `asked` records the requests. */
   const answering = (...answers: readonly CommandResult[]) => within(7000, ...answers)
   const within = (requestMs: number, ...answers: readonly CommandResult[]) => {
     const desired = desiredOf()
@@ -79,32 +79,32 @@ describe('the member list is changed', () => {
   }
   const joining = { name: 'four', peerUrl: PEER }
 
-  it('by a learner, whose id is read off the list', async () => {
+  it('adds a learner and reads its ID from the member list', async () => {
     const { through, asked } = answering(ok({}), listed(row(1), learner))
     expect(await through.add(joining)).toBe('ab')
     expect(asked).toEqual(['member add four', 'member list'])
   })
 
-  it('with as much time as etcd itself takes for it', async () => {
+  it("gives etcdctl more time than etcd's request timeout", async () => {
     const { through, limits } = within(15_000, ok({}), listed(row(1), learner))
     await through.add(joining)
     expect([...limits]).toEqual(['--command-timeout=16000ms'])
   })
 
-  it('where it has been changed already, and the answer was lost', async () => {
+  it('succeeds if the change was already made and only the answer was lost', async () => {
     const { through } = answering(refusal('Peer URLs already exists'), listed(row(1), learner))
     expect(await through.add(joining)).toBe('ab')
     const gone = answering(refusal('member not found'), listed(row(1)))
     await expect(gone.through.remove('ab')).resolves.toBeUndefined()
   })
 
-  it('not at all where etcd asks for patience, and says so at once', async () => {
+  it('fails immediately if etcd refuses with "unhealthy cluster"', async () => {
     const { through, asked } = answering(refusal('unhealthy cluster'))
     await expect(through.add(joining)).rejects.toThrow('unhealthy cluster')
     expect(asked).toHaveLength(1)
   })
 
-  it('or it is said that it was not', async () => {
+  it('fails if the member list did not change', async () => {
     const { through } = answering(ok({}), listed(row(1), learner))
     await expect(through.promote('ab')).rejects.toThrow('the member list did not change')
   })

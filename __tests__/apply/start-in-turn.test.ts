@@ -35,7 +35,7 @@ describe('members that start together', () => {
     ['--feature-gates=InitialCorruptCheck=false', 'start start start'],
   ])('with %s: %s', async (flag, expected) => expect(await order(flag)).toBe(expected))
 
-  it('take turns if only one host has a unit yet, which the others copy', async () => {
+  it('start one at a time if only one host has a unit with the corruption check, which the others copy', async () => {
     const onFirst = (context: ApplyContext, flag: string) => ({
       ...context,
       observed: changed({ 0: unit('--name=', `${flag} --name=`) }),
@@ -45,7 +45,7 @@ describe('members that start together', () => {
     )
   })
 
-  it('go by the flags that new units keep from another tool, as in a restore after a destroy', async () => {
+  it('use the flags that new units inherit from an adopted cluster, as in a restore after a destroy', async () => {
     const inheriting = (context: ApplyContext): ApplyContext => {
       const flags = [
         { name: 'experimental-initial-corrupt-check', value: 'True' },
@@ -58,17 +58,17 @@ describe('members that start together', () => {
     expect(timeToJoin(inheriting(hostsThat().context))).toBe(90_000)
   })
 
-  it('go on after one that fails', async () =>
+  it('continue to start after one of them fails', async () =>
     expect(await order('--experimental-initial-corrupt-check', 0)).toBe('start start wait start'))
 
-  it('get a request timeout more for each peer', () => {
+  it('get one additional request timeout per peer with the initial corruption check', () => {
     const { context } = hostsThat()
     expect(timeToJoin(context)).toBe(60_000)
     expect(timeToJoin(withFlag(context, '--experimental-initial-corrupt-check'))).toBe(74_000)
   })
 })
 
-describe('members with a service name each', () => {
+describe('members with different service names', () => {
   const asking = () => {
     const asked: string[] = []
     const { context } = hostsThat((member, { args = [] }) => {
@@ -82,13 +82,13 @@ describe('members with a service name each', () => {
     return { asked, context: { ...context, hosts, cleanupSites } }
   }
 
-  it('are waited for by their own', async () => {
+  it('are each polled under their own service name', async () => {
     const { asked, context } = asking()
     await waitUntilActive(context, () => {})
     expect(asked).toEqual(names)
   })
 
-  it('lose their own staged files after a failure', async () => {
+  it('each have their own staged files removed after a failure', async () => {
     const { asked, context } = asking()
     await expect(clearStagedOnFailure(context, () => Promise.reject(new Error('no')))).rejects.toThrow('no')
     expect(asked).toEqual(names)

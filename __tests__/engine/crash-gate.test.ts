@@ -67,7 +67,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
     expect(result.rolled).toEqual(['etcd-2'])
   })
 
-  it('stops a change of settings, which the next run may continue', async () => {
+  it('stops a settings change, and lets the next run continue it', async () => {
     const { crash, after, go } = rolling(OLD)
     const { message } = await failureOf(go(after('after etcd-2', crash), {}))
     expect(message).toMatchInlineSnapshot(
@@ -75,7 +75,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
     )
   })
 
-  it('stops a member whose new files are already in place', async () => {
+  it('rolls back the next member if its new files are already in place', async () => {
     const { cluster, first, after, go, versions } = rolling('3.6.14')
     const quickCrash = (): void => {
       cluster.kill(first)
@@ -88,7 +88,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
     expect(versions()).toEqual([OLD, '3.6.14', '3.6.14'])
   })
 
-  it('is noticed if an earlier run upgraded it, unless the plan has seen that restart', async () => {
+  it('is detected if an earlier run upgraded it, unless the plan already knew of the restart', async () => {
     const continuing = (restartsAtPlan: number) => {
       const { cluster, task, first, crash, go } = rolling('3.6.14')
       first.files = first.staged
@@ -105,7 +105,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
   })
 })
 
-it('does not take a reboot of an upgraded member for a crash', async () => {
+it('does not treat a reboot of an upgraded member as a crash', async () => {
   const { cluster, first, after, go } = rolling('3.6.14')
   const reboot = (): void => {
     switchOff(cluster, first)

@@ -10,7 +10,7 @@ import { defaultAdvice, failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const MIB = 1024 ** 2
 
-/** A quiet cluster led by etcd-1, whose databases are written anew. */
+/** A healthy cluster led by etcd-1, with a task to defragment every member. */
 const defragmenting = () => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
   const task: RollTask = {
@@ -25,7 +25,7 @@ const defragmenting = () => {
   return { cluster, run, go, touched }
 }
 
-/** Every look as if this were so. */
+/** Wraps `observe` so that `change` is applied to every observation. */
 const seeing =
   (
     observe: ClusterDriver['observe'],
@@ -37,7 +37,7 @@ const seeing =
   }
 
 describe('a defragmentation', () => {
-  it('takes followers in order, hands leadership over, and restarts nothing', async () => {
+  it('handles followers first, transfers leadership before the leader, and restarts nothing', async () => {
     const { go, touched, cluster } = defragmenting()
     const processes = cluster.hosts.map(({ process }) => process?.pid)
     const told: string[] = []
@@ -53,14 +53,14 @@ describe('a defragmentation', () => {
     expect(cluster.hosts.map(({ process }) => process?.pid)).toEqual(processes)
   })
 
-  it('does not begin while a host is about to revert its member, as a run that died has left it', async () => {
+  it('does not start while an interrupted run has left a rollback timer armed on a host', async () => {
     const { go, cluster, touched } = defragmenting()
     cluster.hosts[2]!.timerAt = cluster.now + 1_000_000
     expect((await failureOf(go())).facts).toMatchObject({ where: 'etcd-3', why: mentioning('timer') })
     expect(touched()).toEqual([])
   })
 
-  it('that has no room is not said to have begun', async () => {
+  it('reports a member as not defragmented if its disk lacks the space', async () => {
     const { go, touched } = defragmenting()
     const full = new Failure({ what: 'cannot defragment it', why: '8 MiB are free', next: 'free some space' })
     const { facts } = await failureOf(go({ requireRoomToDefragment: () => Promise.reject(full) }))
@@ -73,7 +73,7 @@ describe('a defragmentation', () => {
     expect(touched()).toEqual([])
   })
 
-  it('whose outcome is unknown is no success: the member is waited for, and no other one touched', async () => {
+  it('fails if its outcome is unknown, waits for that member, and touches no other member', async () => {
     const { go, run, touched } = defragmenting()
     const failure = await failureOf(
       go({
@@ -97,7 +97,7 @@ describe('a defragmentation', () => {
     expect(touched()).toEqual(['defragment etcd-2'])
   })
 
-  it('that is cancelled says that etcd finishes by itself', async () => {
+  it('reports after a cancel that the member may still be defragmenting', async () => {
     const { go, run } = defragmenting()
     const controller = new AbortController()
     const stuck: ClusterDriver['observe'] = seeing(run.world.observe, ({ members }) => ({
@@ -123,7 +123,7 @@ describe('a defragmentation', () => {
     )
   })
 
-  it('goes on under the alarm for a full database, and under no other one', async () => {
+  it('continues during a NOSPACE alarm, but stops at a CORRUPT alarm', async () => {
     const raised = (alarm: string) => async () => {
       const { go, run } = defragmenting()
       return go({
@@ -136,7 +136,7 @@ describe('a defragmentation', () => {
     expect((await failureOf(raised('CORRUPT')())).message).toMatch(/alarm CORRUPT/)
   })
 
-  it('has a minute, and a second for every 4 MiB', () => {
+  it('times out after one minute plus one second per 4 MiB of database', () => {
     expect([0, 400 * MIB, 8192 * MIB].map(timeForDatabase)).toEqual([60_000, 160_000, 2_108_000])
   })
 })

@@ -48,7 +48,7 @@ const CASES: readonly Case[] = [
     final: false,
   },
   {
-    name: 'a member that is done and serves another version',
+    name: 'an updated member that serves the wrong version',
     want: { done: ['a'], task: taskOf('3.5.33') },
     member: 'a',
     condition: 'members healthy',
@@ -56,7 +56,7 @@ const CASES: readonly Case[] = [
     final: true,
   },
   {
-    name: 'an untold member list',
+    name: 'a member list that no member returned',
     view: { listed: undefined },
     member: undefined,
     condition: 'member list',
@@ -80,7 +80,7 @@ const CASES: readonly Case[] = [
     final: true,
   },
   {
-    name: 'a member that has never been up in the cluster that answers, and may hold data of an earlier life',
+    name: 'a member that never started in the current cluster and may hold data from before it was re-created',
     members: [memberOf('c', DOWN)],
     view: { listed: [rowA!, rowB!, { ...rowC!, clientUrls: [] }] },
     want: { except: ['c'] },
@@ -90,7 +90,7 @@ const CASES: readonly Case[] = [
     final: true,
   },
   {
-    name: 'a member with another id than before',
+    name: 'a member whose ID has changed',
     view: { listed: [rowA!, rowB!, { ...rowC!, id: 'c2' }] },
     member: undefined,
     condition: 'member list',
@@ -122,7 +122,7 @@ const CASES: readonly Case[] = [
     final: true,
   },
   {
-    name: 'untold alarms',
+    name: 'an alarm list that no member returned',
     view: { alarms: undefined },
     member: undefined,
     condition: 'no alarms',
@@ -130,7 +130,7 @@ const CASES: readonly Case[] = [
     final: false,
   },
   {
-    name: 'a database near the quota it tells',
+    name: 'a database near the quota that its member reports',
     members: [memberOf('b', { status: statusOf('b', { dbSize: 80, dbSizeQuota: 100 }) })],
     member: 'b',
     condition: 'room in the database',
@@ -138,7 +138,7 @@ const CASES: readonly Case[] = [
     final: true,
   },
   {
-    name: 'a database near the quota of the task',
+    name: 'a database near the requested quota',
     want: { task: taskWithQuota(() => 1250) },
     member: 'a',
     condition: 'room in the database',
@@ -146,7 +146,7 @@ const CASES: readonly Case[] = [
     final: true,
   },
   {
-    name: "another member's armed timer",
+    name: 'an armed rollback timer on another member',
     members: [memberOf('b', { armed: true })],
     member: 'b',
     condition: 'no timer armed',
@@ -154,7 +154,7 @@ const CASES: readonly Case[] = [
     final: true,
   },
   {
-    name: 'a cluster version that has not followed all its members',
+    name: 'a cluster version that is still lower than the version of all members',
     want: { done: ['a', 'b', 'c'] },
     view: { clusterVersion: '3.4.0' },
     member: undefined,
@@ -167,12 +167,12 @@ const CASES: readonly Case[] = [
 describe('judgeCluster', () => {
   it('passes a healthy cluster', () => expect(judgeCluster(viewOf(), WANT)).toEqual({ ok: true }))
 
-  it('does not look at the health and the timer of those in hand', () =>
+  it('ignores the health and the rollback timer of the member being changed', () =>
     expect(
       judgeCluster(viewOf([memberOf('b', { ...DOWN, armed: true })]), { ...WANT, except: ['b'] }),
     ).toEqual({ ok: true }))
 
-  it('does not look at one that has not come yet, nor at one that has gone, in the list or out of it', () => {
+  it('ignores a member that has not joined yet or has been removed, whether or not it is listed', () => {
     const [a, b, c] = taskOf('3.5.30').members
     const learner = { ...rowC!, name: '', isLearner: true, clientUrls: [] }
     const task = { ...WANT.task, members: [a!, b!, { ...c!, joins: rowC!.peerUrls[0]! }] }
@@ -186,22 +186,22 @@ describe('judgeCluster', () => {
     ]) {
       const view = viewOf([memberOf('c', DOWN)], { listed })
       expect(judgeCluster(view, { ...WANT, task: going, done: ['c'] })).toEqual({ ok: true })
-      // Until then its vote counts.
+      // Until its removal is done, the member still counts as a voter.
       expect(judgeCluster(view, { ...WANT, task: going }).ok).toBe(false)
     }
   })
 
-  it('passes a database with room', () =>
+  it('passes a database that is below 80% of its quota', () =>
     expect(judgeCluster(viewOf(), { ...WANT, task: taskWithQuota(() => 1251) }).ok).toBe(true))
 
-  it('holds each database against the quota of its own member', () => {
+  it('compares each database with the quota of its own member', () => {
     const view = viewOf([memberOf('b', { status: statusOf('b', { dbSize: 5000 }) })])
     const judge = (ofB: number, ofOthers: number) =>
       judgeCluster(view, { ...WANT, task: taskWithQuota((name) => (name === 'b' ? ofB : ofOthers)) }).ok
     expect([judge(10_000, 2000), judge(2000, 10_000)]).toEqual([true, false])
   })
 
-  it('judges by the quota that is asked for, not by the one that the roll replaces', () =>
+  it('uses the requested quota, not the quota that the change replaces', () =>
     expect(
       judgeCluster(viewOf([memberOf('b', { status: statusOf('b', { dbSize: 990, dbSizeQuota: 1000 }) })]), {
         ...WANT,
@@ -209,14 +209,14 @@ describe('judgeCluster', () => {
       }),
     ).toEqual({ ok: true }))
 
-  it('lets a cluster be repaired that has no quorum to tell anything', () => {
+  it('allows the repair of a cluster that has no quorum and so returns no member list or alarms', () => {
     const silent = viewOf([memberOf('a', DOWN), memberOf('b', DOWN), memberOf('c', { ready: false })], {
       listed: undefined,
       alarms: undefined,
     })
     expect(judgeCluster(silent, { ...WANT, except: ['a', 'b', 'c'] })).toEqual({ ok: true })
     expect(judgeCluster(silent, { ...WANT, except: ['a'] }).ok).toBe(false)
-    // One that does not vote is no loss to the quorum.
+    // A learner does not count toward the quorum.
     const learner = { name: 'd', votes: false, version: '', roll: false }
     const task = { ...WANT.task, members: [...WANT.task.members, learner] }
     expect(judgeCluster(silent, { ...WANT, task, except: ['a', 'd'] }).ok).toBe(false)
@@ -224,7 +224,7 @@ describe('judgeCluster', () => {
   })
 
   it.each(CASES)(
-    'holds back $name',
+    'rejects $name',
     ({ members = [], view = {}, want = {}, member, condition, reason, final }) =>
       expect(judgeCluster(viewOf(members, view), { ...WANT, ...want })).toEqual({
         ok: false,
@@ -247,13 +247,13 @@ describe('judgeSameData', () => {
   it.each([
     { name: 'equal hashes', view: viewOf(), hashes: [hash('a'), hash('b'), hash('c')] },
     {
-      name: 'other hashes of another version',
+      name: 'different hashes from members with different versions',
       view: cIsNewer,
       hashes: [hash('a'), hash('b'), hash('c', '2')],
     },
   ])('passes $name', ({ view, hashes }) => expect(judgeSameData(hashes, view)).toEqual({ ok: true }))
 
-  it('finds a member whose data differ, for good', () =>
+  it('fails without a retry if the data of a member differs', () =>
     expect(judgeSameData([hash('a'), hash('b'), hash('c', '2')], viewOf())).toMatchObject({
       ok: false,
       member: 'c',
@@ -261,7 +261,7 @@ describe('judgeSameData', () => {
       final: true,
     }))
 
-  it('asks again while a compaction is under way', () =>
+  it('retries while a compaction is in progress', () =>
     expect(judgeSameData([hash('a'), hash('b', '2', '6')], viewOf())).toMatchObject({
       ok: false,
       member: 'b',
@@ -300,14 +300,14 @@ describe('judgeMember', () => {
       final: false,
     },
     {
-      name: 'the old process',
+      name: 'a member that still runs its old process',
       want: { notPid: 10 },
       condition: 'restarted',
       reason: /not been restarted yet/,
       final: false,
     },
     {
-      name: 'the old process, failed',
+      name: 'a failed unit that still has the old process ID',
       member: { activeState: 'failed' },
       want: { notPid: 10 },
       condition: 'restarted',
@@ -322,49 +322,49 @@ describe('judgeMember', () => {
       final: true,
     },
     {
-      name: 'an exit loop',
+      name: 'a crash loop',
       member: { activeState: 'activating', subState: 'auto-restart', mainPid: 0, status: undefined },
       condition: 'service runs',
       reason: /etcd exited/,
       final: true,
     },
     {
-      name: 'another process than before',
+      name: 'a changed process ID',
       member: { mainPid: 11 },
       condition: 'same process',
       reason: /has restarted since/,
       final: true,
     },
     {
-      name: 'a counted restart',
+      name: 'an increased systemd restart count',
       member: { restarts: 1 },
       condition: 'same process',
       reason: /has restarted since/,
       final: true,
     },
     {
-      name: 'a unit that starts',
+      name: 'a unit that is still starting',
       member: { activeState: 'activating', subState: 'start', status: undefined },
       condition: 'service runs',
       reason: /systemd reports activating\/start/,
       final: false,
     },
     {
-      name: 'no status',
+      name: 'a member that returns no status',
       member: { status: undefined, reason: 'context deadline exceeded' },
       condition: 'answers',
       reason: /context deadline exceeded/,
       final: false,
     },
     {
-      name: 'another cluster',
+      name: 'a different cluster ID',
       member: { status: statusOf('b', { clusterId: 'c2' }) },
       condition: 'same cluster and id',
       reason: /in cluster c2, expected cluster c1/,
       final: true,
     },
     {
-      name: 'another member id',
+      name: 'a different member ID',
       member: { status: statusOf('b', { memberId: 'b2' }) },
       condition: 'same cluster and id',
       reason: /member id is b2, it was b1/,
@@ -378,29 +378,35 @@ describe('judgeMember', () => {
       final: false,
     },
     {
-      name: 'another version',
+      name: 'the wrong version',
       member: { status: statusOf('b', { version: '3.5.16' }) },
       condition: 'version',
       reason: /serves version 3.5.16, expected 3.5.30/,
       final: true,
     },
     {
-      name: 'an alarm of its own',
+      name: 'an alarm on the member',
       view: { alarms: [{ memberId: 'b1', alarm: 'CORRUPT' }] },
       condition: 'no alarm',
       reason: /alarm CORRUPT/,
       final: true,
     },
     {
-      name: 'no leader',
+      name: 'a member without a leader',
       member: { status: statusOf('b', { leader: '' }) },
       condition: 'sees a leader',
       reason: /sees no leader/,
       final: false,
     },
-    { name: 'not ready', member: { ready: false }, condition: 'ready', reason: /not ready/, final: false },
     {
-      name: 'behind the leader, beyond 2^53',
+      name: 'a member that is not ready',
+      member: { ready: false },
+      condition: 'ready',
+      reason: /not ready/,
+      final: false,
+    },
+    {
+      name: 'a member behind the leader, with raft indexes above 2^53',
       member: { status: statusOf('b', { raftAppliedIndex: '9007199254740992' }) },
       want: { index: '9007199254740993' },
       condition: 'caught up',
@@ -409,10 +415,10 @@ describe('judgeMember', () => {
     },
   ]
 
-  it('passes a member that is all it has to be', () =>
+  it('passes a member that meets all requirements', () =>
     expect(judgeMember(viewOf(), WANT)).toEqual({ ok: true }))
 
-  it('passes one of whom less is asked', () =>
+  it('skips the requirements that are not specified', () =>
     expect(
       judgeMember(viewOf([memberOf('b', { restarts: 7, mainPid: 99 })]), {
         name: 'b',
@@ -421,13 +427,13 @@ describe('judgeMember', () => {
       }),
     ).toEqual({ ok: true }))
 
-  it('passes one of any cluster where nobody could tell which it is', () =>
+  it('accepts any cluster ID if the expected ID is unknown', () =>
     expect(judgeMember(viewOf(), { ...WANT, clusterId: '' })).toEqual({ ok: true }))
 
-  it("does not mind another member's alarm", () =>
+  it("ignores another member's alarm", () =>
     expect(judgeMember(viewOf([], { alarms: [{ memberId: 'c1', alarm: 'NOSPACE' }] }), WANT).ok).toBe(true))
 
-  it.each(CASES)('holds back $name', ({ member = {}, view = {}, want = {}, condition, reason, final }) => {
+  it.each(CASES)('rejects $name', ({ member = {}, view = {}, want = {}, condition, reason, final }) => {
     const verdict = judgeMember(viewOf([memberOf('b', member)], view), { ...WANT, ...want })
     expect(verdict).toMatchObject({
       ok: false,

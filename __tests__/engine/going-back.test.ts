@@ -3,18 +3,26 @@ import type { StatusEntry } from '../../src/cluster/status/answers.js'
 import { whyCannotGoBack } from '../../src/engine/gates.js'
 import { memberOf, statusOf, viewOf } from './views.fixture.js'
 
-describe('the look before a member goes back to 3.5', () => {
+describe('the check before a member is downgraded to 3.5', () => {
   const OLDER = {}
   const LOWERED = { version: '3.6.15', storageVersion: '3.5.0' }
   const ENABLED = { ...LOWERED, downgradeTo: '3.5.0' }
   const RISEN = { version: '3.6.15', storageVersion: '3.6.0' }
 
   it.each<[string, readonly Partial<StatusEntry>[], string | undefined]>([
-    ['the data is ready', [ENABLED, ENABLED, ENABLED], undefined],
-    ['a 3.5 leader has ended the downgrade half-way', [OLDER, LOWERED, LOWERED], undefined],
-    ['the older binary would come too early', [ENABLED, { ...ENABLED, ...RISEN }, ENABLED], 'data of b'],
-    ['the only 3.5 member has returned to 3.6', [LOWERED, LOWERED, LOWERED], 'about to rise'],
-    ['the cluster has risen since', [RISEN, RISEN, RISEN], 'the format of 3.6'],
+    [
+      'passes if the downgrade is enabled and all data is in the 3.5 format',
+      [ENABLED, ENABLED, ENABLED],
+      undefined,
+    ],
+    ['passes if a 3.5 leader has ended the downgrade halfway', [OLDER, LOWERED, LOWERED], undefined],
+    [
+      'fails if a member still has data in the 3.6 format',
+      [ENABLED, { ...ENABLED, ...RISEN }, ENABLED],
+      'data of b',
+    ],
+    ['fails if the only 3.5 member has returned to 3.6', [LOWERED, LOWERED, LOWERED], 'about to rise'],
+    ['fails if the whole cluster has returned to the 3.6 format', [RISEN, RISEN, RISEN], 'the format of 3.6'],
   ])('%s', (_, statuses, why) => {
     const view = viewOf(
       ['a', 'b', 'c'].map((name, at) => memberOf(name, { status: statusOf(name, statuses[at]) })),

@@ -4,7 +4,7 @@ import type { RollTask } from '../../src/engine/port.js'
 import { nextMember } from '../../src/engine/work.js'
 import { idOf, IDS, memberOf, NAMES, taskOf, viewOf } from './views.fixture.js'
 
-/** Who has live connections of its own to whom: 'a>bc b>ac c>ab'. One that is not in it does not tell. */
+/** A view with the given outgoing peer connections, such as 'a>bc b>ac c>ab'. Omitted members report none. */
 const viewWith = (links: string, down: readonly string[] = []) =>
   viewOf(
     NAMES.map((name) => {
@@ -18,7 +18,7 @@ const viewWith = (links: string, down: readonly string[] = []) =>
       })
     }),
   )
-/** The restart of these is to mend their own links; of one with a star those to it too. */
+/** A task in which restarting these members fixes their outgoing links; with a `*`, incoming links too. */
 const mending = (...names: readonly string[]): RollTask => {
   const task = taskOf('3.5.30')
   const mendedBy = (name: string) =>
@@ -33,46 +33,76 @@ interface Case {
   readonly done?: readonly string[]
   readonly except?: readonly string[]
   readonly of?: string
-  /** `a>b`: the link that is missed first; empty: it passes. */
+  /** The first missing link, such as `a>b`; empty if the check passes. */
   readonly missed: string
 }
 
 describe('judgeLinks', () => {
   it.each<[string, Case]>([
-    ['all are up', { links: 'a>bc b>ac c>ab', missed: '' }],
-    ['one direction is cut', { links: 'a>bc b>a c>ab', missed: 'b>c' }],
-    ['both are', { links: 'a>bc b>a c>a', missed: 'b>c' }],
-    ['one has none at all', { links: 'a>bc b>ac c>', missed: 'c>a' }],
-    ['nobody tells', { links: '', missed: '' }],
-    ['one does not tell, and the other end misses nothing', { links: 'a>bc c>ab', missed: '' }],
-    ['one does not tell, and the other end misses it', { links: 'a>c c>ab', missed: 'a>b' }],
-    ['one that is down is missed by nobody', { links: 'a>b b>a', down: ['c'], missed: '' }],
-    ['one that is not looked at', { links: 'a>bc b>a c>ab', except: ['c'], missed: '' }],
-    ['that of another member', { links: 'a>bc b>a c>ab', of: 'a', missed: '' }],
-    ['its own', { links: 'a>bc b>a c>ab', of: 'b', missed: 'b>c' }],
-    ['one to it', { links: 'a>bc b>a c>ab', of: 'c', missed: 'b>c' }],
-    ['one whose restart is to mend it', { links: 'a>bc b>a c>ab', mending: ['b'], missed: '' }],
+    ['passes if all peer links are up', { links: 'a>bc b>ac c>ab', missed: '' }],
+    ['reports a link that is down in one direction', { links: 'a>bc b>a c>ab', missed: 'b>c' }],
+    ['reports a link that is down in both directions', { links: 'a>bc b>a c>a', missed: 'b>c' }],
+    ['reports a member without any outgoing link', { links: 'a>bc b>ac c>', missed: 'c>a' }],
+    ['passes if no member reports its links', { links: '', missed: '' }],
     [
-      'that was restarted and did not',
+      'passes if one member reports nothing and the others are connected to it',
+      { links: 'a>bc c>ab', missed: '' },
+    ],
+    ['reports a missing link to a member that reports nothing itself', { links: 'a>c c>ab', missed: 'a>b' }],
+    ['ignores links to a member that is down', { links: 'a>b b>a', down: ['c'], missed: '' }],
+    ['ignores links to an excluded member', { links: 'a>bc b>a c>ab', except: ['c'], missed: '' }],
+    [
+      'ignores links between other members when checking one member',
+      { links: 'a>bc b>a c>ab', of: 'a', missed: '' },
+    ],
+    [
+      'reports a missing outgoing link when checking one member',
+      { links: 'a>bc b>a c>ab', of: 'b', missed: 'b>c' },
+    ],
+    [
+      'reports a missing incoming link when checking one member',
+      { links: 'a>bc b>a c>ab', of: 'c', missed: 'b>c' },
+    ],
+    [
+      'tolerates a missing link that a pending restart will fix',
+      { links: 'a>bc b>a c>ab', mending: ['b'], missed: '' },
+    ],
+    [
+      'reports a link that the restart did not fix',
       { links: 'a>bc b>a c>ab', mending: ['b'], done: ['b'], missed: 'b>c' },
     ],
     [
-      'one to a member whose restart is to mend its own',
+      'reports a missing incoming link if the pending restart fixes only outgoing links',
       { links: 'a>b b>ac c>ab', mending: ['c'], missed: 'a>c' },
     ],
     [
-      'those to a member that listens somewhere else until it is restarted',
+      'tolerates missing links to a member that listens on another address until its restart',
       { links: 'a>b b>a c>ab', mending: ['c*'], missed: '' },
     ],
-    ['the same, restarted', { links: 'a>b b>a c>ab', mending: ['c*'], done: ['c'], missed: 'a>c' }],
-    ['the same, not linked itself', { links: 'a>b b>a c>b', mending: ['c*'], missed: 'a>c' }],
-    ['one that no restart is to mend beside it', { links: 'a>b b>a c>ab', mending: ['b'], missed: 'a>c' }],
-    ['two that see each other through the third', { links: 'a>bc b> c>', mending: ['b', 'c'], missed: '' }],
     [
-      'the same without the third',
+      'reports incoming links that are still missing after the restart that should fix them',
+      { links: 'a>b b>a c>ab', mending: ['c*'], done: ['c'], missed: 'a>c' },
+    ],
+    [
+      'reports missing incoming links despite a pending restart if an outgoing link is missing too',
+      { links: 'a>b b>a c>b', mending: ['c*'], missed: 'a>c' },
+    ],
+    [
+      'reports a missing link that no restart fixes, even if a restart fixes another link',
+      { links: 'a>b b>a c>ab', mending: ['b'], missed: 'a>c' },
+    ],
+    [
+      'tolerates two unlinked members that await a restart if a third member reaches both',
+      { links: 'a>bc b> c>', mending: ['b', 'c'], missed: '' },
+    ],
+    [
+      'reports two unlinked members that await a restart if the third member is excluded',
       { links: 'a>bc b> c>', mending: ['b', 'c'], except: ['a'], missed: 'b>c' },
     ],
-    ['the first of them is back', { links: 'a>bc b>ac c>', mending: ['b', 'c'], done: ['b'], missed: '' }],
+    [
+      'passes after the first of two unlinked members has restarted and reconnected',
+      { links: 'a>bc b>ac c>', mending: ['b', 'c'], done: ['b'], missed: '' },
+    ],
   ])('%s', (_name, { links, down, missed, of, mending: mends = [], done = [], except = [] }) => {
     const verdict = judgeLinks(viewWith(links, down), {
       members: mending(...mends).members,
@@ -87,7 +117,7 @@ describe('judgeLinks', () => {
   })
 })
 
-it('a cluster whose members cannot all reach each other passes no gate', () => {
+it('the cluster health gate fails if the members cannot all reach each other', () => {
   const want = { task: taskOf('3.5.30'), ids: IDS, done: NAMES, except: [] }
   expect(judgeCluster(viewWith('a>bc b>ac c>ab'), want).ok).toBe(true)
   const verdict = judgeCluster(viewWith('a>bc b>a c>ab'), want)
@@ -97,7 +127,7 @@ it('a cluster whose members cannot all reach each other passes no gate', () => {
   )
 })
 
-it('those whose restart mends links go first, and the leader last all the same', () => {
+it('members whose restart fixes peer links go first, but the leader still goes last', () => {
   const view = viewWith('a>bc b>ac c>')
   const next = (task: RollTask, done: readonly string[] = []) => nextMember(view, task, done, [])
   expect(next(mending('c'))).toMatchObject({ member: 'c' })

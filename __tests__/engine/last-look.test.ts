@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { failureOf, setUp } from './rolling.fixture.js'
 
-describe('the last look before a member is restarted', () => {
-  // Stopped by whoever else once the files of etcd-2 were swapped; etcd-2 itself as the case says.
+describe('the final health check before a member is restarted', () => {
+  // After the files of etcd-2 are swapped, someone else stops etcd-3 and, in one case, kills etcd-2.
   const disturbed = async (touch: 'etcd-2 too' | 'etcd-3 alone') => {
     const { go, run, cluster, calls } = setUp(['good', 'good', 'good'])
     const swap = async (member: string) => {
@@ -17,16 +17,16 @@ describe('the last look before a member is restarted', () => {
     return { state: failure.facts.state, result: failure.result, calls: calls(), cluster }
   }
 
-  it('puts the files of one back that never ran on them', async () => {
+  it('rolls back a member that never ran with its new files if another member is down', async () => {
     const { state, result, calls, cluster } = await disturbed('etcd-3 alone')
     expect(result.reverted).toBe('etcd-2')
-    // Only a member that is healthy again is named with its version.
+    // The state includes the version only if the member is healthy again.
     expect(state).toContain('3.5.16')
     expect(calls).toContain('revert etcd-2')
     expect(cluster.hosts[1]!.files.id).toBe('old')
   })
 
-  it('takes none down that systemd has started on them meanwhile, as another one is down', async () => {
+  it('does not roll back a member that systemd started with the new files while another member is down', async () => {
     const { state, result, calls, cluster } = await disturbed('etcd-2 too')
     expect(result.reverted).toBeUndefined()
     expect(state).toContain('(etcd-3: ')

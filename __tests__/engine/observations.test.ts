@@ -3,29 +3,29 @@ import type { ClusterDriver } from '../../src/engine/port.js'
 import { mentioning } from '../plan/findings.js'
 import { failureOf, missingLink, setUp, withoutLink } from './rolling.fixture.js'
 
-/** Rolls so many simulated members, and counts looks and the hosts that they ask closely. */
+/** Rolls a simulated cluster of this size, and counts the observations and the hosts that they query. */
 const counted = async (members: number, hooks = false) => {
   const { go, run } = setUp(Array<'good'>(members).fill('good'), '3.5.30', hooks)
-  // So long between two looks that a member has started at the second, whatever the clock says when it is restarted.
+  // With this poll interval, a restarted member has always started by the second observation.
   await go({}, { soakMs: 0, pollMs: 1_000 })
   const looks = run.done.filter(({ name }) => name === 'observe')
   return { looks: looks.length, asked: looks.reduce((sum, { closely = 0 }) => sum + closely, 0) }
 }
 
-describe('the looks of a roll', () => {
-  it('are as many for each member, whatever their number, and so are the hosts that each asks', async () => {
+describe('observations during a rolling change', () => {
+  it('have a constant number and a constant number of host queries per member, whatever the cluster size', async () => {
     const [three, five, nine] = [await counted(3), await counted(5), await counted(9)]
     const each = (name: keyof typeof three) => (five[name] - three[name]) / 2
     for (const name of ['looks', 'asked'] as const) {
       expect(nine[name] - five[name], name).toBe(4 * each(name))
     }
-    // One before its restart, and some until it is healthy, the last of which also begins the next turn. Those at the ends of the roll ask
-    // every host, all others its own alone.
+    // Each member needs one observation before its restart and a few until it is healthy; the last also
+    // begins the next turn. Only the first and last of the roll query every host; the others query one.
     expect(each('looks')).toBeLessThanOrEqual(4)
     expect(each('asked')).toBeLessThanOrEqual(7)
   })
 
-  it('are not shared across a hook, in which anything may happen', async () => {
+  it('are not reused across a hook, which may change anything', async () => {
     const [without, beside] = [await counted(3), await counted(3, true)]
     expect(beside.looks).toBeGreaterThanOrEqual(without.looks + 2 * 3 - 1)
   })
@@ -35,28 +35,25 @@ describe('the looks of a roll', () => {
     ['disarm', 600, ['observe', 'observe', 'observe']],
     ['hashKv', 0, ['arm']],
     ['hashKv', 600, ['observe']],
-  ] as const)(
-    'after a call of %s that takes %i ms are repeated only if it was slow',
-    async (call, ms, next) => {
-      const { go, run, cluster } = setUp(['good', 'good', 'good'], '3.5.30', false)
-      const slowly = async (first: string, second: never) => {
-        cluster.advance(ms)
-        return run.world[call](first, second)
-      }
-      await go({ [call]: slowly })
-      const names = run.done.map(({ name }) => name).filter((name) => name !== 'hook')
-      expect(names.filter((_, at) => names[at - 1] === call)).toEqual(next)
-    },
-  )
+  ] as const)('are reused after a call only if it was fast (%s, %i ms)', async (call, ms, next) => {
+    const { go, run, cluster } = setUp(['good', 'good', 'good'], '3.5.30', false)
+    const slowly = async (first: string, second: never) => {
+      cluster.advance(ms)
+      return run.world[call](first, second)
+    }
+    await go({ [call]: slowly })
+    const names = run.done.map(({ name }) => name).filter((name) => name !== 'hook')
+    expect(names.filter((_, at) => names[at - 1] === call)).toEqual(next)
+  })
 
-  it('are never shared with the one before a restart', async () => {
+  it('are always made immediately before a restart', async () => {
     const { go, run } = setUp(['good', 'good', 'good'], '3.5.30', false)
     await go()
     const before = run.done.filter((_, at) => run.done[at + 1]?.name === 'restart')
     expect(before.map(({ name }) => name)).toEqual(['observe', 'observe', 'observe'])
   })
 
-  it('are two good ones at least before a member is confirmed, even without a soak', async () => {
+  it('must pass at least twice before a member is confirmed, even without a soak', async () => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'])
     const [first, second] = cluster.hosts
     let served = 0
@@ -68,7 +65,7 @@ describe('the looks of a roll', () => {
     expect((await failureOf(go({ observe }, { soakMs: 0 }))).result.reverted).toBe('etcd-2')
   })
 
-  it('leave the cause in what is said where the last one of them is missed', async () => {
+  it('keep the earlier cause in the error if the host does not answer the last one', async () => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'])
     const [, second, third] = cluster.hosts
     const began = cluster.now
@@ -88,7 +85,7 @@ describe('the looks of a roll', () => {
     expect(facts.why?.split('; until then: ')).toEqual([mentioning('host', 'answer'), missingLink('etcd-3')])
   })
 
-  it('tell at which revision data are compared: the newest that any member has, as one may have lost its last writes', async () => {
+  it('select the highest revision of any member for the data comparison, since a member may have lost writes', async () => {
     const { go, run } = setUp(['good', 'good', 'good'])
     const observe: ClusterDriver['observe'] = async (closely) => {
       const view = await run.world.observe(closely)
@@ -109,9 +106,13 @@ describe('the looks of a roll', () => {
   })
 
   it.each([
-    ['a small database together', 1, 'together'],
-    ['one that takes seconds one by one, as a member applies nothing meanwhile', 2 ** 29, 'one by one'],
-  ])('hash the members of %s', async (_name, dbSizeInUse, pace) => {
+    ['in parallel for a small database', 1, 'together'],
+    [
+      'one member at a time for a large database, since a member applies no writes meanwhile',
+      2 ** 29,
+      'one by one',
+    ],
+  ])('lead to hashing %s', async (_name, dbSizeInUse, pace) => {
     const { go, run } = setUp(['good', 'good', 'good'])
     const observe: ClusterDriver['observe'] = async (closely) => {
       const view = await run.world.observe(closely)

@@ -6,8 +6,8 @@ import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const SAYS = 'uses an outdated member list: it leaves out etcd-3'
 
-describe('a member that works with old members', () => {
-  it('ends the roll as soon as it comes back so, is named, and stays as it was restarted', async () => {
+describe('a member that uses an outdated member list', () => {
+  it('stops the rolling change after its restart, is reported, and is not rolled back', async () => {
     const { go, calls } = setUp(['good', 'good', 'good'], '3.6.14')
     const asked: string[] = []
     const oldMembers = async (member: string, version: string, listed: readonly unknown[]) => {
@@ -26,9 +26,9 @@ describe('a member that works with old members', () => {
     expect(calls().filter((call) => call.startsWith('restart'))).toEqual(['restart etcd-2', 'restart etcd-3'])
   })
 
-  it('is the reason where it does not become healthy', async () => {
+  it('is reported as the cause if it does not become healthy', async () => {
     const { go, run } = setUp(['good', 'deaf', 'good'], '3.6.14')
-    // Its release is not what is changed.
+    // The version does not change in this test.
     const observe = async (closely?: readonly string[]) => {
       const view = await run.world.observe(closely)
       const members = view.members.map((member) =>
@@ -41,13 +41,16 @@ describe('a member that works with old members', () => {
     expect(facts.next).toContain(OLD_MEMBERS_ADVICE)
   })
 
-  it('stops nobody where its host does not tell', async () => {
+  it('does not stop the rolling change if the host cannot be checked for it', async () => {
     const { go } = setUp(['good', 'good', 'good'], '3.6.14')
     const oldMembers = () => Promise.reject(new Error('no answer'))
     expect((await go({ oldMembers })).rolled).toHaveLength(3)
   })
 
-  /** Who was given the leadership, in a roll of `names` with old members on `old`; etcd-1 leads at first. */
+  /**
+   * Rolls `names` and returns who received leadership. etcd-1 leads at first; `old` have outdated member
+   * lists.
+   */
   const heirs = async (names: readonly string[], old: readonly string[]): Promise<readonly string[]> => {
     const { run, task } = setUp(['good', 'good', 'good'])
     const members = task.members.map((member): RollTask['members'][number] => ({
@@ -65,7 +68,7 @@ describe('a member that works with old members', () => {
     return given
   }
 
-  it('is never given the leadership, and loses it before anything else is done', async () => {
+  it('never receives leadership, and loses it before any other step', async () => {
     expect(await heirs(['etcd-1'], [])).toEqual(['etcd-2'])
     expect(await heirs(['etcd-1'], ['etcd-2'])).toEqual(['etcd-3'])
     expect(await heirs(['etcd-3'], [])).toEqual([])

@@ -10,7 +10,9 @@ import { defaultAdvice, failureOf, missingLink, POLICY, setUp } from './rolling.
 
 type Members = Readonly<Record<string, Partial<RollTask['members'][number]>>>
 
-/** A quiet cluster led by etcd-1, whose members get new pairs; who was asked about whom. */
+/**
+ * A healthy cluster led by etcd-1, with a task to renew all certificates. `asked` records each verification.
+ */
 const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
   const asked: string[] = []
@@ -59,8 +61,8 @@ const refusing =
       ? Promise.reject(new Failure({ what: 'refused', why: 'bad certificate' }))
       : Promise.resolve()
 
-describe('a renewal', () => {
-  it('takes followers in order and the leader last, and restarts and moves nothing', async () => {
+describe('a certificate renewal', () => {
+  it('handles followers first and the leader last, without a restart or a leadership transfer', async () => {
     const { go, calls, asked, cluster } = renewing()
     const processes = cluster.hosts.map(({ process }) => process?.pid)
     expect(await go()).toEqual({ rolled: ['etcd-2', 'etcd-3', 'etcd-1'], reverted: undefined, untouched: [] })
@@ -69,22 +71,22 @@ describe('a renewal', () => {
     expect(cluster.hosts.map(({ process }) => process?.pid)).toEqual(processes)
   })
 
-  it('keeps every pair through a soak that is longer than all other waits', async () => {
+  it('keeps the new certificates through a soak that is longer than all other timeouts', async () => {
     const { go } = renewing()
     expect((await go({ policy: { soakMs: POLICY.timeoutMs + 120_000 } })).rolled).toHaveLength(3)
   })
 
-  it('blames no certificate for a connection that is refused', async () => {
+  it('does not report a refused connection as a rejected certificate', async () => {
     const prove = () => Promise.reject(new Error('Connection refused'))
     expect((await failureOf(renewing().go({ prove }))).facts.what).toContain('could not be checked')
   })
 
-  it('blames no certificate for a connection that times out', async () => {
+  it('does not report a connection timeout as a rejected certificate', async () => {
     const prove = () => Promise.reject(new Error('failed', { cause: new OpenFailure('timeout', 'late') }))
     expect((await failureOf(renewing().go({ prove }))).facts.what).toContain('could not be checked')
   })
 
-  it('stops at the first pair that is refused, has it reverted, and touches no other', async () => {
+  it('stops at the first rejected certificate, rolls it back, and touches no further member', async () => {
     const { go, calls, cluster } = renewing()
     const failure = await failureOf(go({ prove: refusing('etcd-3') }))
     expect(failure.facts).toMatchObject({
@@ -99,7 +101,7 @@ describe('a renewal', () => {
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'new', 'old'])
   })
 
-  it('asks once more where a connection failed by chance', async () => {
+  it('retries the verification after a connection reset', async () => {
     const { go } = renewing()
     let tries = 0
     const prove: VerifyCertificate = () =>
@@ -118,7 +120,7 @@ describe('a renewal', () => {
     expect(calls()).toEqual([])
   })
 
-  it('has a pair reverted with which its member does not stay healthy', async () => {
+  it('rolls back a certificate if the member does not stay healthy with it', async () => {
     const { go, run, cluster } = renewing()
     const swap = async (member: string): Promise<void> => {
       await run.world.swap(member)
@@ -131,7 +133,7 @@ describe('a renewal', () => {
   })
 
   it.each(['the proof', 'the swap', 'its host'] as const)(
-    'does not restart a member by a revert while another one is down, where its process is new and %s fails',
+    'does not roll back a member that has restarted while another member is down, if %s fails',
     async (step) => {
       const { go, run, calls, cluster } = renewing()
       const swap = async (member: string): Promise<void> => {
@@ -149,7 +151,7 @@ describe('a renewal', () => {
     },
   )
 
-  it('says so where the host has reverted to the old pair first', async () => {
+  it('reports that the host rolled back the certificate before it could be confirmed', async () => {
     const { go } = renewing()
     const failure = await failureOf(go({ world: { disarm: () => Promise.resolve('reverted') } }))
     expect(failure.facts.where).toBe('etcd-2')
@@ -158,7 +160,7 @@ describe('a renewal', () => {
     )
   })
 
-  it('begins no other one after a cancel, and reverts what it has not shown yet', async () => {
+  it('rolls back the unverified certificate after a cancel, and starts no further member', async () => {
     const controller = new AbortController()
     const { go, run, cluster } = renewing()
     const arm = async (member: string, seconds: number): Promise<number> => {
@@ -171,7 +173,7 @@ describe('a renewal', () => {
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
   })
 
-  it('is none of the business of alarms and full databases', async () => {
+  it('is not blocked by alarms or full databases', async () => {
     const { go, run } = renewing()
     const observe = async () => {
       const view = await run.world.observe()
@@ -184,10 +186,10 @@ describe('a renewal', () => {
   })
 })
 
-describe('a renewal of members that are cut off', () => {
+describe('a certificate renewal for members that their peers reject', () => {
   const CUT = { 'etcd-1': { cutOff: true }, 'etcd-2': { cutOff: true }, 'etcd-3': { cutOff: true } }
 
-  /** Nobody serves before `enough` members have a new pair. */
+  /** Returns an `observe` in which no member serves until `enough` members have a new certificate. */
   const deafUntil =
     (enough: number, { run, cluster }: ReturnType<typeof renewing>) =>
     async () => {
@@ -204,7 +206,7 @@ describe('a renewal of members that are cut off', () => {
       return { members, listed: undefined, alarms: undefined, clusterVersion: undefined }
     }
 
-  it('waits for no quorum, which comes of it', async () => {
+  it('does not wait for a quorum that the renewal itself restores', async () => {
     const world = renewing(CUT, '')
     const began = world.cluster.now
     const result = await world.go({ world: { observe: deafUntil(2, world) } })
@@ -218,13 +220,13 @@ describe('a renewal of members that are cut off', () => {
     expect(world.cluster.now - began).toBeLessThan(POLICY.timeoutMs)
   })
 
-  it('leaves it to the next plan to say why no quorum came of it', async () => {
+  it('succeeds and logs the reason if the quorum does not return', async () => {
     const world = renewing(CUT, '')
     expect((await world.go({ world: { observe: deafUntil(4, world) } })).rolled).toHaveLength(3)
     expect(world.run.said.at(-1)).toMatch(/^the new certificates are served, but etcd-1: /)
   })
 
-  it('starts those that had ended, and no other', async () => {
+  it('starts a member whose process had exited', async () => {
     const world = renewing({
       'etcd-3': { cutOff: true },
       'etcd-1': { roll: false },
@@ -238,7 +240,7 @@ describe('a renewal of members that are cut off', () => {
     expect(world.cluster.isHealthy(host)).toBe(true)
   })
 
-  it('keeps one that was down healthy with its new pair, where only then a link turns out to be missing', async () => {
+  it('keeps the new certificate of a member that was down, even if a peer link then turns out to be missing', async () => {
     const world = renewing({ 'etcd-1': { roll: false }, 'etcd-2': { roll: false } })
     const host = world.cluster.hosts[2]!
     world.cluster.takeDown(host, 'other', true)
@@ -260,7 +262,7 @@ describe('a renewal of members that are cut off', () => {
     expect(host.files.id).toBe('new')
   })
 
-  it('takes them before the others, which then wait until all are healthy', async () => {
+  it('renews the rejected members before the healthy ones', async () => {
     const world = renewing({ 'etcd-3': { cutOff: true } })
     expect((await world.go()).rolled).toEqual(['etcd-3', 'etcd-2', 'etcd-1'])
   })

@@ -6,7 +6,9 @@ import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 type Left = Awaited<ReturnType<NonNullable<ClusterDriver['leftChange']>>>
 
-/** A renewal was killed when it had exchanged the pair of etcd-2: what is to be settled is as asked. */
+/**
+ * Simulates a renewal that was killed after it swapped the certificate of etcd-2. The host reports `left`.
+ */
 const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = false) => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
   await run.world.arm('etcd-2', 300)
@@ -35,7 +37,7 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = f
   return { cluster, run, host, go, did, took: () => cluster.now - began }
 }
 
-/** Nobody has a quorum, and etcd-2 is like this. */
+/** Returns an `observe` in which there is no quorum and every unit has this state and process ID. */
 const helpless =
   (world: ClusterDriver, subState = 'start', mainPid = 7) =>
   async (): Promise<ClusterView> => {
@@ -52,8 +54,8 @@ const helpless =
     return { members, listed: undefined, alarms: undefined, clusterVersion: undefined }
   }
 
-describe('a pair that a killed renewal has left unconfirmed', () => {
-  it('is reverted under the process from before it, which shows nothing of it, and nothing is restarted', async () => {
+describe('a certificate that a killed renewal left unconfirmed', () => {
+  it('is rolled back without a restart if the process is older than the certificate', async () => {
     const { go, did, host, run } = await killed('same-process')
     const pid = host.process?.pid
     expect(await go(finishEarlier)).toEqual(['etcd-2'])
@@ -65,7 +67,7 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     )
   })
 
-  it('stops whoever has taken it for granted', async () => {
+  it('is rolled back and stops a rolling change that relied on it', async () => {
     const { go } = await killed('same-process')
     const failure = await failureOf(go(rollEngine))
     expect(failure.message).toMatch(
@@ -74,14 +76,17 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     expect(failure.result.reverted).toBe('etcd-2')
   })
 
-  it.each([undefined, 'started'] as const)('is judged by a process that began with it (%s)', async (left) => {
-    const { go, did, host } = await killed(left)
-    expect(await go(finishEarlier)).toEqual([])
-    expect(did()).toEqual(['disarm etcd-2'])
-    expect(host.files.id).toBe('new')
-  })
+  it.each([undefined, 'started'] as const)(
+    'is confirmed if the process started with it and is healthy (%s)',
+    async (left) => {
+      const { go, did, host } = await killed(left)
+      expect(await go(finishEarlier)).toEqual([])
+      expect(did()).toEqual(['disarm etcd-2'])
+      expect(host.files.id).toBe('new')
+    },
+  )
 
-  it('is left to its timer where its host does not tell which process has used it', async () => {
+  it('is left to the rollback timer if the host cannot report which process used it', async () => {
     const { go, did, host } = await killed(new Error('the connection is lost'))
     const failure = await failureOf(go(finishEarlier))
     expect(failure.facts).toMatchObject({ where: 'etcd-2', why: 'the connection is lost' })
@@ -89,7 +94,7 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     expect(host.timerAt).toBeDefined()
   })
 
-  it('is asked about again where one answer was lost', async () => {
+  it('is queried again after one lost connection', async () => {
     const { go, run } = await killed(undefined)
     let asked = 0
     const leftChange = (member: string) =>
@@ -97,23 +102,23 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
     expect(await go(finishEarlier, { leftChange })).toEqual(['etcd-2'])
   })
 
-  it('waits for no quorum, which cannot be there yet, where it had ended before', async () => {
+  it('is confirmed without waiting for a quorum if it let a crashed member start', async () => {
     const { go, did, run, took } = await killed('started', '')
     expect(await go(finishEarlier, { observe: helpless(run.world) })).toEqual([])
     expect(did()).toEqual(['disarm etcd-2'])
     expect(took()).toBeLessThan(POLICY.timeoutMs)
   })
 
-  it('is no reason to stop where a quorum has come of it meanwhile', async () => {
+  it('is confirmed if the quorum has returned in the meantime', async () => {
     const { go, did } = await killed(undefined, '')
     expect(await go(finishEarlier)).toEqual([])
     expect(did()).toEqual(['disarm etcd-2'])
   })
 
   it.each([
-    ['the process from before it waits for its peers', 'same-process', 'start', 7],
-    ['it has ended with that one, too', 'started', 'auto-restart', 0],
-  ] as const)('is reverted at once without a quorum where %s', async (_name, left, subState, pid) => {
+    ['the old process is still waiting for its peers', 'same-process', 'start', 7],
+    ['etcd also exits with the new certificate', 'started', 'auto-restart', 0],
+  ] as const)('is rolled back immediately, without a quorum, if %s', async (_name, left, subState, pid) => {
     const { go, did, run, took } = await killed(left, '')
     expect(await go(finishEarlier, { observe: helpless(run.world, subState, pid) })).toEqual(['etcd-2'])
     expect(did()).toEqual(['revert etcd-2', 'audit etcd-2'])
@@ -121,7 +126,7 @@ describe('a pair that a killed renewal has left unconfirmed', () => {
   })
 })
 
-describe('a member whose peer port got TLS from a killed run', () => {
+describe('a member whose peer port was switched to TLS by a killed run', () => {
   const settle = async (connected: number) => {
     const { go, did, run } = await killed(undefined, CLUSTER_ID, true)
     const connectedPeers = () => run.world.sleep(500).then(() => connected)
@@ -133,7 +138,7 @@ describe('a member whose peer port got TLS from a killed run', () => {
     expect([await settled, did()]).toEqual([[], ['disarm etcd-2']])
   })
 
-  it('is reverted if one of them is not', async () => {
+  it('is rolled back if one peer is not connected to it', async () => {
     const { did, settled } = await settle(1)
     expect((await failureOf(settled)).message).toMatch(/cannot connect to it with TLS: 1 of 2 are connected/)
     expect(did()).toContain('revert etcd-2')

@@ -5,7 +5,7 @@ import { memberOf, taskOf, viewOf } from './views.fixture.js'
 const silent = (name: string) => memberOf(name, { ready: false, status: undefined })
 
 it.each([
-  ['goes first', [silent('c')], [], { kind: 'next', member: 'c' }],
+  ['is restarted first', [silent('c')], [], { kind: 'next', member: 'c' }],
   [
     'waits while another member is unhealthy',
     [silent('b'), silent('c')],

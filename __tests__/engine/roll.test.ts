@@ -7,8 +7,8 @@ import { defaultAdvice, failureOf, missingLink, setUp, withoutLink } from './rol
 const step = (member: string) => ['hook-before', `arm ${member}`, `swap ${member}`, `restart ${member}`]
 const end = (member: string) => [`disarm ${member}`, 'hook-after']
 
-describe('roll', () => {
-  it('takes followers in order and the leader last, from whom leadership is moved to a rolled one', async () => {
+describe('a rolling change', () => {
+  it('restarts followers in order, then transfers leadership to an updated member and restarts the old leader', async () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
     expect(await go()).toEqual({ rolled: ['etcd-2', 'etcd-3', 'etcd-1'], reverted: undefined, untouched: [] })
     expect(calls()).toEqual([
@@ -27,7 +27,7 @@ describe('roll', () => {
 
   const words = (ended: string, said: string) => ({ lastWords: () => Promise.resolve({ ended, said }) })
 
-  it('says what a member that failed died of, in the words of etcd', async () => {
+  it('reports the error with which etcd exited on a failed member', async () => {
     const { go } = setUp(['good', 'good', 'no-start'])
     const failure = await failureOf(go(words('exited with status 1', 'listen tcp: address already in use')))
     expect(failure.facts).toMatchObject({
@@ -36,11 +36,12 @@ describe('roll', () => {
       state: mentioning('3.5.16'),
     })
     expect(failure.result.reverted).toBe('etcd-3')
-    // Its journal was shown when it had failed: the one of a healthy member is no use.
+    // The journal was shown at the failure. After the rollback, the member is healthy and its journal is of
+    // no use.
     expect(failure.facts.member).toBeUndefined()
   })
 
-  it('says what a member says that never comes up', async () => {
+  it('reports the last log message of a member that never finishes starting', async () => {
     const { go, cluster } = setUp(['good', 'good', 'good'])
     cluster.hosts[2]!.staged = { ...cluster.hosts[2]!.staged, startMs: 600_000 }
     const { facts } = await failureOf(go(words('', 'x509: unknown authority')))
@@ -50,7 +51,7 @@ describe('roll', () => {
     })
   })
 
-  it('says what it can see itself where the host cannot tell', async () => {
+  it('reports the systemd state if the exit reason cannot be read from the host', async () => {
     const { go } = setUp(['good', 'good', 'no-start'])
     const lost = { lastWords: () => Promise.reject(new Failure({ what: 'the connection was lost' })) }
     const { facts, result } = await failureOf(go(lost))
@@ -61,7 +62,7 @@ describe('roll', () => {
     expect(result.reverted).toBe('etcd-3')
   })
 
-  it('shows nothing of a member that was not restarted yet, and leaves that to others', async () => {
+  it('does not read the exit reason of a member that failed before its restart', async () => {
     const { go } = setUp(['good', 'good', 'good'])
     const swap = () => Promise.reject(new Failure({ what: 'cannot swap', why: 'no' }))
     const lastWords = () => Promise.reject(new Error('asked in vain'))
@@ -70,7 +71,7 @@ describe('roll', () => {
     expect(failure.facts.member).toBe('etcd-2')
   })
 
-  it('says so where a member fails as it was before, too', async () => {
+  it('reports a member that is still unhealthy after its rollback', async () => {
     const { go, run, cluster } = setUp(['good', 'good', 'no-start'])
     const revert = async (member: string) => {
       await run.world.revert(member)
@@ -86,7 +87,7 @@ describe('roll', () => {
     expect(failure.result).toEqual({ rolled: ['etcd-2'], reverted: 'etcd-3', untouched: ['etcd-1'] })
   })
 
-  it('puts a member back that fails, says how it is, and touches no other', async () => {
+  it('rolls back a failed member, reports its state, and touches no further member', async () => {
     const { go, calls, cluster } = setUp(['good', 'good', 'no-start'])
     const failure = await failureOf(go())
     expect(failure.facts).toMatchObject({
@@ -121,7 +122,7 @@ describe('roll', () => {
     expect(calls()).toEqual(['hashKv'])
   })
 
-  it('does not touch a leader that cannot hand over', async () => {
+  it('does not touch a leader whose leadership transfer fails', async () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
     const moveLeader = () => Promise.reject(new Failure({ what: 'leader transfer took too long' }))
     const failure = await failureOf(go({ moveLeader }))
@@ -153,7 +154,7 @@ describe('roll', () => {
     })
   })
 
-  it('stops at data that differ', async () => {
+  it('stops before any change if the data hashes of the members differ', async () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
     const hashKv = () =>
       Promise.resolve(
@@ -167,7 +168,7 @@ describe('roll', () => {
     expect(calls()).toEqual([])
   })
 
-  it('touches no healthy member before the data of one that was down were compared', async () => {
+  it('compares the data of a repaired member before it restarts any healthy member', async () => {
     const { go, calls, cluster } = setUp(['good', 'good', 'good'], '3.5.16')
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
     const hashKv = () =>
@@ -188,7 +189,7 @@ describe('roll', () => {
     expect(calls().filter((call) => call.startsWith('restart'))).toEqual(['restart etcd-3'])
   })
 
-  it('leaves a member that was down repaired where only then a link turns out to be missing, and goes no further', async () => {
+  it('stops, but keeps the repair of a member that was down, if a peer link then turns out to be missing', async () => {
     const { go, calls, run, cluster } = setUp(['good', 'good', 'good'])
     const [first, , third] = cluster.hosts
     cluster.takeDown(third!, 'other', true)
@@ -206,7 +207,7 @@ describe('roll', () => {
     expect(third!.files.id).toBe('new')
   })
 
-  it('puts a member back that was healthy and comes back without a link', async () => {
+  it('rolls back a previously healthy member that lacks a peer link after its restart', async () => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'])
     const [first, second] = cluster.hosts
     const observe = async () =>
@@ -219,7 +220,7 @@ describe('roll', () => {
     expect(failure.result.reverted).toBe('etcd-2')
   })
 
-  it('needs to be allowed to stop the writes of a lone member', async () => {
+  it('requires allow-downtime for a single-member cluster', async () => {
     const { go, calls } = setUp(['good'])
     const { facts } = await failureOf(go())
     expect(facts.next).toContain('allow-downtime')
@@ -229,7 +230,7 @@ describe('roll', () => {
     expect((await allowed({}, { allowDowntime: true })).rolled).toEqual(['etcd-1'])
   })
 
-  it('finishes the member in hand when it is cancelled with time to do so, and starts no other', async () => {
+  it('finishes the current member after a cancel if there is enough time, and starts no other', async () => {
     const { goUntil, calls } = setUp(['good', 'good', 'good'])
     const failure = await goUntil('restart')
     expect(failure.cancelled).toBe(true)
@@ -238,7 +239,7 @@ describe('roll', () => {
     expect(calls()).toContain('disarm etcd-2')
   })
 
-  it('replaces no file any more when it is cancelled while the timer is set', async () => {
+  it('swaps no files if the cancel arrives while the rollback timer is being armed', async () => {
     const { goUntil, calls, cluster } = setUp(['good', 'good', 'good'])
     const failure = await goUntil('arm')
     expect(failure.cancelled).toBe(true)
@@ -247,7 +248,7 @@ describe('roll', () => {
     expect(cluster.hosts[1]!.files.id).toBe('old')
   })
 
-  it('puts the member in hand back when a cancel leaves too little time', async () => {
+  it('rolls back the current member if a cancel leaves too little time to finish it', async () => {
     const { goUntil, calls, cluster } = setUp(['good', 'good', 'good'])
     const failure = await goUntil('restart', { soakMs: 10_000 })
     expect(failure.cancelled).toBe(true)
@@ -256,7 +257,7 @@ describe('roll', () => {
     expect(cluster.hosts[1]!.files.id).toBe('old')
   })
 
-  it("names the time of the host's own timer where a member cannot be reverted", async () => {
+  it("reports when the host's rollback timer will fire if the rollback fails", async () => {
     const { go } = setUp(['good', 'no-start', 'good'])
     const revert = () => Promise.reject(new Failure({ what: 'the connection is lost' }))
     const failure = await failureOf(go({ revert }))
@@ -266,7 +267,7 @@ describe('roll', () => {
     expect(failure.result.reverted).toBeUndefined()
   })
 
-  it('does not put the last member of a minor upgrade back: the cluster has moved', async () => {
+  it('does not roll back the last member of a minor upgrade, because the cluster version has risen', async () => {
     const { go, calls, cluster } = setUp(['crashes', 'good', 'good'], '3.6.14')
     const failure = await failureOf(go({}, { soakMs: 10_000 }))
     expect(failure.message).toMatch(

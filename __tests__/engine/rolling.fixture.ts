@@ -27,7 +27,7 @@ const buildOf = (id: string, version: string, behaviour: Behaviour): Build => ({
   crashAfterMs: 1_000,
 })
 
-/** A quiet cluster led by etcd-1, on 3.5.16, with what is staged on each host; and one run in it. */
+/** A healthy 3.5.16 cluster led by etcd-1, with a new build staged on each host, and one run against it. */
 export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hooks = true) => {
   const staged = behaviours.map((behaviour) => buildOf('new', version, behaviour))
   const cluster = new Cluster(buildOf('old', '3.5.16', 'good'), staged, () => 0.5)
@@ -47,7 +47,7 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
     signal = run.signal,
     listener: RollListener = {},
   ) => rollEngine(task, { ...POLICY, ...policy }, { ...run.world, ...world }, signal, ROLL_RULES, listener)
-  /** Is cancelled when that call has been done. */
+  /** Runs the roll and cancels it right after this driver call. */
   const goUntil = (name: 'arm' | 'restart', policy: Partial<RollPolicy> = {}) => {
     const controller = new AbortController()
     const call = async (member: string, seconds: number): Promise<number> => {
@@ -71,17 +71,17 @@ export const failureOf = async (rolling: Promise<unknown>): Promise<RollFailure>
   return error
 }
 
-/** Returns the advice of a failure that has none of its own. stop.test.ts holds its words. */
+/** Returns the default advice of a failure. stop.test.ts checks its wording. */
 export const defaultAdvice = (cancelled = false): string | undefined => {
   const { task, run } = setUp(['good'])
   const work = createState(task, POLICY, run.world, run.signal, ROLL_RULES, {})
   return rollFailure(work, { what: '', cancelled }).facts.next
 }
 
-/** Matches the reason for a missing link to that member. judge-links.test.ts holds its words. */
+/** Matches the reason for a missing link to that member. judge-links.test.ts checks its wording. */
 export const missingLink = (to: string): unknown => mentioning('connection', to, '"dial"')
 
-/** One way alone: what that member opens to the other one never arrives. */
+/** Returns an `observe` in which the link from one member to another is down in that direction only. */
 export const withoutLink = (world: ClusterDriver, from: string, to: string) => async () => {
   const view = await world.observe()
   const members = view.members.map((member) =>

@@ -4,7 +4,7 @@ import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
 import { mentioning } from '../plan/findings.js'
 import { defaultAdvice, failureOf, POLICY, setUp } from './rolling.fixture.js'
 
-/** Three members, of which the leader etcd-1 answers, but serves no reads while `isSlow` says so. */
+/** Three members. The leader, etcd-1, answers but serves no reads while `isSlow` returns true. */
 const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boolean) => {
   const setting = setUp(['good', 'good', 'good'])
   const { run, task, calls } = setting
@@ -37,21 +37,21 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
   return { ...setting, observe, restart }
 }
 
-describe('a failed gate', () => {
+describe('a failed health gate', () => {
   it.each<[string, (calls: readonly string[]) => boolean]>([
     ['before the first turn', () => true],
     ['after a turn', (calls) => calls.includes('restart etcd-2')],
-  ])('points to diagnose if a member is slow %s', async (_, isSlow) => {
+  ])('suggests diagnose if a member is slow %s', async (_, isSlow) => {
     const { facts } = await failureOf(withSlowLeader(isSlow).restart())
     expect(facts.next).toEqual(mentioning('etcd-1', 'diagnose'))
   })
 
-  it('does so after a revert, too', async () => {
+  it('suggests diagnose for a slow member after a rollback too', async () => {
     const { go, observe } = withSlowLeader((calls) => calls.includes('swap etcd-2'))
     expect((await failureOf(go({ observe }))).facts.next).toEqual(mentioning('etcd-1', 'diagnose'))
   })
 
-  it('does not if the member is down', async () => {
+  it('does not suggest diagnose if the member is down', async () => {
     const { restart, cluster } = withSlowLeader(() => false)
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
     expect((await failureOf(restart())).facts.next).toBe(defaultAdvice())
@@ -59,7 +59,7 @@ describe('a failed gate', () => {
 })
 
 describe('verified success: the comparison of data before the first restart', () => {
-  it('is named as left out, with the member that goes first and why', async () => {
+  it('is reported as skipped, with the unhealthy member that goes first and the reason', async () => {
     const { go, observe } = withSlowLeader((calls) => !calls.includes('restart etcd-1'))
     const said: string[] = []
     const { rolled } = await go({ observe }, {}, undefined, { leftOut: (text) => said.push(text) })
@@ -67,7 +67,7 @@ describe('verified success: the comparison of data before the first restart', ()
     expect(said).toEqual([mentioning('not compared', 'etcd-1', 'goes first', 'linearizable')])
   })
 
-  it('is made up for if the member recovers by itself', async () => {
+  it('still runs if the unhealthy member recovers by itself', async () => {
     const { restart, calls } = withSlowLeader((_, looks) => looks < 3)
     const said: string[] = []
     await restart({ leftOut: (text) => said.push(text) })
@@ -75,7 +75,7 @@ describe('verified success: the comparison of data before the first restart', ()
   })
 })
 
-it('the wait for other services is not shown as after-member', async () => {
+it('the wait for dependent services is shown as its own phase, not as after-member', async () => {
   let phase = ''
   const during = new Set<string>()
   const note = () => void during.add(phase)

@@ -5,7 +5,7 @@ import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 const SLOW_MS = 3 * POLICY.timeoutMs
 
 describe('a member that is still starting when health-timeout ends', () => {
-  it('is rolled back with the advice to raise that input, and without a command that repeats it', async () => {
+  it('is rolled back, with the advice to raise health-timeout and no command to rerun unchanged', async () => {
     const { cluster, go } = setUp(['good', 'good', 'good'])
     const host = cluster.hosts[1]!
     host.staged = { ...host.staged, startMs: SLOW_MS }
@@ -16,7 +16,7 @@ describe('a member that is still starting when health-timeout ends', () => {
     expect(facts.nextRun).toBe(null)
   })
 
-  it('gets the same advice in a restart', async () => {
+  it('gets the advice to raise health-timeout in the restart operation too', async () => {
     const { cluster, task, run } = setUp(['good', 'good', 'good'], '3.5.16')
     const host = cluster.hosts[1]!
     host.files = { ...host.files, startMs: SLOW_MS }
@@ -36,8 +36,11 @@ describe('a member that is still starting when health-timeout ends', () => {
     )
   })
 
-  it.each(['no-start', 'deaf'] as const)('is not mistaken for one whose build is %s', async (behaviour) => {
-    const { facts } = await failureOf(setUp(['good', behaviour, 'good']).go())
-    expect(facts.next).not.toContain('health-timeout')
-  })
+  it.each(['no-start', 'deaf'] as const)(
+    'is distinguished from a member with a broken build (%s)',
+    async (behaviour) => {
+      const { facts } = await failureOf(setUp(['good', behaviour, 'good']).go())
+      expect(facts.next).not.toContain('health-timeout')
+    },
+  )
 })

@@ -23,8 +23,8 @@ const workOn = (...members: readonly ReturnType<typeof member>[]) =>
     {},
   )
 
-describe('what a roll that stopped says of its members', () => {
-  it('does not call one untouched that an earlier run left unconfirmed: its host may have reverted it meanwhile', () => {
+describe('the error of a stopped rolling change', () => {
+  it('does not list a member as untouched if an earlier run left it unconfirmed', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', false), member('etcd-3', false, false))
     const failure = cancelledBefore(work, 'the rolling restart began')
     expect(failure.result.untouched).toEqual(['etcd-2'])
@@ -33,7 +33,7 @@ describe('what a roll that stopped says of its members', () => {
     )
   })
 
-  it('advises the same run again, or a diagnosis if a member is slow', () => {
+  it('advises running again, or diagnose if a member is slow', () => {
     const work = workOn(member('etcd-1', false))
     expect(cancelledBefore(work, 'it began').facts.nextRun).toEqual({})
     const failure = rollFailure(work, { what: 'it failed' })
@@ -44,7 +44,7 @@ describe('what a roll that stopped says of its members', () => {
     )
   })
 
-  it('names it once only where it was reverted, or is the one in hand', () => {
+  it('does not list a member as unconfirmed if it was rolled back or is the current member', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', true))
     work.revertedLeftovers.push('etcd-1')
     const { facts, result } = rollFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
@@ -55,7 +55,7 @@ describe('what a roll that stopped says of its members', () => {
     expect(result.untouched).toEqual([])
   })
 
-  it('lists those that are done, in the words of each kind of change', () => {
+  it('lists the finished members, with wording that fits the kind of change', () => {
     const messages = (['roll', 'renew', 'defragment'] as const).flatMap((act) =>
       [[], ['etcd-1']].map((rolled) => {
         const work = workOn(member('etcd-1', false), member('etcd-2', false))
@@ -87,8 +87,11 @@ it.each([{ next: 'free some space' }, retryAfter('free some space'), RETRY, RESU
   },
 )
 
-it.each([runOf('plan'), null])('keeps the run %j of a step that it extends', (nextRun) => {
-  expect(causeFacts(new Failure({ what: 'failed', why: 'a reason', next: 'fix it', nextRun })).nextRun).toBe(
-    nextRun,
-  )
-})
+it.each([runOf('plan'), null])(
+  'causeFacts keeps the advised next run (%j) of the underlying failure',
+  (nextRun) => {
+    expect(
+      causeFacts(new Failure({ what: 'failed', why: 'a reason', next: 'fix it', nextRun })).nextRun,
+    ).toBe(nextRun)
+  },
+)

@@ -72,7 +72,7 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
 const turnOf = (member: string): readonly string[] =>
   ['before', 'restart', 'after'].map((step) => `${step} ${member}`)
 
-describe('after-member that has failed', () => {
+describe('a failed after-member hook', () => {
   it('is named in the error, with the member that may still be drained', async () => {
     const { message } = await failureOf(upgrading().deploy({ failing: 'after etcd-2' }))
     expect(message).toMatchInlineSnapshot(
@@ -115,7 +115,7 @@ describe('after-member that has failed', () => {
     expect(events).toEqual([])
   })
 
-  it('stays due after a run without hooks', async () => {
+  it('is still pending after a run without hooks', async () => {
     const { deploy, events } = upgrading()
     await failureOf(deploy({ failing: 'after etcd-2' }))
     await deploy({ hooks: false })
@@ -132,8 +132,8 @@ describe('after-member that has failed', () => {
   })
 })
 
-describe('a member whose change did not happen', () => {
-  it('is named as drained after its rollback', async () => {
+describe('a member whose change failed or never started', () => {
+  it('is reported as possibly drained after its rollback', async () => {
     const { deploy, events } = upgrading('3.5.30', ['good', 'no-start', 'good'])
     const { result, facts } = await failureOf(deploy())
     expect(result.reverted).toBe('etcd-2')
@@ -198,7 +198,7 @@ describe('an unfinished soak without hooks', () => {
     expect(markers.size).toBe(0)
   })
 
-  it('does not remain if it is longer than the health timeout', async () => {
+  it('leaves no marker file once a soak longer than the health timeout completes', async () => {
     const { deploy, markers } = upgrading('3.6.14')
     await deploy(LONG)
     expect(markers.size).toBe(0)
@@ -215,7 +215,7 @@ it.each([
   ['a patch upgrade', '3.5.30', []],
   ['a minor upgrade', '3.6.14', ['delete-turn']],
 ])(
-  '%s without hooks makes no call for a marker file, except to end a soak after the confirmation',
+  '%s without hooks makes no marker file calls, except to end a soak after the confirmation',
   async (_, version, calls) => {
     expect(await upgrading(version).deploy({ hooks: false })).toEqual(calls)
   },

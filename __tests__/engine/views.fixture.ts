@@ -37,7 +37,7 @@ export const memberOf = (name: string, changed: Partial<MemberView> = {}): Membe
   ...changed,
 })
 
-/** Three healthy members on 3.5.30, `a` leads; with those given in place of them. */
+/** Three healthy 3.5.30 members led by `a`. The given members replace those with the same name. */
 export const viewOf = (
   members: readonly MemberView[] = [],
   changed: Partial<ClusterView> = {},

@@ -5,7 +5,7 @@ import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { mentioning } from '../plan/findings.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
-describe('a restart before the first healthy look', () => {
+describe('an unexpected restart of a member before its first healthy observation', () => {
   it.each([
     { act: 'defragment', during: 'defragment', engine: defragmentEngine, rules: DEFRAGMENT_RULES },
     {
@@ -16,7 +16,7 @@ describe('a restart before the first healthy look', () => {
     },
   ] as const)('stops $act at that member', async ({ act, during, engine, rules }) => {
     const { run, task, calls } = setUp(['good', 'good', 'good'], '')
-    // The second member is changed after a look that asked no host.
+    // The second member is changed after an observation that queried no host.
     const observe: ClusterDriver['observe'] = async (closely) => {
       const view = await run.world.observe(closely)
       if (!calls().includes(`${during} etcd-3`)) return view

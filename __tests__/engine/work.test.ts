@@ -17,31 +17,31 @@ const bLeads = viewOf(
 
 describe('nextMember', () => {
   it.each([
-    { name: 'the first follower', done: [], rolling: ['a', 'b', 'c'], expected: 'b' },
-    { name: 'the next follower', done: ['b'], rolling: ['a', 'b', 'c'], expected: 'c' },
+    { name: 'the first follower first', done: [], rolling: ['a', 'b', 'c'], expected: 'b' },
+    { name: 'the next follower after the first', done: ['b'], rolling: ['a', 'b', 'c'], expected: 'c' },
     { name: 'the leader last', done: ['b', 'c'], rolling: ['a', 'b', 'c'], expected: 'a' },
-    { name: 'the leader where it is the only one', done: [], rolling: ['a'], expected: 'a' },
-    { name: 'only those that have to be rolled', done: [], rolling: ['a', 'c'], expected: 'c' },
-  ])('takes $name', ({ done, rolling, expected }) =>
+    { name: 'the leader if no other member needs the change', done: [], rolling: ['a'], expected: 'a' },
+    { name: 'only members that need the change', done: [], rolling: ['a', 'c'], expected: 'c' },
+  ])('selects $name', ({ done, rolling, expected }) =>
     expect(nextMember(healthy, taskOf('3.5.33', rolling), done, [])).toEqual({
       kind: 'next',
       member: expected,
     }),
   )
 
-  it('goes by who leads now', () =>
+  it('orders members by the current leader', () =>
     expect(nextMember(bLeads, taskOf('3.5.33'), [], [])).toMatchObject({ member: 'a' }))
 
-  it('ends when all are done', () =>
+  it('finishes when all members are done', () =>
     expect(nextMember(healthy, taskOf('3.5.33'), ['a', 'b', 'c'], [])).toEqual({ kind: 'finished' }))
 
-  it('repairs first', () =>
+  it('selects a member that is down first', () =>
     expect(nextMember(viewOf([memberOf('c', DOWN)]), taskOf('3.5.33'), [], sick('c'))).toEqual({
       kind: 'next',
       member: 'c',
     }))
 
-  it('repairs a member that is down beside another one that is', () => {
+  it('selects a member that is down even if another member is unhealthy', () => {
     const view = viewOf([memberOf('b', DOWN), memberOf('c', { ready: false })])
     expect(nextMember(view, taskOf('3.5.33'), [], sick('b', 'c'))).toMatchObject({
       member: 'b',
@@ -50,14 +50,14 @@ describe('nextMember', () => {
 
   it.each([
     {
-      name: 'one is unhealthy that is not to be rolled',
+      name: 'a member that needs no change is unhealthy',
       view: viewOf([memberOf('c', DOWN)]),
       rolling: ['a', 'b'],
       unhealthy: ['c'],
       member: 'c',
     },
     {
-      name: 'the unhealthy one was rolled already',
+      name: 'an already updated member is unhealthy',
       view: viewOf([memberOf('b', DOWN)]),
       rolling: ['a', 'b', 'c'],
       done: ['b'],
@@ -65,20 +65,20 @@ describe('nextMember', () => {
       member: 'b',
     },
     {
-      name: 'the host of the unhealthy one does not answer',
+      name: 'the host of an unhealthy member does not answer',
       view: viewOf([memberOf('c', LOST)]),
       rolling: ['a', 'b', 'c'],
       unhealthy: ['c'],
       member: 'c',
     },
     {
-      name: 'two are unhealthy and still run, as they may be voting',
+      name: 'two unhealthy members are still running and may be voting',
       view: viewOf([memberOf('b', { ready: false }), memberOf('c', { ready: false })]),
       rolling: ['a', 'b', 'c'],
       unhealthy: ['b', 'c'],
       member: 'b',
     },
-  ])('takes none while $name', ({ view, rolling, unhealthy, member, done = [] }) =>
+  ])('selects no member while $name', ({ view, rolling, unhealthy, member, done = [] }) =>
     expect(nextMember(view, taskOf('3.5.33', rolling), done, sick(...unhealthy))).toEqual({
       kind: 'blocked',
       member,
@@ -87,7 +87,7 @@ describe('nextMember', () => {
   )
 })
 
-/** Rolls three simulated members, led by etcd-1, and gives all that a listener heard. */
+/** Rolls three simulated members, led by etcd-1, and returns all events that the listener received. */
 const heard = async (behaviours: readonly Behaviour[], more: Partial<ClusterDriver> = {}) => {
   const spans: PhaseSpan[] = []
   const waited: string[] = []
@@ -106,8 +106,8 @@ const heard = async (behaviours: readonly Behaviour[], more: Partial<ClusterDriv
 const phases = (spans: readonly PhaseSpan[], member: string): readonly string[] =>
   spans.filter((span) => span.member === member).map(({ phase, ok }) => (ok ? phase : `${phase} FAILED`))
 
-describe('the phases of a roll', () => {
-  it('are told for each member and for the cluster, one after the other by the clock of the world', async () => {
+describe('the phase events of a rolling change', () => {
+  it('are emitted for each member and for the cluster, in chronological order', async () => {
     const { spans, phasesOf } = await heard(['good', 'good', 'good'])
     const rolled = ['arm', 'swap', 'restart', 'join', 'soak', 'confirm', 'gate after', 'after-member']
     expect(phasesOf('etcd-2')).toEqual(['before-member', 'gate', ...rolled])
@@ -130,13 +130,13 @@ describe('the phases of a roll', () => {
     expect(soak.verdict).toEqual({ ok: true, condition: '', reason: '' })
   })
 
-  it('say what was waited for', async () => {
+  it('report the reason for each wait', async () => {
     const { waited } = await heard(['good', 'good', 'good'])
     expect(waited.filter((reason) => reason !== '').length).toBeGreaterThan(0)
     expect(waited.at(-1)).toBe('')
   })
 
-  it('name the condition that a member failed at, and end with its way back', async () => {
+  it('report the condition that a member failed, and end with its rollback', async () => {
     const { spans, phasesOf } = await heard(['good', 'good', 'no-start'])
     expect(phasesOf('etcd-3').slice(-2)).toEqual(['join FAILED', 'revert'])
     expect(spans.find(({ ok }) => !ok)?.verdict).toEqual({
@@ -147,14 +147,14 @@ describe('the phases of a roll', () => {
     expect(phasesOf('etcd-1')).toEqual([])
   })
 
-  it('tell of a way back that failed', async () => {
+  it('report a failed rollback', async () => {
     const { phasesOf } = await heard(['good', 'good', 'no-start'], {
       revert: () => Promise.reject(new Error('connection lost')),
     })
     expect(phasesOf('etcd-3').slice(-2)).toEqual(['join FAILED', 'revert FAILED'])
   })
 
-  it('tell who leads now where leadership was moved', async () => {
+  it('report the new leader after a leadership transfer', async () => {
     const { decided } = await heard(['good', 'good', 'good'])
     expect(decided).toEqual(['leadership transferred from etcd-1 to etcd-2'])
   })

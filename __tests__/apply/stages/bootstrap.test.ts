@@ -7,7 +7,7 @@ import { hostsThat } from '../context.fixture.js'
 
 const items = names.map((member) => ({ member, reason: 'all at once' }))
 
-it('waits for no journal: a host that is slow to take a line holds up nobody', async () => {
+it('a bootstrap does not wait for audit entries to be written to the journal', async () => {
   const { context, ran } = hostsThat()
   const lines: string[] = []
   const audit = ({ member }: { readonly member: { readonly name: string } }): Promise<void> => {
@@ -19,7 +19,7 @@ it('waits for no journal: a host that is slow to take a line holds up nobody', a
   expect(lines.sort()).toEqual([...names])
 })
 
-it('starts the member that all others ask first ahead of them, until it listens', async () => {
+it('a bootstrap first starts the member with the lowest peer URL, and waits until it listens', async () => {
   const waits: string[] = []
   const { context, ran } = hostsThat((member, { args = [] }) => {
     if (args[1] !== undefined) waits.push(`${member} ${args[1]}`)
@@ -36,7 +36,7 @@ it('starts the member that all others ask first ahead of them, until it listens'
   expect(ran.filter((line) => !line.includes('audit'))).toHaveLength(names.length)
 })
 
-it('starts the others where the first one cannot be started, and fails', async () => {
+it('a bootstrap starts the other members and then fails if the first member cannot be started', async () => {
   const { context, ran } = hostsThat((member) => ({ code: member === names[0] ? 1 : 0 }))
   await expect(startNewCluster(items, context)).rejects.toThrow(names[0])
   expect(ran.filter((line) => !line.includes('audit'))).toHaveLength(names.length)
@@ -44,7 +44,7 @@ it('starts the others where the first one cannot be started, and fails', async (
 
 const [first, , last] = names
 
-/** The first member is active, but its unit cannot be written; the last one fails once it was looked at a few times. */
+/** The first member is active, but its unit cannot be written. The last member fails after a few polls. */
 const hosts = () => {
   let looks = 0
   return hostsThat((member, { label }) => {
@@ -55,7 +55,7 @@ const hosts = () => {
   })
 }
 
-it('tells of a unit that could not be guarded, also where the run fails with another member', async () => {
+it('reports a unit whose data check could not be added, even if another member fails the run', async () => {
   const { said, context } = hosts()
   const items = names.map((member) => ({ member, reason: '' }))
   await expect(requireWalOnceActive(items, context)).rejects.toThrow(
@@ -64,7 +64,7 @@ it('tells of a unit that could not be guarded, also where the run fails with ano
   expect(said.join('\n')).toContain(`${first}: its unit does not yet check that the data exists: `)
 })
 
-it('guards an active member while the host of another one still holds its answer back', async () => {
+it('adds the data check to the unit of an active member without waiting for a slow host', async () => {
   const { context, ran } = hostsThat(() => ({ stdout: 'ActiveState=active' }))
   const isGuarded = () => ran.some((line) => line.startsWith(`${first}: write`))
   const slow = (site: Site): Site => ({
@@ -78,7 +78,7 @@ it('guards an active member while the host of another one still holds its answer
   expect(ran.filter((line) => line.includes(': write'))).toHaveLength(names.length)
 })
 
-it('ends only after a member is guarded that became active while another host was lost', async () => {
+it('finishes adding the data check to the other units before it fails for a lost host', async () => {
   const { context, ran } = hostsThat(() => ({ stdout: 'ActiveState=active' }))
   const run = (site: Site): Site['run'] =>
     site.member === first
@@ -92,7 +92,7 @@ it('ends only after a member is guarded that became active while another host wa
 const ASKED = 'check how fast its disk is'
 
 describe('the host of a new member', () => {
-  it('gets no unit where its disk is too slow, so that the next run asks again', async () => {
+  it('gets no unit if its disk is too slow, so that the next run measures again', async () => {
     const written = async (seconds: string) => {
       const { context, ran } = hostsThat((_, { label }) =>
         label === ASKED ? { stdout: `8192 bytes (8.2 kB, 8.0 KiB) copied, ${seconds} s, 1 MB/s\n` } : {},

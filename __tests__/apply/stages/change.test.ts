@@ -30,7 +30,7 @@ beforeAll(() => {
 })
 afterEach(() => servers.splice(0).forEach((server) => server.close()))
 
-/** The peer port of a member which takes nobody but those of that name (`--peer-cert-allowed-cn`). */
+/** A peer port that accepts only clients with this common name (`--peer-cert-allowed-cn`). */
 const peerPort = async (
   address: string,
   port: number,
@@ -53,7 +53,7 @@ const pairOf = ({ cert, key }: Identity): CertificatePair => ({
   privateKeyPem: () => key,
 })
 
-/** Proves the pair of `first`, which it serves, beside `second`, which has a pair of this run or keeps its own. */
+/** Verifies the certificate that `first` serves against its peer `second`, which may have a new one too. */
 const prove = async ({
   allowed = 'server',
   caOfSecond = certificates.ca,
@@ -84,22 +84,22 @@ const prove = async ({
   await proof('first', { beside: ['second'], serves: false })
 }
 
-describe('the proof of a new pair', () => {
-  it('needs nobody beside the peers, where they take those of one name alone', async () => {
+describe('the verification of a new certificate', () => {
+  it('passes with peer certificates alone if the peers allow only one common name', async () => {
     await expect(prove()).resolves.toBeUndefined()
   })
 
-  it('fails where a peer that keeps its pair does not trust it', async () => {
+  it('fails if a peer that keeps its certificate does not trust the new one', async () => {
     await expect(prove({ caOfSecond: certificates.otherCa })).rejects.toThrow(
       /a new connection for second, which must trust it, failed: .*certificate/,
     )
   })
 
-  it('fails where its peers take others than its new name', async () => {
+  it('fails if the peers do not allow its common name', async () => {
     await expect(prove({ allowed: 'etcd' })).rejects.toThrow(/a new connection for first itself failed/)
   })
 
-  it('fails where the new pair of a peer is refused', async () => {
+  it('fails if the new certificate of a peer is rejected', async () => {
     await expect(prove({ second: certificates.client })).rejects.toThrow(
       /a new connection for second as its peer failed/,
     )
@@ -108,7 +108,7 @@ describe('the proof of a new pair', () => {
 
 const found = (name: string) => `CA found on ${name}`
 
-it('has the CA judge a pair that was rolled there, and the one that was found elsewhere', () => {
+it('caInForce returns the requested CA for updated members, and the observed CA for the others', () => {
   const [first, second, third] = w.names as [string, string, string]
   const hosts = changed({}).hosts.map((host) => ({
     ...host,
@@ -122,7 +122,7 @@ it('has the CA judge a pair that was rolled there, and the one that was found el
 const member = names[1]!
 const reason = 'the unit is not enabled'
 
-it('tells the journal of a host what was changed there, once it is done', async () => {
+it('a host correction writes an audit entry to the journal after the change', async () => {
   const { ran, context } = hostsThat()
   await correctHosts([{ member, reason }], context)
   expect(ran.at(-1)).toBe(`${member}: audit: correct host: ${reason}`)
@@ -130,8 +130,8 @@ it('tells the journal of a host what was changed there, once it is done', async 
 })
 
 it.each([
-  ['writes the unit where the plan says so', true],
-  ['leaves the unit alone where its restart brings it', false],
+  ['a host correction writes the unit if the plan asks for that', true],
+  ['a host correction does not write a unit that a later restart will install', false],
 ])('%s', async (_, unit) => {
   const { ran, context } = hostsThat()
   await correctHosts([{ member, reason, unit }], context)
@@ -141,14 +141,14 @@ it.each([
 const [FIRST, SECOND, THIRD] = members.map(({ name }) => name) as [string, string, string]
 const items = members.map(({ name }) => ({ member: name, reason: '', keep: ['3.5.30'] }))
 
-it('asks all hosts at once, and tells what went in the order of the hosts', async () => {
+it('pruning releases runs on all hosts in parallel, and logs the deletions in host order', async () => {
   const { said, context } = hostsThat()
   let asked = 0
   const cleanupSites = context.cleanupSites.map((site) => ({
     ...site,
     run: async () => {
       asked += 1
-      // Whoever is asked first answers last.
+      // The first host answers last.
       await sleep(site.member === FIRST ? 50 : 10)
       expect(asked).toBe(3)
       return { code: 0, stdout: `v3.5.16-${site.member}\n`, stderr: '' }
@@ -158,7 +158,7 @@ it('asks all hosts at once, and tells what went in the order of the hosts', asyn
   expect(said).toEqual(members.map(({ name }) => `${name}: deleted older releases: v3.5.16-${name}`))
 })
 
-it('goes on where a host cannot do it, and leaves alone whose releases are not planned for', async () => {
+it('pruning releases continues after a host fails, and skips hosts that are not in the plan', async () => {
   const { ran, said, context } = hostsThat((member) =>
     member === FIRST ? { code: 1, stderr: 'read-only' } : { stdout: '' },
   )
@@ -168,16 +168,16 @@ it('goes on where a host cannot do it, and leaves alone whose releases are not p
   expect(ran.join()).not.toContain(THIRD)
 })
 
-it('begins nothing once the run is cancelled', async () => {
+it('pruning releases does nothing after a cancel', async () => {
   const { ran, context } = hostsThat()
   await pruneOldReleases(items, { ...context, signal: AbortSignal.abort() })
   expect(ran).toEqual([])
 })
 
-describe('a change that is prepared', () => {
+describe('staging a change', () => {
   const items = names.map((member) => ({ member, parts: ['unit' as const], reason: 'unit' }))
 
-  it('asks every binary for its flags before anything is prepared on its host', async () => {
+  it('checks the flags with the etcd binary before it stages anything on that host', async () => {
     const { ran, context } = hostsThat()
     await stageRestarts(items, context)
     for (const name of names) {
@@ -188,7 +188,7 @@ describe('a change that is prepared', () => {
     }
   })
 
-  it('is over only when all hosts are done, also where one refuses', async () => {
+  it('finishes on the other hosts before it fails for a host that rejects the flags', async () => {
     const { ran, context } = hostsThat((member, { label }) =>
       member === names[1] && label.includes('read its flags')
         ? { code: 2, stderr: 'flag provided but not defined: -x\n' }

@@ -3,7 +3,10 @@ import { compactHistory } from '../../../src/apply/stages/defrag.js'
 import { convergedWorld, names } from '../../plan/world.js'
 import { type Answer, hostsThat } from '../context.fixture.js'
 
-/** Compacts a cluster at `revision`, whose members all give `answer`. Returns who was asked for which revision. */
+/**
+ * Compacts a cluster at `revision`, whose members all give `answer`. Returns the member and revision of each
+ * request.
+ */
 const compactAt = async (revision: string, answer: Answer = {}): Promise<readonly string[]> => {
   const asked: string[] = []
   const { context } = hostsThat((member, { args = [] }) => {
@@ -26,15 +29,15 @@ const compactAt = async (revision: string, answer: Answer = {}): Promise<readonl
 }
 
 describe('a compaction', () => {
-  it('asks each member for a later revision than the one before, as etcd waits for no other', async () => {
+  it('sends each member a higher revision than the previous one, because etcd waits only for a new compaction', async () => {
     expect(await compactAt('100')).toEqual([`${names[0]} 98`, `${names[1]} 99`, `${names[2]} 100`])
   })
 
-  it('asks for no revision below the first', async () => {
+  it('never requests a revision below 1', async () => {
     expect(await compactAt('1')).toEqual([`${names[2]} 1`])
   })
 
-  it('goes on where an earlier run has compacted', async () => {
+  it('continues if an earlier run has already compacted the revision', async () => {
     const stderr = 'Error: etcdserver: mvcc: required revision has been compacted\n'
     expect(await compactAt('100', { code: 1, stderr })).toHaveLength(3)
   })

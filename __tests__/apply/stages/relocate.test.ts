@@ -7,7 +7,7 @@ import { hostsThat } from '../context.fixture.js'
 
 const SHOWN = 'LoadState=loaded\nActiveState=failed\nSubState=failed\nResult=exit-code\n'
 
-/** The failure of a member whose etcd does not start, neither with `moves` done nor with them taken back. */
+/** Returns the error for a member that starts neither after `moves` nor after they are rolled back. */
 const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
   const { run } = setUp(['good', 'good', 'good'])
   const { context } = hostsThat((_, { label }) =>
@@ -20,7 +20,7 @@ const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
   const named = <T extends { readonly name: string }>(members: readonly T[]): readonly T[] =>
     members.map((member, index) => ({ ...member, name: `etcd-${index + 1}` }))
   const members = named(context.desired.members)
-  // Which version they serve, and of which cluster, is not the question.
+  // This test does not check the version or the cluster ID.
   const runEngine: RunEngine = (task, way, rules) => {
     const members = task.members.map((member) => ({ ...member, version: '' }))
     return way({ ...task, members, clusterId: '' }, POLICY, run.world, run.signal, rules)
@@ -38,7 +38,7 @@ const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
   )
 }
 
-it('says where the data of a member are that does not start again', async () => {
+it('reports where the data is if a member does not start after a relocation', async () => {
   expect(await failureWith([['/old', '/new']])).toContain('in the old directory, but it does not serve')
   const failure = await failureWith([])
   expect(failure).toContain('its data was not moved')

@@ -18,7 +18,7 @@ const offlineData = w.names.map((member, index): OfflineData => ({
   members: rows,
 }))
 
-/** What becomes of a member once it is started. */
+/** How a member behaves once it is started. */
 type Fate = 'serves' | 'waits' | 'ends' | 'is refused'
 const SHOWN = {
   serves: 'LoadState=loaded\nActiveState=active\nSubState=running',
@@ -55,8 +55,8 @@ const started = async (
   return { error, said, starts: ran.filter((line) => line.endsWith('start etcd again')).length }
 }
 
-describe('members that are stopped', () => {
-  it('are started together, and serve', async () => {
+describe('starting stopped members', () => {
+  it('starts them together and waits until they serve', async () => {
     expect(await started(['serves', 'serves', 'serves'])).toEqual({
       error: undefined,
       said: [`starting ${one}, ${two}, ${three}`, `${one}, ${two}, ${three} serve again`],
@@ -65,7 +65,7 @@ describe('members that are stopped', () => {
   })
 
   it.each<Fate>(['ends', 'is refused', 'waits'])(
-    'are enough without one that %s, which is warned of',
+    'succeeds with a warning if there is a quorum without a member that %s',
     async (fate) => {
       const { error, said } = await started(['serves', fate, 'serves'])
       expect(error).toBeUndefined()
@@ -78,27 +78,27 @@ describe('members that are stopped', () => {
 
   it.each<[string, readonly Fate[], string]>([
     [
-      'end',
+      'exit',
       ['ends', 'ends', 'waits'],
       `${one}, ${two}: etcd did not start, and the cluster cannot serve without it: systemd reports activating/auto-restart, result exit-code; the members that were started keep running`,
     ],
     ['cannot be started', ['waits', 'is refused', 'is refused'], 'no such unit'],
     [
-      'find no quorum in time',
+      'do not reach a quorum in time',
       ['waits', 'waits', 'waits'],
       `${one}, ${two}, ${three}: etcd was started but does not serve after`,
     ],
-  ])('fail the run where they %s', async (_, fates, words) => {
+  ])('fails if the members %s', async (_, fates, words) => {
     expect((await started(fates)).error).toContain(words)
   })
 
-  it('are counted with those that wait for them', async () => {
+  it('counts members that were already running toward the quorum', async () => {
     const hosts = w.hostsOf(stopped, waits, stopped)
     const { error, starts } = await started(['serves', 'waits', 'ends'], w.world(hosts, { offlineData }))
     expect([error, starts]).toEqual([undefined, 2])
   })
 
-  it('have to serve, every one, where another member is replaced next', async () => {
+  it('requires every started member to serve if another member is replaced next', async () => {
     const observed = w.world(w.hostsOf(stopped, stopped, w.runningHost), { cluster: w.cluster })
     expect((await started(['serves', 'ends', 'serves'], observed)).error).toContain(`${two}: etcd did not`)
     expect((await started(['serves', 'serves', 'serves'], observed)).error).toBeUndefined()
