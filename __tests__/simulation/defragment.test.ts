@@ -7,9 +7,8 @@ import { playDefragmentations } from './play.js'
 import { scenarios } from './scenario.js'
 import type { Engine } from './simulate.js'
 
-// slow/simulations.test.ts plays more of them.
-it('defragmentations in a simulated world hold the invariants in 200 random scenarios', () =>
-  playDefragmentations(200))
+// slow/simulations.test.ts runs more scenarios.
+it('simulated defragmentations hold the invariants in 200 random scenarios', () => playDefragmentations(200))
 
 const waiting = ({ members }: RollTask): readonly string[] =>
   members.filter(({ roll }) => roll).map(({ name }) => name)
@@ -19,13 +18,13 @@ const over = (task: RollTask): RollResult => ({
   untouched: [],
 })
 
-/** What `etcdctl defrag` for one endpoint after the other does. */
+/** Behaves like a script that runs `etcdctl defrag` on one endpoint after another. */
 const asAScript: Engine = async (task, _, world, signal) => {
   for (const member of waiting(task)) await world.defragment(member, 60_000, signal)
   return over(task)
 }
 
-/** Followers first, but all that are left at a time. */
+/** Defragments all followers at the same time. */
 const together: Engine = async (task, _, world, signal) => {
   const { members } = await world.observe()
   const leader = members.find(({ status }) => status?.leader === status?.memberId)?.name
@@ -44,13 +43,17 @@ const withoutGate: Engine = (task, policy, world, signal) =>
 describe('the simulation catches a defragmentation that breaks an invariant', () => {
   it.each([
     {
-      name: 'the leader without handing over',
+      name: 'defragmenting the leader without a leadership transfer',
       engine: asAScript,
       invariant: /one voter at a time: \S+ was defragmented while it led/,
     },
-    { name: 'two at a time', engine: together, invariant: /one voter at a time: down by our hand at once/ },
     {
-      name: 'no gate',
+      name: 'defragmenting two members at a time',
+      engine: together,
+      invariant: /one voter at a time: down by our hand at once/,
+    },
+    {
+      name: 'defragmenting without health gates',
       engine: withoutGate,
       invariant: /one voter at a time: \S+ defragmented while \S+ was unhealthy/,
     },
@@ -60,7 +63,7 @@ describe('the simulation catches a defragmentation that breaks an invariant', ()
       let caught = ''
       const { failed } = await fc.check(
         fc.asyncProperty(scenarios, async (scenario) => {
-          // A script has no answer to a lost connection.
+          // These naive engines throw on a lost connection.
           const { violations } = await simulateDefragment(scenario, engine).catch(() => ({ violations: [] }))
           caught = violations.find((violation: string) => invariant.test(violation)) ?? caught
           return caught === ''

@@ -3,7 +3,7 @@ import type { Host } from './host.js'
 import { loseDisk, switchOff, switchOn } from './machine.js'
 import type { Event } from './scenario.js'
 
-/** What befalls a host, or all of them, without our doing. */
+/** Applies an external event to one host or to all hosts. */
 export const happen = (cluster: Cluster, { kind, host: index }: Event, random: () => number): void => {
   const { hosts } = cluster
   const host = hosts[index % hosts.length]!
@@ -12,7 +12,7 @@ export const happen = (cluster: Cluster, { kind, host: index }: Event, random: (
     switchOn(cluster, each, 2_000 + random() * 8_000)
   }
   const touched = kind === 'reboot-all' || kind === 'exchange' ? hosts : [host]
-  // Whoever stops a member has it down from then on, also one that was down by our hand.
+  // From now on the downtime is attributed to the event, even if the run had taken the member down.
   if (!['move-leader', 'add-member', 'cut'].includes(kind)) for (const each of touched) each.downBy = 'other'
   if (kind === 'kill') cluster.kill(host)
   else if (kind === 'stop') cluster.takeDown(host, 'other', true)
@@ -24,7 +24,7 @@ export const happen = (cluster: Cluster, { kind, host: index }: Event, random: (
   else exchange(cluster, hosts.indexOf(host), boot, random() < 0.5)
 }
 
-/** Blank disks for a quorum, all switched off, and those hosts first on again, or all of them. */
+/** Wipes the disks of a quorum, powers off all hosts, then boots either the wiped hosts or all of them. */
 const exchange = (cluster: Cluster, first: number, boot: (host: Host) => void, together: boolean): void => {
   const { hosts, quorum } = cluster
   const order = hosts.map((_, offset) => hosts[(first + offset) % hosts.length]!)

@@ -51,7 +51,7 @@ export interface Sweep {
 /** Beyond the last call of any of these runs. */
 const MAX_CALLS = 400
 
-/** Disturbs a run at its first call, another at its second, and so on. Expects the next to finish properly. */
+/** Injects a fault at each driver call in turn, one per run, and expects the following run to finish. */
 export const playEveryPoint = async ({ operation, kind, hooks: [first, next] }: Sweep): Promise<void> => {
   const play = (faults: readonly Fault[]) =>
     SIMULATIONS[operation]([

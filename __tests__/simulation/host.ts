@@ -2,7 +2,7 @@ import { quorumOf } from '../../src/cluster/member.js'
 import type { Life } from './lives.js'
 import { freshRaft, type Raft } from './raft.js'
 
-/** How a build of etcd (binary, flags, certificates: whatever a roll changes) behaves once it is started. */
+/** How a build of etcd (binary, flags, certificates: anything that a roll changes) behaves once started. */
 export type Behaviour =
   | 'good'
   /** Exits at start: bad flag, taken port, wrong certificate. */
@@ -13,21 +13,22 @@ export type Behaviour =
   | 'lags'
   /** Runs, votes, serves nothing. */
   | 'deaf'
-  /** Started with another, empty WAL: another member id, and nothing of what it once acknowledged. */
+  /** Starts with a different, empty WAL, so it has a new member ID and none of its acknowledged writes. */
   | 'amnesia'
-  /** Serves another version than was asked for. */
+  /** Serves a different version than the requested one. */
   | 'other-version'
 
 export interface Build {
   readonly id: string
   readonly version: string
   readonly behaviour: Behaviour
-  /** From start to vote, milliseconds. */
+  /** The time from the start until the member votes. */
   readonly startMs: number
   readonly crashAfterMs: number
   /**
-   * Set where builds differ only in key and certificate. etcd reads these at each handshake, so the files count
-   * and not the process. A `refused` pair leaves open connections as they are, and makes no new one.
+   * Set if builds differ only in key and certificate. etcd reads these at each handshake, so the files on
+   * disk apply, not those that the process started with. With a `refused` pair, open connections keep working
+   * and new ones fail.
    */
   readonly pair?: 'accepted' | 'refused'
 }
@@ -39,58 +40,57 @@ export interface Process {
   /** Takes part in raft. */
   voting: boolean
   activeAt: number | undefined
-  /** Until then it writes its database anew, and serves nobody. */
+  /** The member is defragmenting and serves no requests until this time. */
   busyUntil?: number
-  /** Until then it answers as before though it was removed. */
+  /** A removed member keeps answering until this time. */
   partsAt?: number
 }
 
 /** One host with its etcd service, files and timer. */
 export interface Host {
   readonly name: string
-  /** Of its row in the member list; another one each time it is added. */
+  /** The ID in the member list. It changes each time the member is added. */
   memberId: string
-  /** What it is in the member list. */
+  /** The role in the member list. */
   seat: 'voter' | 'learner' | 'out'
-  /** When it applies that it got its vote: until then it says that it is a learner. */
+  /** The time at which it applies its promotion. Until then it reports itself as a learner. */
   votesFrom: number
   files: Build
   staged: Build
-  /** Its `staged` build lies prepared on it; what is prepared goes with a change that is confirmed or taken back. */
+  /** Whether the `staged` build is on the host. Confirming or rolling back a change removes it. */
   prepared: boolean
-  /** What a swap replaced and nobody has confirmed yet. */
+  /** The build that an unconfirmed swap replaced. */
   kept: Build | undefined
   process: Process | undefined
   activeState: 'active' | 'activating' | 'failed' | 'inactive'
   subState: string
   restarts: number
-  /** When systemd starts it again by itself. */
+  /** When systemd restarts it automatically. */
   againAt: number | undefined
   timerAt: number | undefined
   notedPid: number
-  /** The host has reverted it since it was last armed. */
+  /** Whether the host has rolled back since its timer was last armed. */
   putBack: boolean
-  /** Entries it holds, in its WAL and in the one of an `amnesia` build. */
+  /** The number of entries in its WAL, and in the separate WAL of an `amnesia` build. */
   readonly log: { main: number; other: number }
   raft: Raft
-  /** The life that its data is of; undefined: its disk is blank. */
+  /** The cluster incarnation to which its data belongs; undefined if its disk is empty. */
   life: Life | undefined
-  /** The WAL of an `amnesia` build is there. */
+  /** Whether the WAL of an `amnesia` build exists. */
   otherWal: boolean
-  /** Its unit refuses to start etcd where there is no WAL. */
+  /** Whether its unit refuses to start etcd without a WAL. */
   readonly guarded: boolean
-  /** When it has booted; undefined: it is up. */
+  /** When its boot will finish; undefined if it is up. */
   bootedAt: number | undefined
-  /** How often it was stopped by our hand. */
+  /** How often a run has stopped it. */
   stops: number
-  /** Who took it down; undefined: it is healthy, or was never down. */
+  /** Who took it down; undefined if it is healthy or was never down. */
   downBy: 'us' | 'other' | undefined
   unhealthySince: number | undefined
-  /** Its database was written anew. */
   defragmented: boolean
-  /** Until when it cannot be reached over SSH. */
+  /** It is unreachable over SSH until this time. */
   cutUntil: number
-  /** Until when nothing of the leader's log gets to it. */
+  /** It receives no entries from the leader until this time. */
   stalledUntil: number
 }
 
@@ -131,7 +131,7 @@ export const createHost = (
   stalledUntil: 0,
 })
 
-/** What revert.sh does to the files and the timer, also where nothing was swapped yet. */
+/** Models the effect of revert.sh on the files and the timer, even if nothing was swapped yet. */
 export const restoreFiles = (host: Host): void => {
   if (host.timerAt === undefined) return
   host.files = host.kept ?? host.files
@@ -141,7 +141,7 @@ export const restoreFiles = (host: Host): void => {
   host.putBack = true
 }
 
-/** revert.sh spares only the process from before the change, whether that serves or not. */
+/** revert.sh restarts any process except the one from before the change, whether or not that one serves. */
 export const restartsOnRevert = ({ kept, process, notedPid }: Host): boolean =>
   kept !== undefined && process?.pid !== notedPid
 
@@ -160,8 +160,8 @@ export const entriesOf = ({ log, process }: Host): number => (process ? log[walO
 const ENTRIES_A_TICK = 500
 
 /**
- * A member that takes part gets what the leader has written up to `head`, as fast as it can. What it wrote alone, and nobody else has, goes in
- * any case (raft 5.3): else one that gets nothing new would seem to be ahead.
+ * Replicates the leader's log up to `head`, at a limited rate. Entries that only this member has are always
+ * discarded (raft 5.3); otherwise a member that receives nothing new would seem to be ahead.
  */
 export const replicate = (host: Host, leads: boolean, head: number, now: number): void => {
   if (!host.process?.voting || host.seat === 'out' || host.stalledUntil > now) return
@@ -170,12 +170,14 @@ export const replicate = (host: Host, leads: boolean, head: number, now: number)
   host.log[wal] = takes ? Math.min(head, host.log[wal] + ENTRIES_A_TICK) : Math.min(head - 1, host.log[wal])
 }
 
-/** Is a version older than another one, by minor? */
+/** Compares minor versions only. */
 export const isOlder = (a: string, b: string): boolean => minorNumber(a) < minorNumber(b)
 
 const minorNumber = (version: string): number => Number(version.split('.')[1])
 
-/** Notes since when each voter is unhealthy; gives those that are down by our hand, where these are several. */
+/**
+ * Records since when each voter is unhealthy. Returns the voters that a run took down, if there are several.
+ */
 export const noteHealth = (
   hosts: readonly Host[],
   isHealthy: (host: Host) => boolean,
@@ -192,6 +194,6 @@ export const noteHealth = (
   return down > 1 ? hosts.filter(({ downBy }) => downBy === 'us') : []
 }
 
-/** Of those that vote. */
+/** Counts voters only. */
 export const quorumIn = (hosts: readonly Host[]): number =>
   quorumOf(hosts.reduce((voters, { seat }) => (seat === 'voter' ? voters + 1 : voters), 0))

@@ -4,7 +4,7 @@ import type { Build } from './host.js'
 import type { RunOfScenario, Scenario } from './scenario.js'
 import type { Done } from './world.js'
 
-/** A run that is over, and how things were when it began. */
+/** A finished run, and the state when it began. */
 export interface Ended {
   readonly kind: 'rolled' | 'stopped' | 'cancelled' | 'died'
   readonly sentence: string
@@ -17,7 +17,10 @@ export interface Ended {
   readonly slow: number
 }
 
-/** The invariants that are judged when a run has ended; durability and "one voter at a time" are watched at every tick of the cluster itself. */
+/**
+ * Checks the invariants that apply at the end of a run. The cluster itself checks durability and "one voter
+ * at a time" at every tick.
+ */
 export const judgeRun = (
   cluster: Cluster,
   ended: Ended,
@@ -35,7 +38,7 @@ export const judgeRun = (
   ...(undisturbed ? inOrder(ended) : []),
 ]
 
-/** The same for a renewal. Those that concern a single call are watched by the world, in that call. */
+/** Like `judgeRun`, for a renewal. The simulated driver checks the invariants that concern a single call. */
 export const judgeRenewal = (cluster: Cluster, ended: Ended, { faults, events }: RunOfScenario): string[] => [
   ...(ended.kind === 'rolled' && events.length === 0 ? renewedAreHealthy(cluster, ended) : []),
   ...(ended.kind === 'rolled' ? asAsked(cluster) : []),
@@ -47,13 +50,13 @@ export const judgeRenewal = (cluster: Cluster, ended: Ended, { faults, events }:
   ...(faults.length + events.length === 0 ? leavesNoTimer(cluster, ended) : []),
 ]
 
-/** Convergence. Where there is no quorum, a run that has done what it could leaves the verdict to the next plan. */
+/** Convergence. Without a quorum, a run that has done all it can leaves the result to the next plan. */
 const renewedAreHealthy = (cluster: Cluster, { result }: Ended): string[] =>
   cluster.hosts
     .filter((host) => cluster.leader && result?.rolled.includes(host.name) && !cluster.isHealthy(host))
     .map(({ name }) => `convergence: ${name} is not healthy after success`)
 
-/** Stop on failure: who is said to be untouched has the pair of before, and no timer. */
+/** Stop on failure: a member reported as untouched has its old certificate and no armed timer. */
 const keepTheirPairs = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
   hosts.flatMap(({ name, files, timerAt }, index) =>
     result?.untouched.includes(name) &&
@@ -62,14 +65,16 @@ const keepTheirPairs = ({ hosts }: Cluster, { result, before }: Ended): string[]
       : [],
   )
 
-/** A run that reaches its hosts confirms or reverts what it began, and leaves nothing to a timer. */
+/** A run that can reach its hosts confirms or rolls back every change, and leaves none to a timer. */
 const leavesNoTimer = ({ hosts }: Cluster, { done }: Ended): string[] =>
   hosts
     .filter(({ timerAt, cutUntil }) => timerAt !== undefined && cutUntil === 0)
     .filter((host) => done.some(({ name, member }) => name === 'arm' && member === host.name))
     .map(({ name }) => `stop on failure: ${name} was neither confirmed nor reverted`)
 
-/** Resumability: where nothing but the run before went wrong, the next one does all that was asked, whenever it begins. */
+/**
+ * Resumability: if only the previous run had faults, the next run completes the change, whenever it starts.
+ */
 export const convergesAtOnce = (
   { behaviours, runs }: Scenario,
   { faults }: RunOfScenario,
@@ -81,7 +86,10 @@ export const convergesAtOnce = (
     : []
 }
 
-/** Convergence. A build that crashes may do so after the last look; where that member led, the others elect for a moment. */
+/**
+ * Convergence. A crashing build may crash after the last observation; if that member was the leader, the
+ * others briefly hold an election.
+ */
 const atSuccess = (cluster: Cluster, { task }: Ended): string[] =>
   cluster.hosts.flatMap((host, _, hosts) => {
     const electing =
@@ -99,7 +107,7 @@ const asAsked = ({ hosts }: Cluster): string[] =>
     ...(timerAt === undefined ? [] : [`convergence: the timer of ${name} is armed after success`]),
   ])
 
-/** Stop on failure: who is said to be untouched was not stopped. */
+/** Stop on failure: a member reported as untouched was not stopped. */
 const untouched = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
   hosts.flatMap(({ name, stops }, index) =>
     result?.untouched.includes(name) && stops !== before[index]!.stops
@@ -107,7 +115,7 @@ const untouched = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
       : [],
   )
 
-/** One voter at a time: a member is restarted on what was seen after all that was done before, to it and to others. */
+/** One voter at a time: every restart directly follows a fresh observation. */
 const lookedBefore = ({ done }: Ended): string[] =>
   done.flatMap(({ name, member }, index) =>
     name === 'restart' && done[index - 1]?.name !== 'observe'
@@ -117,7 +125,10 @@ const lookedBefore = ({ done }: Ended): string[] =>
       : [],
   )
 
-/** Stop on failure: after a member of this run was reverted, no other one is touched. `begins` is the call that makes it one of this run. */
+/**
+ * Stop on failure: after a run rolls back a member that it changed, it touches no other member. `begins` is
+ * the call that starts a member's change.
+ */
 const afterRevert = ({ done }: Ended, begins: string): string[] => {
   const reverted = done.findIndex(
     ({ name, member }, index) =>
@@ -135,7 +146,7 @@ const afterRevert = ({ done }: Ended, begins: string): string[] => {
 
 const touches = (name: string): boolean => ['arm', 'swap', 'restart'].includes(name)
 
-/** After a cancel no member is begun. */
+/** After a cancel, the run does not start on another member. */
 const afterCancel = ({ done }: Ended, begins: string): string[] => {
   const first = done.findIndex(({ cancelled }) => cancelled)
   const next = done.find(({ name }, index) => first >= 0 && index > first + 1 && name === begins)
@@ -145,7 +156,9 @@ const afterCancel = ({ done }: Ended, begins: string): string[] => {
 const CANCEL_MS = 15_000
 const SLOW_CALL_MS = 9_000
 
-/** The runner does not wait long: what is in hand is finished or reverted, and that is the end of it. */
+/**
+ * The runner allows little time after a cancel, so the run only finishes or rolls back the current member.
+ */
 const endsAfterCancel = ({ now }: Cluster, { done, kind, slow }: Ended): string[] => {
   const since = done.find(({ cancelled }) => cancelled)?.at
   return kind !== 'died' && since !== undefined && now - since > CANCEL_MS + slow * SLOW_CALL_MS
@@ -153,7 +166,7 @@ const endsAfterCancel = ({ now }: Cluster, { done, kind, slow }: Ended): string[
     : []
 }
 
-/** Who is said to have been reverted has the files of before. */
+/** A member reported as rolled back has its previous files. */
 const putBack = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
   hosts.flatMap(({ name, files }, index) =>
     result?.reverted === name && files !== before[index]!.files && files.id !== 'old'
@@ -161,7 +174,7 @@ const putBack = ({ hosts }: Cluster, { result, before }: Ended): string[] =>
       : [],
   )
 
-/** On a roll that nothing disturbs: once each, the leader last, and never while it leads. */
+/** An undisturbed roll restarts each member once, the leader last, and no member while it leads. */
 const inOrder = ({ done, leader, kind, task, sentence }: Ended): string[] => {
   const restarts = done.filter(({ name }) => name === 'restart')
   const names = restarts.map(({ member }) => member)

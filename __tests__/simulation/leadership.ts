@@ -2,7 +2,7 @@ import type { Cluster } from './cluster.js'
 import { entriesOf, type Host, walOf } from './host.js'
 import { areLinked, canLead, winnerOf } from './raft.js'
 
-/** Who of those that vote leads from now on, if any can. What is lost by it breaks durability. */
+/** Elects a leader among the voters, if possible. Losing acknowledged writes violates durability. */
 export const elect = (cluster: Cluster, voting: readonly Host[]): void => {
   const winner = winnerOf(voting)
   if (!winner) return
@@ -27,7 +27,7 @@ export const elect = (cluster: Cluster, voting: readonly Host[]): void => {
   }
 }
 
-/** Moves the leadership to a member that gets all that the leader has first. Gives whether it could be moved. */
+/** Transfers leadership after bringing the target up to date. Returns whether the transfer succeeded. */
 export const handOver = (cluster: Cluster, to: Host, voting: readonly Host[]): boolean => {
   const { leader } = cluster
   if (!to.process?.voting || to.process.build.behaviour === 'lags' || !leader) return false

@@ -1,24 +1,25 @@
 import type { Host } from './host.js'
 
 /**
- * One life of the cluster, from a bootstrap on. Members that were founded anew have the ids of before, which are hashes of URLs and
- * token, so that raft takes the members of two lives for those of one.
+ * One incarnation of the cluster, which begins with a bootstrap. Member IDs are hashes of URLs and token, so
+ * a second bootstrap reuses them, and raft cannot distinguish members of different incarnations.
  */
 export interface Life {
   readonly foundedAt: number
-  /** Names of the members that have been up in it, and so have client URLs in its member list. */
+  /** The members that have run in this incarnation, and so have client URLs in its member list. */
   readonly published: Set<string>
 }
 
 export const foundLife = (now: number): Life => ({ foundedAt: now, published: new Set() })
 
-/** Is the WAL there that the unit's files name? That is what the guard in the unit asks. */
+/** Models the unit's guard, which checks that the configured WAL exists. */
 export const hasWal = ({ files, life, otherWal }: Host): boolean =>
   files.behaviour === 'amnesia' ? otherWal : life !== undefined
 
 /**
- * What becomes of a member that starts without data, as `--initial-cluster-state=new` has it: a peer that knows it refuses it ("has
- * already been bootstrapped"); where one answers that does not, it takes part in that one's life; else it founds one.
+ * Models a start without data under `--initial-cluster-state=new`. A peer that knows the member rejects it
+ * ("has already been bootstrapped"). Otherwise the member joins the incarnation of a running peer, or starts
+ * a new one if there is none.
  */
 export const lifeFor = (host: Host, hosts: readonly Host[], now: number): Life | 'refused' => {
   const peers = hosts.filter((peer) => peer !== host && peer.process?.voting)
@@ -26,11 +27,11 @@ export const lifeFor = (host: Host, hosts: readonly Host[], now: number): Life |
   return peers.find(({ life }) => life !== undefined)?.life ?? foundLife(now)
 }
 
-/** Entries of this life that some disk still holds: what none holds any more was lost with the disks. */
+/** The number of entries of this incarnation that are still on some disk. */
 export const heldOf = (hosts: readonly Host[], life: Life | undefined): number =>
   hosts.reduce((most, host) => (host.life === life ? Math.max(most, host.log.main) : most), 0)
 
-/** The user gives every blank disk the data of the member that has most: adds it anew, or restores them all. */
+/** Models a manual repair (re-adding or restoring): every empty disk gets the most complete member's data. */
 export const mendDisks = (hosts: readonly Host[], now: number): void => {
   const [best] = [...hosts].filter(({ life }) => life !== undefined).sort((a, b) => b.log.main - a.log.main)
   const life = best?.life ?? foundLife(now)

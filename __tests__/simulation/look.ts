@@ -6,8 +6,8 @@ import { entriesOf, type Host } from './host.js'
 export const CLUSTER_ID = 'c0ffee'
 
 /**
- * The model as the engine may see it: of a member that serves, only what it says itself, unless its host is in `closely`. Plain literals:
- * this is made a few hundred times in each scenario.
+ * Returns what the engine can observe. Host details of a serving member are included only if it is in
+ * `closely`. This uses plain literals, because it runs a few hundred times in each scenario.
  */
 export const viewOf = (cluster: Cluster, closely?: readonly string[]): ClusterView => {
   const members = cluster.hosts.map((host) => {
@@ -26,7 +26,7 @@ export const viewOf = (cluster: Cluster, closely?: readonly string[]): ClusterVi
 
 const UNASKED = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0, armed: false } as const
 
-/** As those tell it that are led: in a life of its own a member has no client URL before it has been up in it. */
+/** The member list of the leader's incarnation. A member has no client URL until it has run in it. */
 const listOf = ({ hosts, strangers, leader }: Cluster): MemberListed[] => {
   const listed: MemberListed[] = hosts
     .filter(({ seat }) => seat !== 'out')
@@ -63,7 +63,7 @@ const memberView = (cluster: Cluster, host: Host): MemberView => {
     reason: isCut ? 'the connection is lost' : status ? '' : 'connection refused',
     armed: !isCut && host.timerAt !== undefined,
     ...(status && { startedAt: host.process!.startedAt }),
-    // Members of one network, where each has a connection to all that serve.
+    // All members share a network, so each is connected to every running member.
     ...(isCut ? {} : { peers: cluster.hosts.filter(({ process }) => process?.voting).map(idIn) }),
   }
 }

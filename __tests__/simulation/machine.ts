@@ -3,7 +3,7 @@ import { type Host, restoreFiles } from './host.js'
 import { heldOf } from './lives.js'
 import { areLinked } from './raft.js'
 
-/** It gets another disk, a blank one, under its running member, which systemd starts again. */
+/** Replaces the disk of a running member with an empty one. systemd then restarts the member. */
 export const loseDisk = (cluster: Cluster, host: Host): void => {
   cluster.takeDown(host, 'other', false)
   host.life = undefined
@@ -11,11 +11,11 @@ export const loseDisk = (cluster: Cluster, host: Host): void => {
   host.log.main = 0
   host.log.other = 0
   host.againAt = cluster.now + AUTO_RESTART_MS
-  // What no disk holds any more is lost with the disks, and nobody's fault.
+  // Entries that no disk holds any more were lost with the disks, which is not a violation by the run.
   cluster.acknowledged = Math.min(cluster.acknowledged, heldOf(cluster.hosts, cluster.life))
 }
 
-/** It writes its database anew by our hand, which takes a while in which it serves nobody; its log goes on. */
+/** Starts a defragmentation, during which the member serves no requests but still replicates. */
 export const defragment = (cluster: Cluster, host: Host, ms: number): void => {
   if (!host.process) return
   if (cluster.isHealthy(host)) host.downBy = 'us'
@@ -28,10 +28,10 @@ export const defragment = (cluster: Cluster, host: Host, ms: number): void => {
   }
 }
 
-/** How long a member goes on that was removed (server/etcdserver/server.go, applyConfChange). */
+/** How long a removed member keeps running (server/etcdserver/server.go, applyConfChange). */
 const PARTS_AFTER_MS = 1_000
 
-/** It was removed, and will end by itself. */
+/** Schedules the exit of a removed member. */
 export const part = (cluster: Cluster, host: Host): void => {
   cluster.life.published.delete(host.name)
   if (cluster.leader === host || !host.process?.voting) return cluster.takeDown(host, 'other', true)
@@ -39,23 +39,22 @@ export const part = (cluster: Cluster, host: Host): void => {
   host.process.partsAt = cluster.now + PARTS_AFTER_MS
 }
 
-/** Ends a member that was removed once its time is over; gives whether it did. */
+/** Stops a removed member once its time is up. Returns whether it did. */
 export const hasParted = (cluster: Cluster, host: Host): boolean => {
   const isOver = (host.process?.partsAt ?? Infinity) <= cluster.now
   if (isOver) cluster.takeDown(host, 'other', true)
   return isOver
 }
 
-/** Power off. */
 export const switchOff = (cluster: Cluster, host: Host): void => cluster.takeDown(host, 'other', false)
 
-/** And on again, which takes a while in which nobody reaches it. */
+/** The host is unreachable while it boots. */
 export const switchOn = (cluster: Cluster, host: Host, ms: number): void => {
   host.bootedAt = cluster.now + ms
   host.cutUntil = Math.max(host.cutUntil, host.bootedAt)
 }
 
-/** A change that nobody confirmed is reverted before the service starts. */
+/** An unconfirmed change is rolled back before the service starts. */
 export const boot = (cluster: Cluster, host: Host): void => {
   host.bootedAt = undefined
   restoreFiles(host)
@@ -63,7 +62,10 @@ export const boot = (cluster: Cluster, host: Host): void => {
   cluster.start(host)
 }
 
-/** etcd tells systemd that it is up once it has a leader (server/etcdmain/etcd.go notifySystemd): in the tick in which it serves. */
+/**
+ * etcd notifies systemd once it has a leader (server/etcdmain/etcd.go notifySystemd), in the tick in which it
+ * starts to serve.
+ */
 export function notify({ leader, now }: Cluster, host: Host): void {
   const { process } = host
   if (!leader || !process?.voting || process.activeAt !== undefined || !areLinked(leader, host)) return

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { simulateMembers } from './members.js'
 import { playMemberChanges } from './play.js'
 
-// slow/simulations.test.ts plays more of them.
-it('members come and go in 150 random scenarios, and no invariant is broken', () => playMemberChanges(150))
+// slow/simulations.test.ts runs more scenarios.
+it('simulated membership changes hold the invariants in 150 random scenarios', () => playMemberChanges(150))
 
-it('nobody is removed where another member went down after the gate, and the answer to the first try was lost', async () => {
+it('does not retry a removal whose answer was lost if another member went down after the health gate', async () => {
   const voters = (...those: readonly number[]) => [0, 1, 2, 3, 4, 5, 6].map((at) => those.includes(at))
   const scenario = {
     from: voters(0, 1, 2, 3, 6),

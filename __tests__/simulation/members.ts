@@ -11,24 +11,27 @@ import { startRun } from './world.js'
 
 const HOSTS = 7
 const VERSION = '3.6.14'
-/** Runs after which a world without faults has to be as asked. */
+/** The number of fault-free runs within which the cluster must reach the desired state. */
 const RUNS_TO_CONVERGE = 4
 
 /** Longer than a run waits for a member that has little to copy. */
 const STALL_MS = 100_000
 
-/** Who is there, who is to be, whose disk is empty, and what goes wrong meanwhile. */
+/** The initial members, the desired members, the empty disks, and the faults. */
 export interface MembersScenario {
   readonly seed: number
   readonly from: readonly boolean[]
   readonly to: readonly boolean[]
-  /** Members whose disks are gone when it begins, as far as the others are a quorum. */
+  /** Members whose disks are empty at the start, limited so that the others keep a quorum. */
   readonly wiped: readonly number[]
-  /** Hosts without a member that get next to nothing from the others at first. */
+  /** Hosts without a member that initially receive almost no replication. */
   readonly stalled: readonly number[]
-  /** Every member has saved a raft snapshot since members were changed last; else its second start from now on brings old ones back. */
+  /**
+   * Whether every member has saved a raft snapshot since the last membership change. If not, a member's
+   * second restart brings back an outdated member list.
+   */
   readonly saved: boolean
-  /** Members that work with old members when it begins, as far as the others are a quorum. */
+  /** Members that use an outdated member list at the start, limited so that the others keep a quorum. */
   readonly old: readonly number[]
   readonly runs: readonly RunOfScenario[]
 }
@@ -44,7 +47,7 @@ const fault = fc.record({
   ),
 })
 
-/** What passes by itself. */
+/** Events from which the cluster recovers by itself. */
 const event = fc.record({
   atMs: fc.oneof(fc.nat(2_000), fc.nat(30_000)),
   kind: fc.constantFrom(...(['kill', 'move-leader', 'reboot'] as const)),
@@ -72,7 +75,7 @@ export const memberScenarios: fc.Arbitrary<MembersScenario> = fc.record({
   old: fc.oneof(fc.constant([]), fc.uniqueArray(fc.nat(HOSTS - 1), { maxLength: 2 })),
 })
 
-/** Plays it through: runs with faults, then quiet ones that have to bring the members to what was asked. */
+/** Simulates the runs with faults, then fault-free runs that must reach the desired membership. */
 export const simulateMembers = async (
   scenario: MembersScenario,
   hands: Partial<Hands> = {},
@@ -132,7 +135,7 @@ const begin = ({ from, wiped, stalled, saved, old }: MembersScenario, random: ()
   const voters = cluster.hosts.filter(({ seat }) => seat === 'voter')
   const most = faultTolerance(voters.length)
   for (const host of voters.filter((_, index) => old.includes(index)).slice(0, most)) {
-    // The first start saves what the second one begins with.
+    // The first start saves the snapshot that the second start loads.
     for (let start = 0; start < 2; start++) {
       cluster.restart(host, 'other')
       cluster.advance(10_000)
@@ -146,7 +149,7 @@ const begin = ({ from, wiped, stalled, saved, old }: MembersScenario, random: ()
   return cluster
 }
 
-/** Members are those that were asked for, all vote and are healthy, and nobody else has left anything in its place. */
+/** Checks that exactly the desired members exist, all as healthy voters, and that no other host has data. */
 const notAsAsked = (
   cluster: Cluster,
   isWanted: (host: Host) => boolean,
@@ -164,7 +167,10 @@ const notAsAsked = (
       : [`${invariant}: ${name} is ${seat}, with data, in the end`]
   })
 
-/** Consistent membership, after a run that went well: each member works with those in the member list, also after it was restarted as often as one likes. */
+/**
+ * Consistent membership: after a successful run, each member uses the current member list, and keeps it
+ * through any number of restarts.
+ */
 const withOldMembers = (cluster: Cluster): readonly string[] =>
   cluster.hosts.flatMap((host) => {
     if (host.seat === 'out' || isSaved(cluster, host)) return []
@@ -172,7 +178,7 @@ const withOldMembers = (cluster: Cluster): readonly string[] =>
     return [`consistent membership: ${host.name} ${when}`]
   })
 
-/** One run, and how it ended. */
+/** Simulates one run, and returns how it ended. */
 const play = async (
   cluster: Cluster,
   isWanted: (host: Host) => boolean,

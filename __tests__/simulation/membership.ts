@@ -3,28 +3,31 @@ import { Failure } from '../../src/failure.js'
 import type { Cluster } from './cluster.js'
 import { entriesOf, type Host } from './host.js'
 
-/** How long a busy member may take to apply what the others have agreed on. */
+/** How long a busy member may take to apply a committed entry. */
 const APPLIES_AFTER_MS = 700
 
-/** How far behind a learner may be that gets its vote, entries: what is on its way at any moment. */
+/** How many entries a learner may lag when it is promoted: those that are in flight at any moment. */
 const ON_ITS_WAY = 50
-/** etcd takes no member within that time of another one's start (server/etcdserver/server.go, HealthInterval). */
+/**
+ * etcd refuses to add a member within this time of another member's start (server/etcdserver/server.go,
+ * HealthInterval).
+ */
 const JUST_STARTED_MS = 5_000
 
-/** What is watched of every change. */
+/** Invariant checks for every membership change. */
 interface Watch {
-  /** A member that serves is about to serve no more. */
+  /** Called just before a serving member stops serving. */
   readonly stops: (host: Host, how: string) => void
   readonly changes: (what: string) => void
-  /** Names of those that took part in raft at the last look: what happens after it nobody can know. */
+  /** The members that took part in raft at the last observation. The engine cannot know of later changes. */
   readonly tookPart: () => readonly string[]
 }
 
 type OnHost = <T>(name: string, member: string, effect: (host: Host) => T) => Promise<T>
 
 /**
- * How etcd changes its members, as far as it refuses (strict-reconfig-check): but a vote it gives to any learner here, so that it shows whether the
- * engine waits for it by itself.
+ * Models etcd's membership API, with the refusals of strict-reconfig-check. Unlike etcd, it promotes any
+ * learner, which tests that the engine itself waits for the learner to catch up.
  */
 export const membership = (
   cluster: Cluster,

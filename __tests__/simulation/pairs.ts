@@ -2,7 +2,10 @@ import type { VerifyCertificate } from '../../src/engine/renew.js'
 import type { Cluster } from './cluster.js'
 import type { Host } from './host.js'
 
-/** Throws what new connections to a member and from it would show, as `newCertificateCheck` in src/apply does. */
+/**
+ * Throws the error that new connections to or from a member would get, like `newCertificateCheck` in
+ * src/apply.
+ */
 export const provePair = (
   { hosts, now }: Cluster,
   host: Host,

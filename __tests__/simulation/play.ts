@@ -6,11 +6,14 @@ import { renewals, simulateRenewal } from './renew.js'
 import { QUIET, type Scenario, scenarios, stagedScenarios } from './scenario.js'
 import { simulate } from './simulate.js'
 
-/** The same scenarios each time, so that a change that breaks an invariant is to blame; `script/simulate` tries new ones. */
+/** A fixed seed, so that only a code change can cause a failure. `script/simulate` tries new scenarios. */
 const ROLL_SEED = 20_261_123
 export const SEED = 20_261_218
 
-/** Found among 70,000: a member that led, and whose new build gets nothing new, comes back with entries that nobody else has. */
+/**
+ * Found among 70,000 scenarios: a former leader whose new build lags comes back with entries that no other
+ * member has.
+ */
 const AHEAD: Scenario = {
   seed: 0,
   from: '3.5.30',
@@ -39,7 +42,9 @@ interface Simulated {
   readonly story: readonly string[]
 }
 
-/** Plays random scenarios, expects that none breaks an invariant, and that runs end in each of the `endings` often enough. */
+/**
+ * Runs random scenarios. Expects no invariant violation, and that each of the `endings` occurs often enough.
+ */
 export const play = async <S>(
   among: fc.Arbitrary<S>,
   simulation: (scenario: S) => Promise<Simulated>,
@@ -55,13 +60,12 @@ export const play = async <S>(
     }),
     parameters,
   )
-  // Else the invariants would hold for want of work, or of faults.
+  // Otherwise the invariants might hold only because there was no work or no fault.
   for (const ending of endings) {
     expect(seen.filter((one) => one === ending).length, ending).toBeGreaterThan(parameters.numRuns / 50)
   }
 }
 
-/** Expects that so many random rolls hold the invariants. */
 export const playRolls = (count: number): Promise<void> =>
   play(scenarios, simulate, ['rolled', 'stopped', 'cancelled', 'died'], {
     numRuns: count,
@@ -75,21 +79,18 @@ export const playStagedRolls = (count: number): Promise<void> =>
     seed: ROLL_SEED,
   })
 
-/** Expects that so many random renewals of certificates hold the invariants. */
 export const playRenewals = (count: number): Promise<void> =>
   play(renewals, simulateRenewal, ['rolled', 'stopped', 'cancelled', 'died'], {
     numRuns: count,
     seed: SEED,
   })
 
-/** Expects that so many random defragmentations hold the invariants. */
 export const playDefragmentations = (count: number): Promise<void> =>
   play(scenarios, simulateDefragment, ['done', 'stopped', 'cancelled', 'died'], {
     numRuns: count,
     seed: SEED,
   })
 
-/** Expects that so many random changes of members hold the invariants. */
 export const playMemberChanges = (count: number): Promise<void> =>
   fc.assert(
     fc.asyncProperty(memberScenarios, async (scenario) => {

@@ -2,16 +2,18 @@ import { quorumOf } from '../../src/cluster/member.js'
 import type { Cluster } from './cluster.js'
 import { entriesOf, type Host } from './host.js'
 
-/** Ids of members. Whoever works with the members in the list has the very object that the cluster has for them. */
+/** Member IDs. A member that uses the current member list shares this object with the cluster. */
 export interface Members {
   readonly voters: readonly string[]
   readonly learners: readonly string[]
 }
 
-/** What a member's raft goes by: its configuration, as etcd calls it. */
+/** A member's raft configuration, as etcd calls it. */
 export interface Raft {
   now: Members
-  /** Its newest snapshot: members as they were at its last entry, and the member list as it was when it was written. */
+  /**
+   * The newest snapshot: the raft configuration at its last entry, and the member list when it was written.
+   */
   saved: { readonly raft: Members; readonly listed: Members }
 }
 
@@ -21,16 +23,19 @@ export const listOf = (hosts: readonly Host[]): Members => {
   return { voters: idsOf('voter'), learners: idsOf('learner') }
 }
 
-/** Nothing was ever changed that a snapshot does not know. */
+/** A raft state whose snapshot includes every membership change. */
 export const freshRaft = (listed: Members): Raft => ({ now: listed, saved: { raft: listed, listed } })
 
 /**
- * A start begins with the members in the newest snapshot and replays the log after it. Changes that the member list in that snapshot has already are
- * rejected, so that members from before a change come back. etcd 3.6 writes such a snapshot itself while it starts: an entry of an older cluster version
- * makes it save one in the middle of the log, with the members of then beside the member list of now (server/etcdserver/apply/apply.go, ClusterVersionSet).
+ * A member starts with the configuration in its newest snapshot, and replays the log after it. It rejects
+ * changes that the snapshot's member list already contains, so an outdated configuration can return.
+ *
+ * etcd 3.6 writes such a snapshot during its start: an entry with an older cluster version makes it save one
+ * in the middle of the log, which combines the old configuration with the current member list
+ * (server/etcdserver/apply/apply.go, ClusterVersionSet).
  */
 export const startRaft = ({ listed, clusterVersion }: Cluster, { raft, files, life }: Host): void => {
-  // Without data there is nothing to go through.
+  // Without data there is no log to replay.
   if (life === undefined) return
   const { saved } = raft
   raft.now = changed(saved.raft, saved.listed, listed)
@@ -38,18 +43,18 @@ export const startRaft = ({ listed, clusterVersion }: Cluster, { raft, files, li
     raft.saved = { raft: saved.raft, listed }
 }
 
-/** All that run hear of a change of members. */
+/** Applies a membership change to all running members. */
 export const changeMembers = (hosts: readonly Host[], before: Members, after: Members): void => {
   for (const { raft, process } of hosts) if (process) raft.now = changed(raft.now, before, after)
 }
 
-/** A new member gets the log of the one that leads, with the entries that made that one's members. */
+/** A new member gets the leader's log, including the entries behind the leader's configuration. */
 export const inheritRaft = (host: Host, leader: Host | undefined, listed: Members): void => {
   const raft = leader?.raft.saved.raft ?? listed
   host.raft = { now: listed, saved: { raft, listed: raft } }
 }
 
-/** Has every member save a snapshot of what it works with. Gives whether it did: etcd does so only while all are up. */
+/** Makes every member save a snapshot. Returns false if a member is down, because etcd then saves none. */
 export const saveSnapshots = ({ hosts, listed, leader }: Cluster): boolean => {
   const members = hosts.filter(({ seat }) => seat !== 'out')
   if (leader === undefined || members.some(({ process }) => !process?.voting)) return false
@@ -57,7 +62,9 @@ export const saveSnapshots = ({ hosts, listed, leader }: Cluster): boolean => {
   return true
 }
 
-/** What `has` becomes where the member list goes from one to another: a change of somebody whom it does not know has no effect. */
+/**
+ * Applies a change of the member list to the configuration `has`. Changes to unknown members have no effect.
+ */
 const changed = (has: Members, before: Members, after: Members): Members => {
   if (has === before || before === after) return has === before ? after : has
   const known = [...before.voters, ...before.learners]
@@ -76,13 +83,19 @@ const changed = (has: Members, before: Members, after: Members): Members => {
 
 export type Works = 'yes' | 'until-restart' | 'no'
 
-/** Does its raft work with the members in the member list? `until-restart`: its next start brings others back. */
+/**
+ * Whether the host's raft uses the current member list. `until-restart`: its next start loads an outdated
+ * one.
+ */
 export const worksOf = ({ listed }: Cluster, { raft: { now, saved } }: Host): Works => {
   if (!areSame(now, listed)) return 'no'
   return areSame(saved.raft, saved.listed) ? 'yes' : 'until-restart'
 }
 
-/** Would it be different after as many restarts as one likes? Only a snapshot that was saved since the last change makes sure that it would not. */
+/**
+ * Whether the configuration survives any number of restarts. Only a snapshot saved since the last membership
+ * change guarantees that.
+ */
 export const isSaved = ({ listed }: Cluster, { raft: { saved } }: Host): boolean =>
   areSame(saved.raft, listed) && areSame(saved.listed, listed)
 
@@ -95,11 +108,13 @@ const isSameSet = (a: readonly string[], b: readonly string[]): boolean =>
 const knows = ({ raft: { now } }: Host, { memberId }: Host): boolean =>
   now.voters.includes(memberId) || now.learners.includes(memberId)
 
-/** Each of them knows the other one as a member: else nothing goes between them, and one that is led so serves nobody. */
+/**
+ * Two members exchange messages only if each knows the other. A member not linked to the leader cannot serve.
+ */
 export const areLinked = (one: Host, other: Host): boolean =>
   one === other || one.raft.now === other.raft.now || (knows(one, other) && knows(other, one))
 
-/** Are there enough of the voters that this member knows for it to lead, and to go on leading? `votes`: does this one count? */
+/** Whether a majority of the voters that this member knows supports it. `votes` selects the supporters. */
 export const hasMajority = (host: Host, voting: readonly Host[], votes: (of: Host) => boolean): boolean => {
   const { voters } = host.raft.now
   const counted = voting.filter((of) => voters.includes(of.memberId) && areLinked(host, of) && votes(of))
@@ -107,8 +122,8 @@ export const hasMajority = (host: Host, voting: readonly Host[], votes: (of: Hos
 }
 
 /**
- * Who wins an election: the one with the longest log of those that get a majority of the voters they know (raft 5.4.1). With old members there can be two
- * majorities that have no member in common.
+ * The member with the longest log wins, among those with a majority of the voters they know (raft 5.4.1).
+ * With outdated member lists, two majorities can be disjoint.
  */
 export const winnerOf = (voting: readonly Host[]): Host | undefined =>
   [...voting].sort((a, b) => entriesOf(b) - entriesOf(a)).find((host) => canLead(host, voting))

@@ -1,6 +1,5 @@
 import { it } from 'vitest'
 import { playRenewals } from './play.js'
 
-// slow/simulations.test.ts plays more of them.
-it('renewals of certificates in a simulated world hold the invariants in 200 random scenarios', () =>
-  playRenewals(200))
+// slow/simulations.test.ts runs more scenarios.
+it('simulated certificate renewals hold the invariants in 200 random scenarios', () => playRenewals(200))

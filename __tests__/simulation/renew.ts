@@ -10,12 +10,12 @@ import { type Event, type Fault, FAULTS, QUIET, randomFrom, type RunOfScenario }
 import { playRun, policyOf, putRight, type Simulated, storyOf } from './simulate.js'
 import type { SimulatedRun } from './world.js'
 
-/** The pair that a member has before the first run. */
+/** The state of a member's key and certificate before the first run. */
 type OldPair =
   | 'due'
-  /** It is refused by now, but the member serves on the connections that it has. */
+  /** Peers reject the certificate, but the member still serves on its open connections. */
   | 'expired'
-  /** The same after a restart: the member waits for its peers. */
+  /** Peers reject the certificate and the member has restarted, so it waits for them. */
   | 'waits'
   /** Key and certificate do not match, and the member exits at each start. */
   | 'exits'
@@ -65,7 +65,10 @@ const membersWith = (old: fc.Arbitrary<OldPair>): fc.Arbitrary<Renewal['members'
     .chain((size) => fc.array(fc.record({ old, next }), { minLength: size, maxLength: size }))
 }
 
-/** Any renewal: 1, 3 or 5 members, healthy or cut off; pairs that are refused; faults in up to two runs. */
+/**
+ * Random renewals: 1, 3 or 5 healthy or isolated members, rejected certificates, and faults in up to two
+ * runs.
+ */
 export const renewals: fc.Arbitrary<Renewal> = fc.record({
   seed: fc.nat(),
   members: fc.oneof(
@@ -90,7 +93,9 @@ export const ENGINES: Engines = {
     createRenewalEngine(prove)(task, policy, world, signal, RENEW_RULES),
 }
 
-/** Plays runs with faults, then puts the world right. The one run after that has to renew all that are left. */
+/**
+ * Simulates the runs with faults, then repairs the cluster. One more run must renew all remaining members.
+ */
 export const simulateRenewal = async (renewal: Renewal, engines = ENGINES): Promise<Simulated> => {
   const { members, runs } = renewal
   const random = randomFrom(renewal.seed)
@@ -135,7 +140,7 @@ const buildWith = ({ startMs }: Renewal, id: string, pair: 'accepted' | 'refused
   pair,
 })
 
-/** A cluster that was healthy until the pairs of its members became what the scenario says. */
+/** Creates a healthy cluster, then gives its members the certificates of the scenario. */
 const clusterOf = (renewal: Renewal, random: () => number): Cluster => {
   const staged = renewal.members.map(({ next }) => buildWith(renewal, 'new', next))
   const cluster = new Cluster(buildWith(renewal, 'old', 'accepted'), staged, random)
@@ -152,8 +157,8 @@ const clusterOf = (renewal: Renewal, random: () => number): Cluster => {
 }
 
 /**
- * As a deploy does it, with a new plan before each step: it settles what was left unconfirmed, brings back the
- * members that are cut off, and renews the others.
+ * Models a deploy, which plans again before each step: resolve unconfirmed changes, bring back isolated
+ * members, then renew the others.
  */
 const deploy = async (
   cluster: Cluster,
@@ -164,7 +169,7 @@ const deploy = async (
   const first = taskOf(cluster)
   const members = first.members.map((member, index) => ({
     ...member,
-    // Settling gets the task of a roll, which starts the members that are down beside a quorum.
+    // This step gets the task of a roll, which starts members that are down if the others have a quorum.
     roll: first.clusterId !== '' && cluster.hosts[index]!.activeState !== 'active',
   }))
   const isLeft = members.some(({ unconfirmed }) => unconfirmed)
@@ -181,7 +186,10 @@ const deploy = async (
 
 const isCutOff = ({ files }: Host): boolean => files.pair === 'refused'
 
-/** What a plan would ask for. While members are cut off, it asks for those alone, and needs no quorum. */
+/**
+ * Returns the task that a plan would produce. While members are isolated, it covers only them and needs no
+ * quorum.
+ */
 const taskOf = ({ hosts, leader }: Cluster): RollTask => {
   const repairs = hosts.some(isCutOff)
   const isLeft = hosts.some(({ timerAt }) => timerAt !== undefined)

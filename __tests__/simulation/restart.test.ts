@@ -7,7 +7,9 @@ import { play } from './play.js'
 import { type Scenario, scenarios } from './scenario.js'
 import type { Engine } from './simulate.js'
 
-/** Plays the turns of a defragmentation as restarts. To the cluster, a reboot is a restart that takes longer. */
+/**
+ * Runs the defragmentation scenario with restarts. To the cluster, a reboot is a restart that takes longer.
+ */
 const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = RESTART_RULES) => {
   const engine: Engine = (task, policy, world, signal) =>
     restartEngine({
@@ -26,7 +28,7 @@ it.each(['restart', 'reboot'] as const)('%s holds the invariants in 100 random s
   }),
 )
 
-it('the simulation catches restarts without gates', async () => {
+it('the simulation catches restarts without health gates', async () => {
   const rules = { ...RESTART_RULES, judgeMember: () => PASSED, judgeCluster: () => PASSED }
   const holdsLaw2 = async (scenario: Scenario) =>
     !(await simulateRestart(scenario, 'restart', rules)).violations.some((one) =>

@@ -1,5 +1,5 @@
 import { it } from 'vitest'
 import { playRolls } from './play.js'
 
-// slow/simulations.test.ts plays more of them.
-it('rolls in a simulated world hold the invariants in 200 random scenarios', () => playRolls(200))
+// slow/simulations.test.ts runs more scenarios.
+it('simulated rolling changes hold the invariants in 200 random scenarios', () => playRolls(200))

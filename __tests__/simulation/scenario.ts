@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import type { Behaviour, Build } from './host.js'
 
-/** What goes wrong at one call of a run. */
+/** A fault injected at one driver call of a run. */
 export interface Fault {
-  /** Ordinal of the call, from 1; sleeps count. */
+  /** The number of the call, starting at 1 and including sleeps. */
   readonly call: number
-  /** `suspended`: the runner stands still until every revert timer has fired. */
+  /** `suspended`: the runner pauses until every rollback timer has fired. */
   readonly kind: (typeof FAULTS)[number] | 'suspended'
 }
 
 export const FAULTS = ['lost-before', 'lost-after', 'slow', 'die-before', 'die-after', 'cancel'] as const
 
-/** What somebody else does, or what happens to a host, at some time of a run. */
+/** An external action or host failure at some time during a run. */
 export interface Event {
   readonly atMs: number
   readonly kind: (typeof EVENTS)[number]
@@ -20,20 +20,23 @@ export interface Event {
 
 const EVENTS = [
   ...(['kill', 'stop', 'move-leader', 'add-member', 'cut'] as const),
-  /** It gets another disk, a blank one. */
+  /** The host's disk is replaced with an empty one. */
   'lose-disk',
   'reboot',
   'reboot-all',
-  /** A quorum of hosts, beginning with this one, gets blank disks, and all are switched off; the others may stay so for a while. */
+  /**
+   * A quorum of hosts, starting with this one, gets empty disks, and all hosts are powered off. The others
+   * may stay off for a while.
+   */
   'exchange',
 ] as const
 
 export interface RunOfScenario {
   readonly faults: readonly Fault[]
   readonly events: readonly Event[]
-  /** There are hooks, which take time before and after each member. */
+  /** Whether hooks run, and take time, before and after each member. */
   readonly hooks: boolean
-  /** Until the next run, milliseconds. */
+  /** The delay until the next run. */
   readonly delayMs: number
 }
 
@@ -43,14 +46,14 @@ export interface Scenario {
   readonly seed: number
   readonly from: string
   readonly to: string
-  /** How the new build behaves on each host; their number is the number of members. */
+  /** How the new build behaves on each host. The length is the cluster size. */
   readonly behaviours: readonly Behaviour[]
   readonly leader: number
   readonly startMs: number
   readonly crashAfterMs: number
   readonly soakMs: number
   readonly runs: readonly RunOfScenario[]
-  /** Units have the guard that refuses to start etcd where its WAL is gone. */
+  /** Whether units refuse to start etcd if its WAL is missing. */
   readonly guarded: boolean
   /** Set to verify that no soak is cut short. Slow calls would make the engine's clock differ too much. */
   readonly checksSoak?: boolean
@@ -70,7 +73,7 @@ const behaviour = fc.oneof(
   },
 )
 
-/** A lone member without its WAL has lost everything at once, and no way of rolling it can help. */
+/** A single member without its WAL has lost all data, which no engine can prevent. */
 const behaviourAlone = behaviour.filter((kind) => kind !== 'amnesia')
 
 const fault: fc.Arbitrary<Fault> = fc.record({
@@ -97,7 +100,10 @@ const run: fc.Arbitrary<RunOfScenario> = fc.record({
   delayMs: fc.integer({ min: 0, max: 100_000 }),
 })
 
-/** Any roll: patch, flags only, minor; 1, 3 or 5 members; good and bad builds; faults and other people in up to two runs. */
+/**
+ * Random rolls: patch, flags only or minor; 1, 3 or 5 members; good and bad builds; faults and external
+ * events in up to two runs.
+ */
 export const scenarios: fc.Arbitrary<Scenario> = fc.record({
   seed: fc.nat(),
   from: fc.constant('3.5.30'),
@@ -122,8 +128,9 @@ export const stagedScenarios: fc.Arbitrary<Scenario> = fc
   .map(([scenario, stages]) => ({ ...scenario, stages }))
 
 /**
- * The same of units without the guard, as others write them, where the disks of a quorum are exchanged when the first run begins. The
- * invariants do not hold there, whatever the engine does: systemd alone founds an empty cluster.
+ * Scenarios with units that lack the WAL guard, as other tools write them, in which a quorum loses its disks
+ * when the first run begins. No engine can hold the invariants here: systemd alone bootstraps an empty
+ * cluster.
  */
 export const unguarded: fc.Arbitrary<Scenario> = fc.tuple(scenarios, fc.nat(4)).map(([scenario, host]) => {
   const exchange: Event = { kind: 'exchange', atMs: 0, host }
@@ -131,7 +138,7 @@ export const unguarded: fc.Arbitrary<Scenario> = fc.tuple(scenarios, fc.nat(4)).
   return { ...scenario, guarded: false, runs: [{ ...first, events: [exchange] }, ...others, QUIET] }
 })
 
-/** Nothing goes wrong and nobody interferes. */
+/** Returns whether the scenario has no bad builds, faults or external events. */
 export const isUndisturbed = ({ behaviours, runs }: Scenario): boolean =>
   behaviours.every((each) => each === 'good') &&
   runs.every(({ faults, events }) => faults.length === 0 && events.length === 0)

@@ -21,17 +21,17 @@ export type Engine = (
 
 export interface Simulated {
   readonly violations: readonly string[]
-  /** What happened, for the one who has to find out why: a line for each call and run. */
+  /** A log for debugging, with one line for each call and each run. */
   readonly story: readonly string[]
   /** How each run ended: `rolled`, `stopped`, `cancelled`, `died`. */
   readonly endings: readonly string[]
 }
 
 const TIMEOUT_MS = 20_000
-/** Runs after which a world without faults has to be as asked. */
+/** The number of fault-free runs within which the cluster must reach the desired state. */
 export const RUNS_TO_CONVERGE = 3
 
-/** Plays a scenario through: runs with faults, then a world that is put right, in which runs have to converge. */
+/** Simulates the runs with faults, then repairs the cluster and expects fault-free runs to converge. */
 export const simulate = async (scenario: Scenario, engine: Engine = rollEngine): Promise<Simulated> => {
   const random = randomFrom(scenario.seed)
   const old = buildOf(scenario, 'good', 'old', scenario.from)
@@ -50,7 +50,7 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
   const play = async (stage: Stage, run: RunOfScenario): Promise<Ended | undefined> => {
     const task = taskOf(cluster, scenario, stage, run.hooks)
     if (!task) return undefined
-    // As a deploy does it: what was left unconfirmed is settled first, then it is looked, planned and prepared anew.
+    // Like a deploy: resolve unconfirmed changes first, then observe, plan and stage again.
     const ended = await playRun(cluster, task, run, random, async ({ world, signal }) => {
       const policy = withHooks(policyOf(scenario.soakMs, cluster.hosts.length), run.hooks)
       const left = task.members.some(({ unconfirmed }) => unconfirmed)
@@ -85,7 +85,7 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
   return { violations: [...new Set(cluster.violations)], story, endings }
 }
 
-/** Plays one run of `deploy` to its end, or until its runner dies. `task` is what its first plan asks for. */
+/** Simulates one deploy until it ends or its runner dies. `task` comes from its first plan. */
 export const playRun = async (
   cluster: Cluster,
   task: RollTask,
@@ -124,7 +124,7 @@ export const policyOf = (soakMs: number, size: number): RollPolicy => ({
   allowDowntime: size < 3,
 })
 
-/** What a plan would ask for, from what runs and what files are in place; undefined: all is as asked. */
+/** Returns the task that a plan would produce, or undefined if the cluster is in the desired state. */
 const taskOf = (cluster: Cluster, { to }: Scenario, stage: Stage, hooks: boolean): RollTask | undefined => {
   stage.holdBack()
   const members = cluster.hosts.map((host) => ({
@@ -142,7 +142,10 @@ const taskOf = (cluster: Cluster, { to }: Scenario, stage: Stage, hooks: boolean
   return { members, clusterId: CLUSTER_ID, minorUpgrade }
 }
 
-/** The user mends what was wrong: a good build, disks, members started, strangers removed; and time for timers to have fired. */
+/**
+ * Models a manual repair: fix the build and the disks, start members, remove unknown members, and let the
+ * rollback timers fire.
+ */
 export const putRight = (cluster: Cluster, good: Build): void => {
   cluster.strangers = 0
   cluster.advance(100_000)

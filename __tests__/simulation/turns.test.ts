@@ -13,7 +13,7 @@ it.each<Sweep>([
 
 it.each<[string, Engine]>([
   [
-    'forgets after-member',
+    'skips after-member',
     (task, policy, world, signal) =>
       rollEngine(
         task,
