@@ -4,7 +4,7 @@ import { ca, deploy, otherCa, problemsIn, readWith } from './setting.js'
 describe('ca-sign-command', () => {
   const command = 'vault write -field=certificate pki/sign/etcd csr=-'
 
-  it('signs in the place of ca-key, for the first CA in ca-cert, and is in no plan or report', () => {
+  it('replaces ca-key, signs for the first CA in ca-cert, and stays out of plans and reports', () => {
     const bundle = ca.certPem + otherCa.certPem
     const texts = { ...deploy, 'ca-key': '', 'ca-cert': bundle, 'ca-sign-command': command }
     const { authority, issuer, commands, desired } = readWith(texts)
@@ -14,7 +14,7 @@ describe('ca-sign-command', () => {
     expect(JSON.stringify(desired)).not.toContain('vault')
   })
 
-  it('is refused beside ca-key', () =>
+  it('is rejected if ca-key is also set', () =>
     expect(problemsIn({ ...deploy, 'ca-sign-command': command })).toEqual([
       `ca-sign-command "${command}" is set together with ca-key; set only the one that signs`,
     ]))

@@ -34,15 +34,15 @@ const oddClient = {
 }
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
-describe('the CA of a deploy', () => {
+describe('the CA inputs of a deploy', () => {
   it.each<[string, Texts, string[]]>([
     [
-      'neither is set for layout own',
+      'neither certificate nor key is set for layout own',
       { 'ca-cert': '', 'ca-key': '', layout: 'own' },
       [empty('ca-cert'), empty('ca-key')],
     ],
     [
-      'only a command to sign is set',
+      'only ca-sign-command is set',
       { 'ca-cert': '', 'ca-key': '', 'ca-sign-command': 'sign' },
       [empty('ca-cert')],
     ],
@@ -57,7 +57,7 @@ describe('the CA of a deploy', () => {
       ],
     ],
     [
-      'key of another CA',
+      'the key belongs to another CA',
       { 'ca-key': otherCa.keyPem },
       [
         'ca-key (secret) does not belong to the certificate in ca-cert (C=CN,O=k8s,CN=test-ca); give the key that it ' +
@@ -65,7 +65,7 @@ describe('the CA of a deploy', () => {
       ],
     ],
     [
-      'no CA',
+      'the certificate is not a CA',
       { 'ca-cert': noCa.certPem, 'ca-key': noCa.keyPem },
       [
         'ca-cert (secret) is not the certificate of a CA (CN=leaf has CA:FALSE); give the certificate that signs ' +
@@ -80,20 +80,20 @@ describe('the CA of a deploy', () => {
         `ca-key (secret) contains a certificate, not a private key; were ca-cert and ca-key swapped? ${from('ca-key')}`,
       ],
     ],
-  ])('is refused: %s', (_, texts, problems) => {
+  ])('are rejected: %s', (_, texts, problems) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual(problems)
   })
 
-  it('may lack its key until the hosts show whose cluster it is', () => {
+  it('may omit the key until the hosts show whether the cluster is adopted', () => {
     expect(problemsIn({ ...deploy, 'ca-key': ' ' })).toEqual([])
   })
 
-  it('is refused when it has expired', () => {
+  it('are rejected if the CA has expired', () => {
     const late = new Date('2100-01-01T00:00:00Z')
     expect(problemsIn(deploy, {}, late)).toEqual([expect.stringMatching(/^ca-cert \(secret\) expired at 20/)])
   })
 
-  it('is understood as base64 of the PEM, and is needed by deploy only', () => {
+  it('are accepted as base64-encoded PEM, and are optional for a health check', () => {
     const encoded = { 'ca-cert': base64(ca.certPem), 'ca-key': base64(ca.keyPem) }
     const { desired, authority } = readWith({ ...deploy, ...encoded })
     expect(desired.certificates.caPem).toBe(ca.certPem)
@@ -112,21 +112,21 @@ describe('the client certificate', () => {
       { 'ca-cert': '', 'client-cert': '', 'client-key': '' },
       ['ca-cert', 'client-cert', 'client-key'].map(empty),
     ],
-    ['half of it', { 'client-key': '' }, [empty('client-key')]],
+    ['the key is missing', { 'client-key': '' }, [empty('client-key')]],
     [
-      'key of another',
+      'the key belongs to another certificate',
       { 'client-key': otherCa.keyPem },
       [`client-key (secret) does not belong to the certificate in client-cert ${from('client-key')}`],
     ],
     [
-      'no client',
+      'it lacks the clientAuth usage',
       { 'client-cert': serverOnly.certPem, 'client-key': serverOnly.keyPem },
       [
         `client-cert (secret) is not a client certificate: its extended key usage lacks clientAuth ${from('client-cert')}`,
       ],
     ],
     [
-      'a client that etcd does not read',
+      'etcd cannot parse it',
       { 'client-cert': oddClient.certPem, 'client-key': oddClient.keyPem },
       [
         'client-cert (secret) would be rejected by etcd: it has the extension extendedKeyUsage twice, which Go does not read ' +
@@ -150,7 +150,7 @@ describe('the client certificate', () => {
       ],
     ],
     [
-      'cut off',
+      'truncated',
       { 'client-cert': client.certPem.slice(0, 200), 'client-key': client.keyPem.slice(0, 100) },
       [
         `client-cert (secret) is damaged; copy all of it again ${from('client-cert')}`,
@@ -171,7 +171,7 @@ describe('the client certificate', () => {
     expect(lines).toEqual([expect.stringMatching(/^client-cert \(secret\) expired at 20/)])
   })
 
-  it('comes back as plain PEM, whatever form it came in', () => {
+  it('is decoded from base64 to plain PEM', () => {
     const texts = { 'client-cert': base64(client.certPem), 'client-key': base64(client.keyPem) }
     const { secrets } = readWith({ ...healthByEndpoints, ...texts })
     expect(secrets.clientCert).toBe(client.certPem)
@@ -179,7 +179,7 @@ describe('the client certificate', () => {
   })
 })
 
-describe('what certificates are to be like', () => {
+describe('certificate settings', () => {
   const SUBJECT = '(example: C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd)'
   it.each<[Texts, string]>([
     [
@@ -239,11 +239,11 @@ describe('what certificates are to be like', () => {
       { 'certificate-sans': '0.0.0.0' },
       'certificate-sans "0.0.0.0" is not an address that a client can connect to (example: etcd.example.com)',
     ],
-  ])('is refused: %o', (texts, problem) => {
+  ])('reject %o', (texts, problem) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual([problem])
   })
 
-  it('is read as it is written', () => {
+  it('parse an escaped subject, deduplicate SANs and read the lifetime', () => {
     const { certificates } = readWith({
       ...deploy,
       'certificate-subject': 'C=CN, O=Acme\\, Inc.,CN=a\\\\b',
@@ -259,7 +259,7 @@ describe('what certificates are to be like', () => {
     expect(certificates.days).toBe(90)
   })
 
-  it('says when the CA soon ends', () => {
+  it('warn if the CA expires soon', () => {
     const soon = makeCa({ days: 10 })
     const { warnings } = readWith({ ...deploy, 'ca-cert': soon.certPem, 'ca-key': soon.keyPem }, {}, now)
     expect(warnings).toEqual([expect.stringMatching(/^the CA certificate expires in 10 days/)])
@@ -284,10 +284,10 @@ const GIVE = 'use a CA whose name constraints allow all of them (example: ${{ se
 
 describe("the name constraints of ca-cert and the members' names", () => {
   it.each<[string, Crafted, Texts, string[]]>([
-    ['all are permitted', limited([LAN, LOOPBACK, LOCALHOST]), {}, []],
-    ['no kind of theirs is limited', limited([NAME.email('example.com')]), {}, []],
+    ['accept a CA that permits all names', limited([LAN, LOOPBACK, LOCALHOST]), {}, []],
+    ['accept a CA that only constrains email addresses', limited([NAME.email('example.com')]), {}, []],
     [
-      'all addresses are missing',
+      'reject a CA that permits no member address',
       limited([NAME.ip(10, 0, 0, 0, 255, 0, 0, 0)]),
       {},
       [
@@ -295,7 +295,7 @@ describe("the name constraints of ca-cert and the members' names", () => {
       ],
     ],
     [
-      'the addresses that every certificate has are missing',
+      'reject a CA that does not permit 127.0.0.1 and localhost',
       limited([LAN, NAME.dns('example.com')]),
       {},
       [
@@ -304,7 +304,7 @@ describe("the name constraints of ca-cert and the members' names", () => {
       ],
     ],
     [
-      'one member is missing',
+      'reject a CA that does not permit one member',
       limited([
         NAME.ip(192, 168, 1, 0, 255, 255, 255, 254),
         NAME.ip(192, 168, 1, 2, 255, 255, 255, 255),
@@ -316,7 +316,7 @@ describe("the name constraints of ca-cert and the members' names", () => {
       ],
     ],
     [
-      'a name of certificate-sans is missing',
+      'reject a CA that does not permit a name in certificate-sans',
       limited([LAN, LOOPBACK, LOCALHOST, NAME.dns('.example.com')]),
       { 'certificate-sans': 'etcd.example.com\netcd.example.org' },
       [
@@ -324,7 +324,7 @@ describe("the name constraints of ca-cert and the members' names", () => {
       ],
     ],
     [
-      'a name is excluded',
+      'reject a CA that excludes a name in certificate-sans',
       limited([], [NAME.dns('internal')]),
       { 'certificate-sans': 'etcd.internal' },
       [
@@ -332,7 +332,7 @@ describe("the name constraints of ca-cert and the members' names", () => {
       ],
     ],
     [
-      'a host by its name, in shared certificates',
+      'reject a CA that does not permit the DNS names in a shared certificate',
       limited([NAME.dns('localhost')]),
       { 'certificate-mode': 'shared', hosts: 'a.example.com\nb.example.com\nc.example.com' },
       [
@@ -341,16 +341,16 @@ describe("the name constraints of ca-cert and the members' names", () => {
     ],
   ])('%s', (_, ca, texts, problems) => {
     expect(problemsIn({ ...deploy, ...given(ca), ...texts })).toEqual(problems)
-    // A plan needs no key, and says the same.
+    // A plan needs no key, and reports the same problems.
     const plan = { ...deploy, ...given(ca), ...texts, operation: 'plan', 'ca-key': '' }
     expect(problemsIn(plan)).toEqual(problems)
   })
 
-  it('do not matter to a health check', () => {
+  it('are not checked by a health check', () => {
     expect(problemsIn({ ...deploy, ...given(limited([LAN])), operation: 'health' })).toEqual([])
   })
 
-  it('count for the CA that signs, and without its key for all of a bundle', () => {
+  it('are checked for the signing CA; without ca-key, any CA of a bundle may satisfy them', () => {
     const free = craft({ subject: cn('free'), keys: ecKeys('P-384') })
     const ca = limited([LAN])
     const bundle = { ...given(ca), 'ca-cert': pemOf(ca) + pemOf(free) }
@@ -365,7 +365,7 @@ const to = join(tmpdir(), 'backup')
 const asking = (lines: string): Texts => ({ ...deploy, 'client-certificates': lines })
 
 describe('client-certificates', () => {
-  it('has a name and a folder in each line, and comes with deploy, plan and health', () => {
+  it('parses NAME=DIR lines for deploy, plan and health', () => {
     const texts = asking(`backup=${to} # nightly\nkube-apiserver = ${to}-2`)
     for (const operation of ['deploy', 'plan', 'health']) {
       expect(readWith({ ...texts, operation }).desired.certificates.clients).toEqual([
@@ -376,7 +376,7 @@ describe('client-certificates', () => {
     expect(readWith(deploy).desired.certificates.clients).toBeUndefined()
   })
 
-  it('takes a login behind the folder', () => {
+  it('accepts login= after the directory', () => {
     const texts = asking(`patroni=${to}  Login=Password # JSON\napi=${to}-2 login=certificate`)
     expect(readWith(texts).desired.certificates.clients).toEqual([
       { name: 'patroni', folder: to, usesPassword: true },
@@ -384,7 +384,7 @@ describe('client-certificates', () => {
     ])
   })
 
-  it('takes a folder in quotes', () => {
+  it('accepts a quoted directory', () => {
     expect(readWith(asking(`patroni="${to} 2" login=password`)).desired.certificates.clients).toEqual([
       { name: 'patroni', folder: `${to} 2`, usesPassword: true },
     ])
@@ -396,43 +396,58 @@ describe('client-certificates', () => {
     ' login = password',
     ' login: password',
     ' login password',
-  ])('takes %j neither for a part of the folder nor for a client', (login) =>
+  ])('rejects the misplaced login %j instead of reading it as a directory or a client', (login) =>
     expect(problemsIn(asking(`a=${to}${login}`))).toEqual([
       expect.stringMatching(/has a misplaced login.*example: \S+ login=password/),
     ]),
   )
 
   it.each<[string, Texts, RunnerEnvironment, RegExp]>([
-    ['another login', asking(`a=${to} login=token`), {}, /neither password nor certificate/],
-    ['no folder', asking('backup'), {}, /"backup" is not NAME=DIR \(example: backup=/],
+    ['an unknown login method', asking(`a=${to} login=token`), {}, /neither password nor certificate/],
+    ['a line without a directory', asking('backup'), {}, /"backup" is not NAME=DIR \(example: backup=/],
     [
-      'a name too long',
+      'a name that is too long',
       asking(`${'x'.repeat(65)}=${to}`),
       {},
       /cannot be the CN of a certificate: .*longer than 64/,
     ],
     [
-      'the workspace',
+      'a directory in the CI workspace',
       asking('backup=out'),
       { GITHUB_WORKSPACE: process.cwd() },
       /is inside the CI system's workspace/,
     ],
-    ['the same folder twice', asking(`a=${to}, b=${to}/`), {}, /same directory as another client/],
     [
-      'what becomes an artifact',
+      'two clients with the same directory',
+      asking(`a=${to}, b=${to}/`),
+      {},
+      /same directory as another client/,
+    ],
+    [
+      'a directory inside snapshot-download',
       { ...asking(`a=${to}/keys`), 'snapshot-download': to },
       {},
       /is inside snapshot-download/,
     ],
-    ['another operation', { ...asking(`a=${to}`), operation: 'backup' }, {}, /is for deploy and health/],
-    ['nobody who signs', { ...asking(`a=${to}`), operation: 'health', 'ca-key': '' }, {}, /needs ca-key or/],
+    [
+      'an operation that issues no certificates',
+      { ...asking(`a=${to}`), operation: 'backup' },
+      {},
+      /is for deploy and health/,
+    ],
+    [
+      'a run without ca-key or ca-sign-command',
+      { ...asking(`a=${to}`), operation: 'health', 'ca-key': '' },
+      {},
+      /needs ca-key or/,
+    ],
   ])('is refused for %s', (_, texts, env, problem) => {
     expect(problemsIn(texts, env)).toEqual([expect.stringMatching(problem)])
   })
 })
 
 describe('ca-rotation', () => {
-  it('pauses unless it is to finish', () => {
+  it('defaults to pause, and accepts only pause or finish', () => {
     expect(readWith(deploy).desired.certificates.rotation).toBe('pause')
     expect(readWith({ ...deploy, 'ca-rotation': 'finish' }).desired.certificates.rotation).toBe('finish')
     expect(problemsIn({ ...deploy, 'ca-rotation': 'end' })).toEqual([

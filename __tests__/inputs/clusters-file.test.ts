@@ -14,7 +14,7 @@ import { ACTION_YML, deploy, now, problemsIn } from './setting.js'
 const problemsOf = (text: string, isPullRequest = false): readonly string[] =>
   parseClustersFile('f', text, { isPullRequest }).problems.map(renderProblem)
 
-/** The texts of the first cluster, of a file without problems. */
+/** Returns the values of the first cluster, and asserts that the file has no problems. */
 const valuesOf = (text: string): Record<string, string> => {
   expect(problemsOf(text)).toEqual([])
   const [cluster] = parseClustersFile('f', text).clusters
@@ -23,7 +23,7 @@ const valuesOf = (text: string): Record<string, string> => {
 
 const cluster = (...lines: string[]): string => `clusters:\n  a:\n${lines.map((l) => `    ${l}\n`).join('')}`
 
-describe('a value of the file', () => {
+describe('a value in the cluster file', () => {
   it.each([
     ['version', '3.6', '3.6'],
     ['version', '3.10', '3.10'],
@@ -50,7 +50,7 @@ describe('a value of the file', () => {
     })
   })
 
-  it('replaces the whole value of defaults, and knows its line', () => {
+  it('replaces the value in defaults entirely, and records its line number', () => {
     const text = `defaults:\n  etcd-args: [--a, --b]\n  soak: 1s\n  wave: 3\n${cluster('etcd-args: [--c]')}`
     expect(parseClustersFile('f', text).clusters).toEqual([
       {
@@ -66,45 +66,81 @@ describe('a value of the file', () => {
   })
 })
 
-describe('a problem of the file', () => {
+describe('cluster file validation', () => {
   const laughs = Array.from({ length: 30 }, (_, n) => `x-${n + 1}: &a${n + 1} [*a${n}, *a${n}, *a${n}]\n`)
   it.each([
     ['nothing', '', 'f:1: clusters is missing'],
     ['no cluster', 'clusters:\n', 'f:1: clusters must have from 1 to 10000 names'],
     ['a list of clusters', 'clusters:\n  - name: a\n', 'f:1: clusters must have from 1 to 10000 names'],
-    ['an input at the top', `soak: 1s\n${cluster('wave: 1')}`, 'f:1: soak is not allowed at the top level'],
-    ['a typo at the top', `Defaults: {}\n${cluster('wave: 1')}`, 'did you mean defaults?'],
-    ['a key in capitals', cluster('Hosts: a'), 'f:3: Hosts is not an input: did you mean hosts?'],
-    ['an underscore', cluster('ssh_user: a'), 'f:3: ssh_user is not an input: did you mean ssh-user?'],
-    ['a key twice', cluster('soak: 1s', 'soak: 2s'), 'f:4 repeats the key of line 3'],
-    ['a name twice', `${cluster('wave: 1')}  A: {}\n`, 'f:4: A differs from the name in line 2 only in'],
-    ['the name of an environment', `${cluster('wave: 1')}  a-read: {}\n`, 'f:4: a-read would share an'],
-    ['a name with a blank', 'clusters:\n  a b: {}\n', 'f:2: "a b" is not a valid cluster name'],
-    ['an input beside its cluster', `${cluster('wave: 1')}  soak: 1s\n`, 'f:4: soak must have inputs below'],
-    ['a cluster in a cluster', cluster('b:', '  soak: 1s'), 'f:3: b is not an input; if it is a cluster'],
-    ['defaults among clusters', `${cluster('wave: 1')}  defaults: {}\n`, 'f:4: defaults would be a cluster'],
-    ['no value', cluster('etcd-args:'), "f:3: etcd-args has no value; delete the line, or write ''"],
+    [
+      'an input at the top level',
+      `soak: 1s\n${cluster('wave: 1')}`,
+      'f:1: soak is not allowed at the top level',
+    ],
+    ['a typo at the top level', `Defaults: {}\n${cluster('wave: 1')}`, 'did you mean defaults?'],
+    ['a capitalized key', cluster('Hosts: a'), 'f:3: Hosts is not an input: did you mean hosts?'],
+    [
+      'an underscore in a key',
+      cluster('ssh_user: a'),
+      'f:3: ssh_user is not an input: did you mean ssh-user?',
+    ],
+    ['a duplicate key', cluster('soak: 1s', 'soak: 2s'), 'f:4 repeats the key of line 3'],
+    [
+      'names that differ only in case',
+      `${cluster('wave: 1')}  A: {}\n`,
+      'f:4: A differs from the name in line 2 only in',
+    ],
+    [
+      'a name that collides with the environment of another cluster',
+      `${cluster('wave: 1')}  a-read: {}\n`,
+      'f:4: a-read would share an',
+    ],
+    ['a name with a space', 'clusters:\n  a b: {}\n', 'f:2: "a b" is not a valid cluster name'],
+    [
+      'an input at the level of the clusters',
+      `${cluster('wave: 1')}  soak: 1s\n`,
+      'f:4: soak must have inputs below',
+    ],
+    ['a nested cluster', cluster('b:', '  soak: 1s'), 'f:3: b is not an input; if it is a cluster'],
+    [
+      'defaults at the level of the clusters',
+      `${cluster('wave: 1')}  defaults: {}\n`,
+      'f:4: defaults would be a cluster',
+    ],
+    [
+      'a key without a value',
+      cluster('etcd-args:'),
+      "f:3: etcd-args has no value; delete the line, or write ''",
+    ],
     ['an empty item', cluster('hosts:', '- a', '-'), 'f:5: hosts has an empty item'],
-    ['flags as keys', cluster('etcd-args: { pre-vote: true }'), 'not a mapping (example: etcd-args: [--'],
-    ['hosts as keys', cluster('hosts:', '- address: a'), 'f:4: hosts must be a list of addresses'],
-    ['a wave of nothing', cluster('wave: 0'), 'f:3: wave is not a whole number from 1 to 1000'],
+    [
+      'flags as a mapping',
+      cluster('etcd-args: { pre-vote: true }'),
+      'not a mapping (example: etcd-args: [--',
+    ],
+    ['hosts as mappings', cluster('hosts:', '- address: a'), 'f:4: hosts must be a list of addresses'],
+    ['wave 0', cluster('wave: 0'), 'f:3: wave is not a whole number from 1 to 1000'],
     ['@ without quotes', cluster('ca-cert: @ca.pem'), 'f:3 has a value that YAML accepts only in quotes'],
     ['a tab', 'clusters:\n\ta: {}\n', 'f:2 is indented with a tab'],
-    ['a tab further down', `${cluster('wave: 1')}\t\tsoak: 1s\n`, 'f:4 is indented with a tab'],
+    ['a tab on a later line', `${cluster('wave: 1')}\t\tsoak: 1s\n`, 'f:4 is indented with a tab'],
     ['a non-breaking space', cluster('wave:\u00a01', 'soak: 1s'), 'f:3 has a non-breaking or wide space'],
-    ['a wide colon', cluster('soak: 1s', 'wave： 1'), 'f:4 has a wide colon'],
-    ['a fence', `\`\`\`yaml\n${cluster('wave: 1')}\`\`\`\n`, 'f:1 is the fence of a Markdown block'],
-    ['a tag', cluster('soak: !env SOAK'), 'f:3 has a tag'],
-    ['two documents', `${cluster('wave: 1')}---\n${cluster('wave: 1')}`, 'f:4 begins a second document'],
-    ['a star', cluster('certificate-sans: *.a.example'), 'f:3 has an alias without an anchor'],
-    ['an alias in its anchor', cluster('hosts: &a [*a]'), 'f:3 has an alias without an anchor'],
+    ['a full-width colon', cluster('soak: 1s', 'wave： 1'), 'f:4 has a wide colon'],
     [
-      'aliases without end',
+      'a Markdown code fence',
+      `\`\`\`yaml\n${cluster('wave: 1')}\`\`\`\n`,
+      'f:1 is the fence of a Markdown block',
+    ],
+    ['a YAML tag', cluster('soak: !env SOAK'), 'f:3 has a tag'],
+    ['two documents', `${cluster('wave: 1')}---\n${cluster('wave: 1')}`, 'f:4 begins a second document'],
+    ['an unquoted wildcard', cluster('certificate-sans: *.a.example'), 'f:3 has an alias without an anchor'],
+    ['a recursive alias', cluster('hosts: &a [*a]'), 'f:3 has an alias without an anchor'],
+    [
+      'exponential alias expansion',
       `x-0: &a0 a\n${laughs.join('')}`,
       'expands the file to more than 16 MiB, the limit',
     ],
     [
-      'brackets without end',
+      'deeply nested brackets',
       cluster(`hosts: ${'['.repeat(30)}${']'.repeat(30)}`),
       'nested more than 20 deep',
     ],
@@ -117,7 +153,7 @@ describe('a problem of the file', () => {
       'allow-downgrade',
       'expect-plan',
     ].map((key) => [key, cluster(`${key}: a`), `f:3: ${key} applies to a single run`]),
-  ])('%s', (_, text, problem) => expect(problemsOf(text)[0]).toContain(problem))
+  ])('rejects %s', (_, text, problem) => expect(problemsOf(text)[0]).toContain(problem))
 
   const keys = (line: string): string =>
     `${cluster('wave: 1')}${line}\n    canary: true\n    hosts:\n      - a\n  b:\n    wave: 2\n`
@@ -135,11 +171,11 @@ describe('a problem of the file', () => {
     ['a no-break space that YAML accepts', cluster('soak:\u00a01s'), 'f:3 has a non-breaking'],
     ['a no-break space in the indentation', 'clusters:\n\u00a0 a:\n    soak: 1s', 'f:2 has a non-breaking'],
     ['a no-break space after a key', keys('    soak\u00a0: 1s'), 'f:4 has a non-breaking'],
-  ])('%s is one error', (_, text, problem) =>
+  ])('reports %s as one error', (_, text, problem) =>
     expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]),
   )
 
-  it('is reported for each value that needs quotes', () =>
+  it('reports each value that needs quotes', () =>
     expect(problemsOf(cluster('ca-cert: @a', 'hosts: @b'))).toHaveLength(2))
 
   it('points out a no-break space in an invalid value', () =>
@@ -147,21 +183,21 @@ describe('a problem of the file', () => {
       expect.stringContaining('non-breaking space'),
     ]))
 
-  it.each([...HIDDEN_INPUTS])('%s is refused, and not shown', (key) => {
+  it.each([...HIDDEN_INPUTS])('rejects %s without printing its value', (key) => {
     expect(problemsOf(cluster(`${key}: hunter22`))).toEqual([expect.stringContaining(`f:3: ${key} must not`)])
     for (const value of ['hunter22', '@hunter22', '!hunter22', '*hunter22', '|hunter22', '"hunter22'])
       expect(problemsOf(cluster(`${key}: ${value}`)).join()).not.toContain('hunter22')
   })
 
   it.each(['before-member', 'after-member', 'ca-sign-command', 'ssh-proxy-command'])(
-    '%s is refused only in a pull request',
+    'rejects %s only in a pull request',
     (key) => {
       expect(problemsOf(cluster(`${key}: id`))).toEqual([])
       expect(problemsOf(cluster(`${key}: id`), true)).toEqual([expect.stringContaining('is a command')])
     },
   )
 
-  it('comes with all others, in the order of lines, and once for an anchor', () => {
+  it('reports all problems in line order, and those of an anchor only once', () => {
     const text = 'x: &s { sok: 1s }\nclusters:\n  a: *s\n  b: *s\n  c: { wave: x, confirm: a }\n'
     expect(problemsOf(text).map((problem) => problem.split(' ', 2).join(' '))).toEqual([
       'f:1: x',
@@ -172,12 +208,12 @@ describe('a problem of the file', () => {
   })
 })
 
-it('action.yml has no default that would beat the file', () => {
+it('action.yml has no default that would override the cluster file', () => {
   const { inputs } = readActionAsRunner(ACTION_YML)
   expect(Object.keys(inputs).filter((name) => isFileKey(name) && 'default' in inputs[name]!)).toEqual([])
 })
 
-describe('a run', () => {
+describe('a run with a cluster file', () => {
   const FILE = [
     'defaults: { ssh-user: ops, ssh-port: 23, soak: 1s, ssh-known-hosts: "@keys/known" }',
     'clusters:',
@@ -211,7 +247,7 @@ describe('a run', () => {
   const problemsOfRun = (...given: Parameters<typeof sourceOf>) =>
     sourceOf(...given).problems.map(renderProblem)
 
-  it('takes an input, then the cluster, then defaults, then what is built in', () => {
+  it('prefers inputs, then the cluster entry, then defaults, then built-in defaults', () => {
     const env = { INPUT_CLUSTER: 'staging', 'INPUT_SSH-USER': 'me', 'INPUT_SSH-PORT': '', INPUT_SOAK: '' }
     const { read, origins, problems } = sourceOf('', env, 'ci')
     const names = ['ssh-user', 'ssh-port', 'ssh-known-hosts', 'soak'] as const
@@ -224,20 +260,23 @@ describe('a run', () => {
     ])
   })
 
-  it('at a terminal finds the file above, and takes paths from there', () => {
+  it('finds the file in a parent directory at a terminal, and resolves paths relative to it', () => {
     process.chdir('keys')
     const { read } = sourceOf('health staging')
     expect([read('ssh-known-hosts'), read('archive')]).toEqual(['the keys', '../etcd.tgz'])
   })
 
-  it.runIf(process.getuid?.() === 0)('does not trust a file above that is of another user', () => {
-    chownSync('etcd-clusters.yml', 4711, 4711)
-    process.chdir('keys')
-    expect(problemsOfRun('health staging')).toEqual([expect.stringContaining('pass it with --config')])
-    expect(problemsOfRun('health staging --config ../etcd-clusters.yml')).toEqual([])
-  })
+  it.runIf(process.getuid?.() === 0)(
+    'does not trust a file in a parent directory that another user owns',
+    () => {
+      chownSync('etcd-clusters.yml', 4711, 4711)
+      process.chdir('keys')
+      expect(problemsOfRun('health staging')).toEqual([expect.stringContaining('pass it with --config')])
+      expect(problemsOfRun('health staging --config ../etcd-clusters.yml')).toEqual([])
+    },
+  )
 
-  it('uses no file that it does not ask for', () => {
+  it('ignores the file if hosts or endpoints are given, or in CI unless it is requested', () => {
     expect(sourceOf('health --hosts a').file).toBeUndefined()
     expect(sourceOf('health', { ETCD_DEPLOY_ENDPOINTS: 'a' }).file).toBeUndefined()
     expect(sourceOf('health', {}, 'ci').file).toBeUndefined()
@@ -261,12 +300,12 @@ describe('a run', () => {
     expect(withFile(off, `--${name}=${value}`).warnings).toEqual([])
   })
 
-  it('needs no name for the only cluster', () => {
+  it('needs no cluster name if the file has only one cluster', () => {
     write('one.yml', cluster('hosts: b'))
     expect(sourceOf('health --config one.yml', {}, 'ci').read('hosts')).toBe('b')
   })
 
-  it('replaces hosts by its own endpoints', () =>
+  it('ignores the hosts in the file if --endpoints is given', () =>
     expect(sourceOf('health staging --endpoints http://a:1').read('hosts')).toBe(''))
 
   it.each([
@@ -279,14 +318,16 @@ describe('a run', () => {
     ['health all', 'cluster is not a name in etcd-clusters.yml: did you mean --all?'],
     ['health --config none.yml', 'none.yml does not exist'],
     ['health --config keys', 'keys cannot be read: EISDIR'],
-  ])('%s is told what is wrong', (line, problem) => expect(problemsOfRun(line)).toEqual([problem]))
+  ])('explains why "%s" selects no cluster', (line, problem) =>
+    expect(problemsOfRun(line)).toEqual([problem]),
+  )
 
-  it('takes a marker of known_hosts for no path', () => {
+  it('does not treat @cert-authority in ssh-known-hosts as a file reference', () => {
     write('etcd-clusters.yml', cluster('ssh-known-hosts: "@cert-authority * k"'))
     expect(sourceOf('health').read('ssh-known-hosts')).toBe('@cert-authority * k')
   })
 
-  it.each(['/etc/passwd', 'link', '.git/config'])('of a pull request does not read %s', (path) => {
+  it.each(['/etc/passwd', 'link', '.git/config'])('does not read %s in a pull request', (path) => {
     symlinkSync('/etc/passwd', 'link')
     write('.git/config', 'token')
     write('etcd-clusters.yml', cluster(`hosts: '@${path}'`))
@@ -297,7 +338,7 @@ describe('a run', () => {
     ])
   })
 
-  it('of a pull request does not follow the file itself out of the checkout', () => {
+  it('does not follow a symlinked config out of the checkout in a pull request', () => {
     symlinkSync('/etc/passwd', 'link')
     expect(problemsOfRun('plan --config link', { CI_MERGE_REQUEST_IID: '1' }, 'ci')).toEqual([
       expect.stringContaining('link is a link that leaves the checkout'),
@@ -320,40 +361,45 @@ describe('a run', () => {
     return readInputs(source.read, {}, now, source)
   }
 
-  it('names the line of a wrong value, beside the problems of the file', () => {
+  it('reports the line of an invalid value together with the other problems of the file', () => {
     write('etcd-clusters.yml', cluster('endpoints: http://a:1', 'sok: 1s', 'canary: yes'))
     expect(() => inputsOf('health')).toThrow(
       /- etcd-clusters.yml:4: sok is not an input.*\n- etcd-clusters.yml:5: canary "yes" is neither/,
     )
   })
 
-  it.each(OPERATION_WORDS)('%s says nothing of values in the file that are for others', (operation) => {
-    const { 'ssh-private-key': key = '', 'ca-key': caKey = '', ...open } = deploy
-    const others = {
-      layout: 'own',
-      'remove-old-data': '30d',
-      'max-snapshot-age': '26h',
-      'restore-leases': 'revoke',
-      'recover-space': true,
-      'client-certificates': 'api=/run/api',
-      'snapshot-encrypt-to': 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p',
-    }
-    const standing = Object.entries({ ...open, ...others }).filter(([name, text]) => isFileKey(name) && text)
-    write('etcd-clusters.yml', JSON.stringify({ clusters: { a: Object.fromEntries(standing) } }))
-    const flags = [
-      ...(operation.includes('restore') ? ['--restore-from=latest'] : []),
-      ...(operation.includes('keys') ? ['--restore-keys=/a'] : []),
-      ...(operation === 'destroy' ? ['--confirm=1'] : []),
-    ]
-    const secrets = {
-      ETCD_DEPLOY_SSH_PRIVATE_KEY: key,
-      ETCD_DEPLOY_CA_KEY: operation === 'deploy' ? caKey : '',
-    }
-    const source = sourceOf([operation, ...flags].join(' '), secrets)
-    const { warnings, desired } = readInputs(source.read, {}, now, source)
-    expect(warnings.filter((warning) => warning.includes('does nothing'))).toEqual([])
-    expect(desired.certificates.clients !== undefined).toBe(desired.operation === 'deploy')
-  })
+  it.each(OPERATION_WORDS)(
+    'does not warn during %s about values in the file that apply to other operations',
+    (operation) => {
+      const { 'ssh-private-key': key = '', 'ca-key': caKey = '', ...open } = deploy
+      const others = {
+        layout: 'own',
+        'remove-old-data': '30d',
+        'max-snapshot-age': '26h',
+        'restore-leases': 'revoke',
+        'recover-space': true,
+        'client-certificates': 'api=/run/api',
+        'snapshot-encrypt-to': 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p',
+      }
+      const standing = Object.entries({ ...open, ...others }).filter(
+        ([name, text]) => isFileKey(name) && text,
+      )
+      write('etcd-clusters.yml', JSON.stringify({ clusters: { a: Object.fromEntries(standing) } }))
+      const flags = [
+        ...(operation.includes('restore') ? ['--restore-from=latest'] : []),
+        ...(operation.includes('keys') ? ['--restore-keys=/a'] : []),
+        ...(operation === 'destroy' ? ['--confirm=1'] : []),
+      ]
+      const secrets = {
+        ETCD_DEPLOY_SSH_PRIVATE_KEY: key,
+        ETCD_DEPLOY_CA_KEY: operation === 'deploy' ? caKey : '',
+      }
+      const source = sourceOf([operation, ...flags].join(' '), secrets)
+      const { warnings, desired } = readInputs(source.read, {}, now, source)
+      expect(warnings.filter((warning) => warning.includes('does nothing'))).toEqual([])
+      expect(desired.certificates.clients !== undefined).toBe(desired.operation === 'deploy')
+    },
+  )
 
   it.each([
     [
@@ -362,7 +408,7 @@ describe('a run', () => {
     ],
     ['hosts: [{ address: a }]', '3: hosts must be a list'],
     ['hosts: 10.0.0.[1:3]', '3: hosts "10.0.0.[1:3]" is a range'],
-  ])('gets one error for %s', (line, problem) => {
+  ])('reports one error for %s', (line, problem) => {
     write('etcd-clusters.yml', line.startsWith('hosts') ? cluster(line) : cluster('hosts: a', line))
     const source = sourceOf('health --ssh-host-key-checking accept-new')
     expect(() => readInputs(source.read, { SSH_AUTH_SOCK: 'agent' }, now, source)).toThrow(
@@ -370,12 +416,12 @@ describe('a run', () => {
     )
   })
 
-  it('names a file with the other ending', () => {
+  it('suggests renaming etcd-clusters.yaml', () => {
     renameSync('etcd-clusters.yml', 'etcd-clusters.yaml')
     expect(problemsOfRun('status')).toEqual([expect.stringContaining('rename etcd-clusters.yaml')])
   })
 
-  it('warns of its own input that is for another operation', () => {
+  it('warns about a flag that applies to another operation', () => {
     write('etcd-clusters.yml', cluster('endpoints: http://a:1'))
     expect(inputsOf('health --layout own').warnings).toEqual([expect.stringContaining('does nothing here')])
   })

@@ -80,7 +80,7 @@ describe('empty items in any list', () => {
     expect({ ...desired, emptyHosts: undefined }).toEqual(readWith({ ...others, [input]: item }).desired)
   })
 
-  it('are not seen in the commas of a key prefix', () =>
+  it('are not detected between the commas of a key prefix', () =>
     expect(readWith({ ...EXAMPLES['restore-keys']![1], 'restore-keys': '["/a,,b/"]' }).warnings).toEqual([]))
 
   it.each([',', '[""]'])('do not turn off encryption if snapshot-encrypt-to is %j', (text) =>

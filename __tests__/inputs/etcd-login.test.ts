@@ -7,7 +7,7 @@ import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 describe('etcd-user and etcd-password', () => {
   const login = { 'etcd-user': 'root', 'etcd-password': 'open: sesame # $1' }
 
-  it('give a login whose password is masked, and never printed', () => {
+  it('produce a login whose password is masked and never printed', () => {
     const inputs = readWith({ ...deploy, ...login })
     expect(etcdLoginOf(inputs)?.user).toBe('root')
     expect(etcdLoginOf(inputs)?.password()).toBe(login['etcd-password'])
@@ -15,7 +15,7 @@ describe('etcd-user and etcd-password', () => {
     expect(secretTexts((name) => (login as Texts)[name] ?? '')).toContain(login['etcd-password'])
   })
 
-  it('give none if they are omitted', () => {
+  it('produce no login if they are omitted', () => {
     expect(etcdLoginOf(readWith(deploy))).toBeUndefined()
   })
 

@@ -9,7 +9,7 @@ import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 
 const FLAG = '(example: --heartbeat-interval=200)'
 
-describe('inputs of etcd that are wrong', () => {
+describe('invalid etcd settings', () => {
   it.each<[Texts, string[]]>([
     [
       { 'client-port': '0' },
@@ -66,7 +66,7 @@ describe('inputs of etcd that are wrong', () => {
         `etcd-args "--client-cert-auth=false" lets anyone who can reach the port read and write everything, without a certificate ${FLAG}`,
       ],
     ],
-  ])('%o', (texts, problems) => {
+  ])('rejects %o', (texts, problems) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual(problems)
   })
 
@@ -76,8 +76,8 @@ describe('inputs of etcd that are wrong', () => {
   })
 })
 
-describe('inputs of etcd that are right', () => {
-  it('takes flags line by line, values with commas and equals signs, and bare flags', () => {
+describe('valid etcd settings', () => {
+  it('accepts one flag per line, values with commas and equals signs, and flags without a value', () => {
     const args = '# tuning\n--heartbeat-interval=200\n--host-whitelist=A,B # two\n--pre-vote\n--cors='
     expect(readWith({ ...deploy, 'etcd-args': args }).desired.etcd.args).toEqual([
       { name: 'heartbeat-interval', value: '200' },
@@ -87,35 +87,35 @@ describe('inputs of etcd that are right', () => {
     ])
   })
 
-  it.each(['health', 'backup', 'defrag'])(
-    'looks after a cluster whose flags it would not write today: %s',
+  it.each(['health', 'backup', 'defrag'])('lets %s run with flags that a plan rejects', (operation) => {
+    const args = '--listen-client-http-urls=http://0.0.0.0:2400\n--client-cert-auth=false'
+    expect(problemsIn({ ...deploy, 'ca-key': '', operation, 'etcd-args': args })).toEqual([])
+    expect(problemsIn({ ...deploy, operation: 'plan', 'etcd-args': args })).toHaveLength(2)
+  })
+
+  it.each(['plan', 'deploy'])(
+    'accepts unsafe flags for %s, which checks later whether the members already use them',
     (operation) => {
-      const args = '--listen-client-http-urls=http://0.0.0.0:2400\n--client-cert-auth=false'
-      expect(problemsIn({ ...deploy, 'ca-key': '', operation, 'etcd-args': args })).toEqual([])
-      expect(problemsIn({ ...deploy, operation: 'plan', 'etcd-args': args })).toHaveLength(2)
+      const args =
+        '--log-outputs=stderr,/var/lib/etcd/etcd.log\n--enable-log-rotation=true\n--strict-reconfig-check=false\n' +
+        '--unsafe-no-fsync=true\n--experimental-peer-skip-client-san-verification=true\n--self-signed-cert-validity=1'
+      const texts = { ...deploy, operation, version: '3.5.33', 'etcd-args': args }
+      expect(problemsIn(texts)).toEqual([])
+      expect(readWith(texts).desired.etcd.args).toHaveLength(6)
     },
   )
 
-  it.each(['plan', 'deploy'])('lets %s look whether members run with a flag already', (operation) => {
-    const args =
-      '--log-outputs=stderr,/var/lib/etcd/etcd.log\n--enable-log-rotation=true\n--strict-reconfig-check=false\n' +
-      '--unsafe-no-fsync=true\n--experimental-peer-skip-client-san-verification=true\n--self-signed-cert-validity=1'
-    const texts = { ...deploy, operation, version: '3.5.33', 'etcd-args': args }
-    expect(problemsIn(texts)).toEqual([])
-    expect(readWith(texts).desired.etcd.args).toHaveLength(6)
-  })
-
-  it('names such a flag with everything else that is wrong', () =>
+  it('reports an unsafe flag if other inputs are invalid too', () =>
     expect(problemsIn({ ...deploy, 'client-port': '0', 'etcd-args': '--unsafe-no-fsync' })).toEqual([
       expect.stringContaining('client-port "0"'),
       `etcd-args "--unsafe-no-fsync=true" loses writes that were acknowledged when a host goes down; only a cluster that runs with it already keeps it ${FLAG}`,
     ]))
 
-  it.each(['true', 'True', 'TRUE'])('takes %s as YAML does', (text) => {
+  it.each(['true', 'True', 'TRUE'])('accepts %s as a boolean, as YAML does', (text) => {
     expect(readWith({ ...deploy, hardening: text }).desired.etcd.hardening).toBe(true)
   })
 
-  it('takes low ports where etcd may listen on them', () => {
+  it('accepts a privileged port with hardening, or if etcd runs as root', () => {
     expect(problemsIn({ ...deploy, 'client-port': '443' })).toEqual([])
     expect(
       problemsIn({ ...deploy, 'client-port': '443', hardening: 'false', 'service-user': 'root' }),
@@ -126,7 +126,7 @@ describe('inputs of etcd that are right', () => {
 const EXAMPLE = '(example: http://{address}:2381)'
 const OURS = 'http://127.0.0.1:2381'
 
-/** What each member is told to listen at. */
+/** Returns the value of --listen-metrics-urls for each member. */
 const listening = (texts: Texts): readonly string[] => {
   const { desired } = readWith({ ...deploy, ...texts })
   const meant = { ...desired, release: { ...desired.release, version: '3.6.14' } }
@@ -145,16 +145,16 @@ describe('metrics-urls', () => {
     ['https://{address}:2381 # for Prometheus', `${OURS},https://192.168.1.1:2381`],
     ['https://0.0.0.0:9979', `${OURS},https://0.0.0.0:9979`],
     [`http://10.0.0.9:9979\n${OURS}`, `http://10.0.0.9:9979,${OURS}`],
-  ])('%j: members listen at %s, where we always ask them', (text, value) =>
+  ])('expands %j to %s, which always covers loopback', (text, value) =>
     expect(listening({ 'metrics-urls': text })[0]).toBe(value),
   )
 
-  it('is for each member its own address', () =>
+  it('expands {address} to the address of each member', () =>
     expect(listening({ 'metrics-urls': 'http://{address}:9979' })).toEqual(
       [1, 2, 3].map((last) => `${OURS},http://192.168.1.${last}:9979`),
     ))
 
-  it('leaves what was asked for as it was where it is the default, so that nothing is planned for it', () => {
+  it('leaves the desired state unchanged if it is set to the default', () => {
     expect(readWith(deploy).desired.etcd).not.toHaveProperty('metricsUrls')
     expect(readWith({ ...deploy, 'metrics-urls': OURS }).desired.etcd).toEqual(readWith(deploy).desired.etcd)
   })
@@ -162,13 +162,13 @@ describe('metrics-urls', () => {
   it.each([
     ['fd00::1\nfd00::2\nfd00::3', 'http://[fd00::2]:9979'],
     ['10.0.0.1 name=a\n10.0.0.2\n10.0.0.3', 'http://{address}:9979, https://10.0.0.1:9980'],
-  ])('of %j is refused with the address of one of them: %s', (hosts, urls) =>
+  ])('is rejected for the hosts %j if it contains the address of one member: %s', (hosts, urls) =>
     expect(problemsIn({ ...deploy, hosts, 'metrics-urls': urls })).toEqual([
       expect.stringMatching(/has the address of \S+, where no other member can listen/),
     ]),
   )
 
-  it('is refused with the address of one of several members, where no other can listen', () =>
+  it('suggests {address} if it contains the address of only one member', () =>
     expect(problemsIn({ ...deploy, 'metrics-urls': 'http://192.168.1.2:9979' })).toEqual([
       'metrics-urls "http://192.168.1.2:9979" has the address of etcd-192.168.1.2, where no other member can listen; ' +
         `{address} expands to the address of each member ${EXAMPLE}`,
@@ -202,7 +202,7 @@ describe('metrics-urls', () => {
     ]),
   )
 
-  it('refuses two for one port where one of them is everywhere', () =>
+  it('rejects a URL whose port is also used on the wildcard address', () =>
     expect(problemsIn({ ...deploy, 'metrics-urls': 'http://0.0.0.0:9979, http://10.0.0.1:9979' })).toEqual([
       `metrics-urls "http://0.0.0.0:9979" takes the port of http://10.0.0.1:9979 on every address; remove the other one ${EXAMPLE}`,
     ]))
@@ -219,7 +219,7 @@ const DIGEST = 'ab'.repeat(32)
 const DIGESTS = `(example: ${RECOMMENDED}/amd64 ${'0123456789abcdef'.repeat(4)})`
 const NO_VERSION = 'is not a version: three numbers X.Y.Z, with an optional v prefix'
 
-it('archive-sha256 takes lines of SHA256SUMS', () => {
+it('archive-sha256 accepts lines from SHA256SUMS', () => {
   const lines = [
     `${DIGEST}  etcd-v3.6.14-linux-arm64.tar.gz`,
     `${DIGEST.toUpperCase()} *dist/etcd-v3.5.30-linux-amd64.tar.gz`,
@@ -235,7 +235,7 @@ it('archive-sha256 takes lines of SHA256SUMS', () => {
   ])
 })
 
-describe('releases that are none', () => {
+describe('invalid release inputs', () => {
   it.each<[Texts, string]>([
     [{ version: 'latest' }, `version "latest" ${NO_VERSION} ${VERSION}`],
     [{ version: '3.6' }, `version "3.6" ${NO_VERSION} ${VERSION}`],
@@ -292,13 +292,13 @@ describe('releases that are none', () => {
       { 'archive-sha256': `3.6.14 ${DIGEST}\nv3.6.14 ${DIGEST}` },
       'archive-sha256 "3.6.14" has more than one digest',
     ],
-  ])('%o', (texts, problem) => {
+  ])('rejects %o', (texts, problem) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual([problem])
   })
 })
 
-describe('releases that are right', () => {
-  it('reads them in their plain form', () => {
+describe('valid release inputs', () => {
+  it('normalizes the version, the base URL and the digest', () => {
     const { desired, warnings } = readWith({
       ...deploy,
       version: 'v3.6.15',
@@ -315,7 +315,7 @@ describe('releases that are right', () => {
     expect(warnings).toEqual([])
   })
 
-  it('reads a digest for each release that a run goes over', () => {
+  it('reads a separate digest for each release', () => {
     const lines = ['# from our mirror', `3.5.33 ${DIGEST}`, `v3.6.14/arm64  ${'CD'.repeat(32)}`]
     const { desired } = readWith({ ...deploy, 'archive-sha256': lines.join('\n') })
     expect(desired.release.archiveSha256).toEqual([
@@ -337,12 +337,12 @@ describe('releases that are right', () => {
         'https://github.com/etcd-io/etcd/tree/main/CHANGELOG',
     ],
     ['3.4.45', 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'],
-  ])('says of %s: %s', (version, warning) => {
+  ])('checks whether %s needs a warning: %s', (version, warning) => {
     expect(readWith({ ...deploy, version }).warnings).toEqual(warning === undefined ? [] : [warning])
     expect(readWith({ ...deploy, version, operation: 'health' }).warnings).toEqual([])
   })
 
-  it('leaves a version that is not given open, and says nothing of it yet', () => {
+  it('leaves an omitted version unset, without a warning', () => {
     const { desired, warnings } = readWith({ ...deploy, version: '' })
     expect(desired.release.version).toBe('')
     expect(warnings).toEqual([])

@@ -13,34 +13,34 @@ const key = otherCa.keyPem
 const der = createPrivateKey(key).export({ type: 'pkcs8', format: 'der' })
 const rsa = openSshKey('rsa')
 
-/** Ways in which a key comes into an input that is none for keys. */
+/** Encodings in which a private key can be pasted into an input that is not a secret. */
 const FORMS: Readonly<Record<string, string>> = {
   'a PEM text': key,
   'an OpenSSH key': rsa,
   base64: base64(key),
   'base64 of an OpenSSH key': base64(rsa),
   'base64 in lines': base64(key).replace(/.{76}/g, '$&\n'),
-  'base64 with escaped line ends': base64(key).replace(/.{76}/g, '$&\\n'),
+  'base64 with escaped line breaks': base64(key).replace(/.{76}/g, '$&\\n'),
   base64url: Buffer.from(key).toString('base64url'),
   'base64 of base64': base64(base64(key)),
   hexadecimal: Buffer.from(key).toString('hex'),
   HEXADECIMAL: Buffer.from(key).toString('hex').toUpperCase(),
-  'escaped line ends': key.replaceAll('\n', '\\n'),
+  'PEM with escaped line breaks': key.replaceAll('\n', '\\n'),
   'quoted base64': `"${base64(key)}"`,
   'base64 with a name before it': `CA_KEY=${base64(key)}`,
-  'base64 behind other words': `the key: ${base64(key)}`,
+  'base64 after other text': `the key: ${base64(key)}`,
   'percent-encoded base64': encodeURIComponent(base64(key)),
   'DER in base64': der.toString('base64'),
   'DER in hexadecimal': der.toString('hex'),
   'the body of an OpenSSH key alone': rsa.split('\n').slice(1, -2).join(''),
 }
-/** In lines that end anywhere, as mail programs and terminals make them. */
+/** Encodings that are tested with line breaks at any column, as mail clients and terminals insert them. */
 const FOLDED: Readonly<Record<string, string>> = {
   'a PEM text': key,
   'a PEM text on one line': key.replaceAll('\n', ''),
   'a PEM text in JSON': JSON.stringify({ key }),
   'a percent-encoded PEM text': encodeURIComponent(key),
-  'a PEM text from a form': new URLSearchParams({ key }).toString(),
+  'a form-encoded PEM text': new URLSearchParams({ key }).toString(),
   'a PEM text that was percent-encoded twice': encodeURIComponent(encodeURIComponent(key)),
   'base64 of a percent-encoded PEM text': base64(encodeURIComponent(key)),
   'an OpenSSH key': rsa,
@@ -50,10 +50,10 @@ const SOME = ['ssh-user', 'hosts', 'archive-sha256', 'etcd-args', 'before-member
 
 const BOTH: readonly (readonly [string, string])[] = Object.entries(FORMS)
 
-describe.each(BOTH)('a key as %s', (_, text) => {
-  it('is known as one', () => expect(holdsPrivateKey(text)).toBe(true))
+describe.each(BOTH)('a private key as %s', (_, text) => {
+  it('is detected', () => expect(holdsPrivateKey(text)).toBe(true))
 
-  it('is refused in every input that is none for keys, and shown in none', () => {
+  it('is rejected in inputs that are not secrets, without being printed', () => {
     for (const input of text === FORMS['base64'] ? OTHERS : SOME) {
       const problems = problemsIn({ ...deploy, [input]: text })
       const report = problems.join('\n')
@@ -63,13 +63,13 @@ describe.each(BOTH)('a key as %s', (_, text) => {
     }
   })
 
-  it('is hidden in every log from then on', () => {
+  it('is redacted from logs', () => {
     const redact = makeRedactor(secretTexts(inputReaderFor({ ...defaults, 'ssh-user': text })))
     expect(redact(`logged in as ${text.trim()}`)).not.toContain(text.trim())
   })
 })
 
-it.each(Object.entries(FOLDED))('%s is known as a key wherever its lines end', (_, text) => {
+it.each(Object.entries(FOLDED))('%s is detected as a private key at any line width', (_, text) => {
   const widths = Array.from({ length: 100 }, (_, index) => index + 4)
   const missed = widths.filter(
     (width) => !holdsPrivateKey(text.match(RegExp(`[^]{1,${width}}`, 'g'))!.join('\n')),
@@ -80,9 +80,9 @@ it.each(Object.entries(FOLDED))('%s is known as a key wherever its lines end', (
 describe.each([
   ['', 'MIIEvQIBADANBgkqhkiG9w0BAQEFAASCBKcwggSjAgEAAoIBAQC5h0PEJQJ6fJB6'],
   [' that begins like a path', '/h0PEJQJ6fJB6REo1Xr6CBzrNJKhRANCAARVi0K0h3hPfcob2GxVeW1qrsAyuz/P'],
-])('a line of a key%s', (_, line) => {
+])('a single line of a private key%s', (_, line) => {
   it.each(['ssh-user', 'service-user', 'service-name', 'certificate-sans', 'hosts'])(
-    'is refused as %s',
+    'is rejected in %s without being printed',
     (input) => {
       const report = problemsIn({ ...deploy, [input]: line }).join('\n')
       expect(report).toMatch(/contains what looks like a key|\(secret\)/)
@@ -91,7 +91,7 @@ describe.each([
   )
 })
 
-describe('what only looks a little like a key', () => {
+describe('private key detection', () => {
   it.each([
     ['ssh-known-hosts', anyHost],
     [
@@ -108,12 +108,12 @@ describe('what only looks a little like a key', () => {
     ],
     ['before-member', 'curl -H "X: aGVsbG8gd29ybGQgaGVsbG8gd29ybGQgaGVsbG8gd29ybGQ1" https://lb/drain'],
     ['certificate-sans', 'a-very-long-name-that-someone-gave-to-a-host-1.example.com'],
-  ])('%s %j is taken', (input, text) => {
+  ])('does not mistake %s %j for a key', (input, text) => {
     expect(problemsIn({ ...deploy, [input]: text })).toEqual([])
     expect(holdsPrivateKey(text)).toBe(false)
   })
 
-  it('takes time in step with its length', () => {
+  it('takes time linear in the length of the text', () => {
     const time = (length: number): number => {
       const text = 'A1b2-'.repeat(length / 5)
       const from = process.cpuUsage().user
@@ -125,7 +125,7 @@ describe('what only looks a little like a key', () => {
     expect(long).toBeLessThan(8 * Math.max(short, 4000) * 4)
   })
 
-  it('leaves certificates in their inputs alone', () => {
+  it('does not treat ca-cert as a secret', () => {
     expect(readWith({ ...deploy, 'ca-cert': base64(ca.certPem) }).desired.certificates.caPem).toContain(
       'BEGIN',
     )

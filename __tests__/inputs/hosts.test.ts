@@ -6,8 +6,8 @@ import { deploy, problemsIn, readWith } from './setting.js'
 
 const membersOf = (hosts: string, more = {}) => readWith({ ...deploy, hosts, ...more }).desired.members
 
-describe('hosts that are right', () => {
-  it('takes lines, commas, comments and blank lines alike', () => {
+describe('valid hosts', () => {
+  it('accepts line breaks, commas, comments and blank lines', () => {
     const hosts = '# rack 1\n192.168.1.1 # first\r\n\n192.168.1.2,192.168.1.3,# no more\n'
     expect(membersOf(hosts).map(({ address }) => address)).toEqual([
       '192.168.1.1',
@@ -16,7 +16,7 @@ describe('hosts that are right', () => {
     ])
   })
 
-  it('takes name, login and ports from where they are said', () => {
+  it('reads the name and SSH login from the line, and the ports from their inputs', () => {
     const [member] = membersOf('10.0.0.1 ssh=admin@jump.example.com:2222 name=one', {
       'client-port': '3379',
       'peer-port': '3380',
@@ -36,7 +36,7 @@ describe('hosts that are right', () => {
     ['10.0.0.1 ssh=a@b@h', { user: 'a@b', host: 'h', port: 2200 }],
     ['10.0.0.1 ssh=fd00::1', { user: 'ops', host: 'fd00::1', port: 2200 }],
     ['10.0.0.1 ssh=u@[fd00::1]:22', { user: 'u', host: 'fd00::1', port: 22 }],
-  ])('logs in for %s', (hosts, ssh) => {
+  ])('derives the SSH login for %s', (hosts, ssh) => {
     expect(membersOf(hosts, { 'ssh-user': 'ops', 'ssh-port': '2200' })[0]?.ssh).toEqual(ssh)
   })
 
@@ -45,11 +45,11 @@ describe('hosts that are right', () => {
     ['[fd00::1]', 'fd00::1', 'etcd-fd00--1', 'https://[fd00::1]:2379'],
     ['ETCD1.example.com', 'etcd1.example.com', 'etcd-etcd1.example.com', 'https://etcd1.example.com:2379'],
     ['127.0.0.1', '127.0.0.1', 'etcd-127.0.0.1', 'https://127.0.0.1:2379'],
-  ])('%s becomes %s', (hosts, address, name, clientUrl) => {
+  ])('normalizes %s to %s', (hosts, address, name, clientUrl) => {
     expect(membersOf(hosts)[0]).toMatchObject({ address, name, clientUrl })
   })
 
-  it('takes an even number where that is allowed, and for health', () => {
+  it('accepts an even number with allow-even-members, and for a health check', () => {
     expect(membersOf('10.0.0.1,10.0.0.2', { 'allow-even-members': 'true' })).toHaveLength(2)
     expect(membersOf('10.0.0.1,10.0.0.2', { operation: 'health' })).toHaveLength(2)
   })
@@ -60,7 +60,7 @@ const V4 = '(example: 192.168.1.1)'
 const V6 = '(example: fd00::1)'
 const LIST = '(example: 192.168.1.1, 192.168.1.2, 192.168.1.3)'
 
-describe('hosts that are wrong', () => {
+describe('invalid hosts', () => {
   it.each([
     ['192.168.1.300', `"192.168.1.300" looks like an IPv4 address but is not a valid one ${V4}`],
     ['192.168.1', `"192.168.1" looks like an IPv4 address but is not a valid one ${V4}`],
@@ -129,7 +129,7 @@ describe('hosts that are wrong', () => {
       'localhost,10.0.0.2,10.0.0.3',
       `"localhost" is a loopback address, so the other members cannot reach it ${LIST}`,
     ],
-  ])('%s', (hosts, problem) => {
+  ])('rejects %s', (hosts, problem) => {
     expect(problemsIn({ ...deploy, hosts })).toEqual([`hosts ${problem}`])
   })
 
@@ -137,14 +137,14 @@ describe('hosts that are wrong', () => {
     [2, '2 members tolerate no failure, no more than 1 does; use 1 or 3'],
     [4, '4 members tolerate one failure, no more than 3 do; use 3 or 5'],
     [6, '6 members tolerate 2 failures, no more than 5 do; use 5 or 7'],
-  ])('%i of them', (count, why) => {
+  ])('rejects the even number %i', (count, why) => {
     const hosts = Array.from({ length: count }, (_, index) => `10.0.0.${index + 1}`).join('\n')
     expect(problemsIn({ ...deploy, hosts })).toEqual([
       `hosts has an even number of hosts: ${why}, or set allow-even-members to true`,
     ])
   })
 
-  it('reports all lines together', () => {
+  it('reports the problems of all lines together', () => {
     const problems = problemsIn({
       ...deploy,
       hosts: '10.0.0.300\n10.0.0.1\n10.0.0.1\nx y',
@@ -154,7 +154,7 @@ describe('hosts that are wrong', () => {
   })
 })
 
-describe('any line of hosts', () => {
+describe('parseHostLine with random input', () => {
   const label = fc.stringMatching(/^[a-z]([a-z0-9-]{0,20}[a-z0-9])?$/)
   const dns = fc.array(label, { minLength: 1, maxLength: 4 }).map((labels) => labels.join('.'))
   const ipv4 = fc
@@ -173,7 +173,7 @@ describe('any line of hosts', () => {
     ssh: fc.option(fc.record({ user: fc.option(user), host: address, port: fc.option(port) })),
   })
 
-  it('reads back what was written', () => {
+  it('round-trips the address, the name and the SSH login', () => {
     fc.assert(
       fc.property(line, ({ address, name, ssh }) => {
         const host = ssh && isIPv6(ssh.host) && ssh.port !== null ? `[${ssh.host}]` : ssh?.host
@@ -188,13 +188,13 @@ describe('any line of hosts', () => {
             ? { user: ssh.user ?? undefined, host: mustRead(ssh.host).address, port: ssh.port ?? undefined }
             : undefined,
         )
-        // What was read means the same when it is read again.
+        // Normalizing an address is idempotent.
         expect(mustRead(read.address)).toMatchObject({ address: read.address })
       }),
     )
   })
 
-  it('is refused with faults, or gives a name and address that a unit can hold', () => {
+  it('reports a problem, or returns a name and an address that are safe in a systemd unit', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         const parsed = parseHostLine(text)

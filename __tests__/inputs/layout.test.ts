@@ -3,7 +3,7 @@ import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 
 const DATA = '(example: /var/lib/etcd)'
 
-describe('directories and names that are wrong', () => {
+describe('invalid directories and service names', () => {
   it.each<[Texts, string[]]>([
     [
       { 'data-dir': 'var/lib/etcd' },
@@ -110,13 +110,13 @@ describe('directories and names that are wrong', () => {
         `service-user "nobody" is shared by other services, which could then read etcd's data and keys (example: etcd)`,
       ],
     ],
-  ])('%o', (texts, problems) => {
+  ])('rejects %o', (texts, problems) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual(problems)
   })
 })
 
-describe('directories and names that are right', () => {
-  it('takes them without trailing slash and without .service', () => {
+describe('valid directories and service names', () => {
+  it('strips a trailing slash and the .service suffix', () => {
     const { layout } = readWith({
       ...deploy,
       'bin-dir': '/usr/local/bin/',
@@ -140,7 +140,7 @@ describe('a wal-dir inside data-dir', () => {
   const nested = { ...deploy, 'data-dir': '/data', 'wal-dir': '/data/log/wal' }
 
   it.each(['deploy', 'plan'])(
-    'is refused by %s before any connection, as etcd could have root follow a link there',
+    'is rejected by %s before connecting, because etcd could make root follow a symlink there',
     (operation) => {
       expect(problemsIn({ ...nested, operation })).toEqual([
         expect.stringContaining('is inside data-dir, where the service user could replace it with a link'),
@@ -148,13 +148,13 @@ describe('a wal-dir inside data-dir', () => {
     },
   )
 
-  it('changes nothing for health, nor where the service user is root', () => {
+  it('is accepted for a health check, or if the service user is root', () => {
     expect(readWith({ ...nested, operation: 'health' }).desired.layout.walDir).toBe('/data/log/wal')
     expect(readWith({ ...nested, 'service-user': 'root' }).desired.layout.walDir).toBe('/data/log/wal')
   })
 })
 
-it('tells a place that is left out from one that is set to its default', () => {
+it('distinguishes an omitted path or port from one that is set to its default', () => {
   const typed = readWith({ ...deploy, 'bin-dir': '/opt/kube/bin', 'peer-port': '2380' })
   const empty = readWith({ ...deploy, 'bin-dir': '', 'peer-port': '' })
   expect(typed.givenPlaces).toEqual({ binDir: '/opt/kube/bin', peerPort: 2380 })

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { deploy, healthByEndpoints, problemsIn, readWith, type Texts } from './setting.js'
 
-/** A text that looks like two values is two values, or a mistake: never one. */
-describe('what looks like two values', () => {
+/** Text that looks like two values is either split or rejected, never read as one value. */
+describe('an input that looks like two values', () => {
   it.each<[Texts, RegExp]>([
     [{ 'etcd-args': '--heartbeat-interval=100|-max-wals=5' }, /more than one flag/],
     [{ 'etcd-args': '--heartbeat-interval=100;--max-wals=5' }, /more than one flag/],
@@ -22,18 +22,18 @@ describe('what looks like two values', () => {
     [{ 'cluster-token': 'a,b' }, /is not a cluster token/],
     [{ 'service-name': 'etcd,etcd2' }, /is not a service name/],
     [{ 'archive-sha256': `${'a'.repeat(64)},${'b'.repeat(64)}` }, /./],
-  ])('%o is refused', (texts, says) => {
+  ])('is rejected: %o', (texts, says) => {
     const problems = problemsIn({ ...deploy, ...texts })
     expect(problems.length).toBeGreaterThan(0)
     expect(problems.join('\n')).toMatch(says)
   })
 
-  it.each([' ', '|'])('endpoints with %j between them are refused', (separator) => {
+  it.each([' ', '|'])('is rejected for endpoints separated by %j', (separator) => {
     const endpoints = `https://10.0.0.1:2379${separator}https://10.0.0.2:2379`
     expect(problemsIn({ ...healthByEndpoints, endpoints })[0]).toMatch(/^endpoints .* is not a URL/)
   })
 
-  it('is two where a comma separates the items', () => {
+  it('is split at commas', () => {
     const { desired } = readWith({
       ...deploy,
       hosts: '10.0.0.1 name=a, 10.0.0.2 name=b,10.0.0.3',
@@ -48,7 +48,7 @@ describe('what looks like two values', () => {
   it.each([
     '--cipher-suites=TLS_AES_128_GCM_SHA256,TLS_AES_256_GCM_SHA384',
     '--auth-token=jwt,pub-key=/a-b/c,priv-key=/a/d,sign-method=RS256',
-  ])('%s is one flag, as its value is a list', (flag) =>
+  ])('is one flag if its value is a list: %s', (flag) =>
     expect(problemsIn({ ...deploy, 'etcd-args': flag })).toEqual([]),
   )
 })
@@ -60,7 +60,7 @@ const THREE = ['10.0.0.1', '10.0.0.2', '10.0.0.3']
 const addressesOf = (hosts: string) =>
   readWith({ ...deploy, hosts }).desired.members.map(({ address }) => address)
 
-describe('a list of hosts as people, programs and spreadsheets write it', () => {
+describe('the formats of a host list', () => {
   it.each([
     ['commas', '10.0.0.1,10.0.0.2, 10.0.0.3,'],
     ['semicolons', '10.0.0.1;10.0.0.2;10.0.0.3'],
@@ -68,45 +68,41 @@ describe('a list of hosts as people, programs and spreadsheets write it', () => 
     ['JSON', '["10.0.0.1","10.0.0.2","10.0.0.3"]'],
     ["Terraform's list", '[\n  "10.0.0.1",\n  "10.0.0.2",\n  "10.0.0.3",\n]'],
     ["Terraform's tolist", 'tolist([\n  "10.0.0.1",\n  "10.0.0.2",\n  "10.0.0.3",\n])'],
-    ['YAML in brackets', '[10.0.0.1, 10.0.0.2, 10.0.0.3]'],
-    ['YAML with dashes', "- 10.0.0.1\n- '10.0.0.2'\n- 10.0.0.3 # rack C"],
-    ['a list in each flag', '["10.0.0.1", "10.0.0.2"]\n["10.0.0.3"]'],
-    ['a fence of Markdown', '```text\n10.0.0.1\n10.0.0.2\n10.0.0.3\n```'],
-    ['JSON in such a fence', '```json\n["10.0.0.1", "10.0.0.2", "10.0.0.3"]\n```'],
+    ['a YAML flow sequence', '[10.0.0.1, 10.0.0.2, 10.0.0.3]'],
+    ['a YAML block sequence', "- 10.0.0.1\n- '10.0.0.2'\n- 10.0.0.3 # rack C"],
+    ['one JSON list per line', '["10.0.0.1", "10.0.0.2"]\n["10.0.0.3"]'],
+    ['a Markdown code fence', '```text\n10.0.0.1\n10.0.0.2\n10.0.0.3\n```'],
+    ['JSON in a code fence', '```json\n["10.0.0.1", "10.0.0.2", "10.0.0.3"]\n```'],
     ['a YAML document', '---\n- 10.0.0.1\n- 10.0.0.2\n- 10.0.0.3\n...'],
-    ['the separator that Excel is told', 'sep=;\r\n10.0.0.1;\r\n10.0.0.2;\r\n10.0.0.3;\r\n'],
+    ["Excel's sep= line", 'sep=;\r\n10.0.0.1;\r\n10.0.0.2;\r\n10.0.0.3;\r\n'],
     ["a word processor's quotes", '“10.0.0.1”, “10.0.0.2”, ‘10.0.0.3’'],
-    ['characters that nobody sees', '\u202a10.0.0.1\u202c\n\u200b10.0.0.2\n\ufeff10.0.0.3\u00a0'],
+    ['invisible characters', '\u202a10.0.0.1\u202c\n\u200b10.0.0.2\n\ufeff10.0.0.3\u00a0'],
     ['quoted lines', '"10.0.0.1"\r\n"10.0.0.2"\r\n"10.0.0.3"\r\n'],
-    ['quoted as a whole', '"10.0.0.1, 10.0.0.2, 10.0.0.3"'],
+    ['a list quoted as a whole', '"10.0.0.1, 10.0.0.2, 10.0.0.3"'],
     ['a comment on each line', '10.0.0.1 # rack A\n10.0.0.2 # was 10.0.0.9\n10.0.0.3 # see #12'],
-    ['a host taken out', '10.0.0.1\n# 10.0.0.9\n10.0.0.2\n10.0.0.3'],
-    ['a comment before it', '# 3 hosts of rack-2\n10.0.0.1, 10.0.0.2, 10.0.0.3'],
-  ])('%s', (_, hosts) => expect(addressesOf(hosts)).toEqual(THREE))
+    ['a commented-out host', '10.0.0.1\n# 10.0.0.9\n10.0.0.2\n10.0.0.3'],
+    ['a leading comment', '# 3 hosts of rack-2\n10.0.0.1, 10.0.0.2, 10.0.0.3'],
+  ])('accepts %s', (_, hosts) => expect(addressesOf(hosts)).toEqual(THREE))
 
-  it('IPv6 in brackets, one or more', () => {
+  it('accepts one or more IPv6 addresses in brackets', () => {
     expect(addressesOf('[fd00::1]\n[fd00::2]\n[fd00::3]')).toEqual(['fd00::1', 'fd00::2', 'fd00::3'])
     expect(addressesOf('[fd00::1]')).toEqual(['fd00::1'])
     expect(addressesOf('[fd00::1], [fd00::2], [fd00::3]')).toEqual(['fd00::1', 'fd00::2', 'fd00::3'])
   })
 
   it.each([
-    [
-      'the title of a column',
-      'IP\n10.0.0.1\n10.0.0.2\n10.0.0.3',
-      /"IP" looks like a title; delete that line/,
-    ],
-    ['its Chinese title', '主机地址\n10.0.0.1\n10.0.0.2\n10.0.0.3', /looks like a title/],
+    ['a column header', 'IP\n10.0.0.1\n10.0.0.2\n10.0.0.3', /"IP" looks like a title; delete that line/],
+    ['a Chinese column header', '主机地址\n10.0.0.1\n10.0.0.2\n10.0.0.3', /looks like a title/],
     [
       'two columns',
       '10.0.0.1,ru-1\n10.0.0.2,ru-2\n10.0.0.3,ru-3',
       /two members; .* \(example: 10\.0\.0\.1 name=ru-1\)/,
     ],
-    ['a title among plain names', 'Hostname\ndb-1\ndb-2\ndb-3', /"Hostname" looks like a title/],
+    ['a header above host names', 'Hostname\ndb-1\ndb-2\ndb-3', /"Hostname" looks like a title/],
     ['a heading', 'Rack A and B\n\n10.0.0.1\n10.0.0.2\n10.0.0.3', /"Rack A and B" looks like a title/],
     ['the key of a YAML file', 'etcd:\n- 10.0.0.1\n- 10.0.0.2\n- 10.0.0.3', /"etcd:" looks like a title/],
     [
-      'two columns with titles',
+      'two columns with headers',
       'IP;Name\n10.0.0.1;ru-1\n10.0.0.2;ru-2\n10.0.0.3;ru-3',
       /would be two members; .* \(example: 10\.0\.0\.1 name=ru-1\)/,
     ],
@@ -116,81 +112,84 @@ describe('a list of hosts as people, programs and spreadsheets write it', () => 
       /would be two members; .* \(example: 10\.0\.0\.1 name=ru-1\)/,
     ],
     [
-      'a host taken out by ;',
+      'a host commented out with ;',
       '10.0.0.1\n;10.0.0.2\n10.0.0.3',
       /";10\.0\.0\.2" begins with ;, .* write # instead/,
     ],
     [
-      'a comment of JavaScript',
+      'a JavaScript comment',
       '// rack A\n["10.0.0.1"]',
       /begins with \/\/, which does not start a comment here/,
     ],
     [
-      'whole names and short ones',
+      'full and short names in two columns',
       'db-1.example.com;db-1\ndb-2.example.com;db-2\ndb-3.example.com;db-3',
       /would be two members; .* \(example: db-1\.example\.com name=db-1\)/,
     ],
-    ['a list that became a word', 'Array', /lost its items .* toJSON/],
-    ['JSON of objects', '[{"ip":"10.0.0.1"}]', /is JSON, but not a list of strings/],
+    ['a list that was converted to the word Array', 'Array', /lost its items .* toJSON/],
+    ['a JSON list of objects', '[{"ip":"10.0.0.1"}]', /is JSON, but not a list of strings/],
     ['nothing but a comment', '# see the wiki', /contains only comments/],
     [
-      'too many',
+      'too many hosts',
       Array.from({ length: 10_001 }, (_, at) => `host-${at}`).join(),
       /has 10001 items, and at most 10000/,
     ],
-  ])('%s is refused, and the cause named', (_, hosts, says) => {
+  ])('rejects %s and explains why', (_, hosts, says) => {
     const problems = problemsIn({ ...deploy, hosts })
     expect(problems).toHaveLength(1)
     expect(problems[0]).toMatch(says)
   })
 })
 
-describe('limits of size', () => {
-  it('100,000 flags are refused, and not read one by one', () => {
+describe('list size limits', () => {
+  it('rejects 100,000 flags without parsing each of them', () => {
     const flags = Array.from({ length: 100_000 }, (_, at) => `--flag-${at}=1`)
     const began = process.cpuUsage()
     expect(problemsIn({ ...deploy, 'etcd-args': flags.join('\n') })).toEqual([
       'etcd-args has 100000 items, and at most 10000 are allowed',
     ])
-    // It took 12 s of the processor where each flag was held against all others.
+    // Comparing each flag with all others would take about 12 s of CPU time.
     expect(process.cpuUsage(began).user / 1e6).toBeLessThan(4)
   })
 
-  it.each(['certificate-sans', 'gone-members', 'ssh-jump'])('%s has the same limit', (input) => {
-    const names = Array.from({ length: 10_001 }, (_, at) => `host-${at}`)
-    expect(problemsIn({ ...deploy, [input]: names.join() })).toEqual([
-      `${input} has 10001 items, and at most 10000 are allowed`,
-    ])
-  })
+  it.each(['certificate-sans', 'gone-members', 'ssh-jump'])(
+    'rejects more than 10,000 items in %s',
+    (input) => {
+      const names = Array.from({ length: 10_001 }, (_, at) => `host-${at}`)
+      expect(problemsIn({ ...deploy, [input]: names.join() })).toEqual([
+        `${input} has 10001 items, and at most 10000 are allowed`,
+      ])
+    },
+  )
 })
 
-describe('letters that are not in UTF-8, as in files in Latin-1 or GBK', () => {
+describe('characters that are not valid UTF-8, as in Latin-1 or GBK files', () => {
   it.each<[Texts, string]>([
     [{ 'certificate-subject': 'O=K\ufffdln,CN=etcd' }, 'certificate-subject "O=K\ufffdln,CN=etcd"'],
     [{ 'ssh-passphrase': 'ge\ufffdffnet' }, 'ssh-passphrase (secret)'],
     [{ 'before-member': 'echo gr\ufffd\ufffde' }, 'before-member "echo gr\ufffd\ufffde"'],
-  ])('%o is refused, as they are lost', (texts, named) =>
+  ])('are rejected in %o', (texts, named) =>
     expect(problemsIn({ ...deploy, ...texts })).toContain(
       `${named} contains characters that are not valid UTF-8; save the file that it comes from in UTF-8`,
     ),
   )
 
-  it('may be in comments', () =>
+  it('are allowed in comments', () =>
     expect(addressesOf('10.0.0.1 # K\ufffdln\n10.0.0.2\n10.0.0.3')).toEqual(THREE))
 })
 
-describe('a login as a URL', () => {
+describe('an SSH login written as a URL', () => {
   it.each([
     ['hosts', '10.0.0.1 ssh=ssh://root@10.1.0.1'],
     ['hosts', '10.0.0.1 ssh=ssh://root@10.1.0.1:22/'],
     ['ssh-jump', 'ssh://root@10.1.0.1'],
-  ])('%s: %s', (input, text) => {
+  ])('is accepted in %s: %s', (input, text) => {
     const { ssh, members } = readWith({ ...deploy, [input]: text }).desired
     const [login] = input === 'hosts' ? members.map((member) => member.ssh) : ssh.jumps
     expect(login).toEqual({ user: 'root', host: '10.1.0.1', port: 22 })
   })
 
-  it('of another kind is called one, and a password in it is not shown', () => {
+  it('is rejected with a scheme other than ssh, and its password is never printed', () => {
     expect(problemsIn({ ...deploy, 'ssh-jump': 'https://10.1.0.1' })[0]).toMatch(/is a URL; write it as/)
     expect(problemsIn({ ...deploy, 'ssh-jump': 'ssh://root:hunter22@10.1.0.1' }).join()).not.toContain(
       'hunter22',
@@ -198,13 +197,13 @@ describe('a login as a URL', () => {
   })
 })
 
-/** YAML's `>` makes a blank of each line end. */
-describe('an item that lost its line end is never taken for a part of a comment', () => {
+/** YAML's `>` replaces each line break with a space. */
+describe('a list item that YAML line folding moved into a comment', () => {
   it.each<[keyof Texts & string, string, string]>([
     ['hosts', '10.0.0.1, # rack A 10.0.0.2, # rack B 10.0.0.3 # rack C', '10.0.0.2'],
     ['hosts', '# all three 10.0.0.1 10.0.0.2 10.0.0.3', '10.0.0.1'],
     ['hosts', 'etcd-a, # rack A etcd-b, # rack B etcd-c', 'etcd-b'],
-    // `>` keeps a line end before an empty line.
+    // `>` keeps a line break before an empty line.
     ['hosts', '10.0.0.1, # rack A 10.0.0.2, # rack B\n10.0.0.3', '10.0.0.2'],
     ['hosts', '"10.0.0.1", # rack A "10.0.0.2", # rack B "10.0.0.3"', '10.0.0.2'],
     ['hosts', 'ann # rack A bob # rack B eve', 'bob'],
@@ -215,26 +214,26 @@ describe('an item that lost its line end is never taken for a part of a comment'
     ['snapshot-encrypt-to', `${AGE} # Ann ${OTHER_AGE} # Bob`, OTHER_AGE],
     ['client-certificates', 'backup=/run/a # api=/run/b # both', 'api=/run/b'],
     ['gone-members', 'etcd-10.0.0.8 # broken etcd-10.0.0.9', 'etcd-10.0.0.9'],
-  ])('%s: %s', (input, text, lost) => {
+  ])('is reported in %s: %s', (input, text, lost) => {
     const [problem] = problemsIn({ ...deploy, [input]: text })
     expect(problem).toContain(`${input} "${lost}" is after a #`)
   })
 
-  it('a flag may be taken out by a comment', () => {
+  it('is not reported for a flag that was commented out on its own line', () => {
     const { desired } = readWith({ ...deploy, 'etcd-args': '# --heartbeat-interval=200' })
     expect(desired.etcd.args).toEqual([])
   })
 })
 
 /** Woodpecker joins lists with commas. */
-describe("etcd's flags may have separators between and behind them", () => {
+describe('separators between and after the flags in etcd-args', () => {
   it.each([
     '--heartbeat-interval=200,--election-timeout=2000',
     '--heartbeat-interval=200;\n--election-timeout=2000;',
     '--heartbeat-interval=200，--election-timeout=2000',
     '--heartbeat-interval=200,\n--election-timeout=2000,',
     '"--heartbeat-interval=200",\n"--election-timeout=2000"',
-  ])('%j', (text) => {
+  ])('are accepted in %j', (text) => {
     const { desired } = readWith({ ...deploy, 'etcd-args': text })
     expect(desired.etcd.args).toEqual([
       { name: 'heartbeat-interval', value: '200' },
@@ -244,7 +243,7 @@ describe("etcd's flags may have separators between and behind them", () => {
 })
 
 it.each(['CN=etcd，O=k8s', 'CN=etcd； O=k8s', 'O=k8s、CN=etcd'])(
-  'the subject %s is refused, as all behind the first pair would be a part of its value',
+  'rejects the subject %s, whose separator would become part of the first value',
   (subject) =>
     expect(problemsIn({ ...deploy, 'certificate-subject': subject })).toEqual([
       expect.stringMatching(/contains more than one KEY=VALUE; separate them with commas/),

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { settlePrefixes } from '../../src/cluster/keys/prefixes.js'
 import { parsePrefixes } from '../../src/inputs/prefixes.js'
 
-/** Returns what a text means with a snapshot that has these keys. */
+/** Resolves a list of prefixes against a snapshot that contains the keys in `stored`. */
 const settled = (text: string, stored: readonly string[]) => {
   const list = parsePrefixes(text)
   if (!list.ok) throw new Error(list.faults[0]!.rule)
@@ -10,7 +10,7 @@ const settled = (text: string, stored: readonly string[]) => {
   return settlePrefixes(keys, unclear, (prefix) => stored.some((key) => key.startsWith(prefix)))
 }
 
-describe('a list of prefixes', () => {
+describe('a list of key prefixes', () => {
   it.each([
     '/a/\n/b/',
     '\ufeff/a/ \r\n\r\n/b/\r\n/a/',
@@ -33,7 +33,7 @@ describe('a list of prefixes', () => {
     '[/a/, /b/]',
     "['/a/', '/b/']",
     '[\n  /a/,\n  /b/\n]',
-  ])('is read from %j, also if one of them has no keys', (text) => {
+  ])('is parsed from %j, even if a prefix matches no key', (text) => {
     for (const stored of [['/a/1', '/b/1'], ['/a/1'], []]) {
       const { prefixes, questions } = settled(text, stored)
       expect([prefixes.toSorted(), questions]).toEqual([['/a/', '/b/'], []])
@@ -49,7 +49,7 @@ describe('a list of prefixes', () => {
     ['"/a,b/", "/c #1"', ['/a,b/', '/c #1']],
     ['nodes\nname\n//x/\n[acme]', ['nodes', 'name', '//x/', '[acme]']],
     ['["/a/, /b/", " c ", "#d", "e\\nf", "g*"]', ['/a/, /b/', ' c ', '#d', 'e\nf', 'g*']],
-  ])('%j is %j if these have keys', (text, prefixes) =>
+  ])('parses %j as %j if those prefixes match keys', (text, prefixes) =>
     expect(settled(text, prefixes)).toEqual({ prefixes, questions: [] }),
   )
 
@@ -76,16 +76,16 @@ describe('a list of prefixes', () => {
     '/odd/a #blue',
     'cn=bob, ou=shop/',
     '[acme]',
-  ])('with the line %s', (line) => {
+  ])('with the ambiguous line %s', (line) => {
     const others = ['/odd/a2', '/odd/a/2', 'cn=bobby', 'acme/1']
 
-    it('has that prefix if the snapshot has keys below it', () =>
+    it('uses the whole line as one prefix if it matches keys in the snapshot', () =>
       expect(settled(line, line === '[acme]' ? [line] : [...others, `${line}1`])).toEqual({
         prefixes: [line],
         questions: [],
       }))
 
-    it('is not widened if the snapshot has none', () =>
+    it('does not fall back to a shorter prefix if the whole line matches no key', () =>
       expect(settled(line, others)).toMatchObject({
         prefixes: [],
         questions: [{ bothMatch: false, narrow: [line] }],
@@ -97,21 +97,24 @@ describe('a list of prefixes', () => {
     ['/odd/a,b/', ['/odd/a,b/1', 'b/1'], ['/odd/a', 'b/']],
     ['/k,/j', ['/k,/j1', '/j1'], ['/k', '/j']],
     ['[acme]', ['[acme]1', 'acme1'], ['acme']],
-  ])('asks about %s if both readings match, and each answer settles it', (line, stored, wide) => {
-    expect(settled(line, stored).questions).toEqual([{ line, bothMatch: true, narrow: [line], wide }])
-    for (const answer of [[line], wide])
-      expect(settled(`/c/\n${JSON.stringify(answer)}`, stored)).toEqual({
-        prefixes: ['/c/', ...answer],
-        questions: [],
-      })
-  })
+  ])(
+    'reports %s as ambiguous if both readings match, and accepts either one as JSON',
+    (line, stored, wide) => {
+      expect(settled(line, stored).questions).toEqual([{ line, bothMatch: true, narrow: [line], wide }])
+      for (const answer of [[line], wide])
+        expect(settled(`/c/\n${JSON.stringify(answer)}`, stored)).toEqual({
+          prefixes: ['/c/', ...answer],
+          questions: [],
+        })
+    },
+  )
 
   it.each([
     ['Array', 'toJSON'],
     ['{"a": "/a/"}', 'not a list of strings'],
     ['/a/*, /b/', 'ends with a star'],
     ['a,'.repeat(10_001), 'at most 10000'],
-  ])('is refused (%#)', (text, rule) =>
+  ])('rejects invalid input (%#)', (text, rule) =>
     expect(parsePrefixes(text)).toMatchObject({
       faults: [{ rule: expect.stringContaining(rule) as unknown }],
     }),

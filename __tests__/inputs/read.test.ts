@@ -20,7 +20,7 @@ import {
 const { inputs, outputs } = readAction(ACTION_YML)
 
 describe('action.yml', () => {
-  it('has exactly the inputs of the table', () => {
+  it('declares exactly the inputs in INPUT_NAMES', () => {
     expect(Object.keys(inputs).sort()).toEqual([...INPUT_NAMES].sort())
   })
 
@@ -38,14 +38,14 @@ describe('action.yml', () => {
     expect(Object.keys(outputs).sort()).toEqual([...OUTPUT_NAMES].sort())
   })
 
-  it('has defaults that are right, and no default for a secret', () => {
+  it('has valid defaults, and no default for a secret', () => {
     expect(problemsIn(deploy)).toEqual([])
     for (const input of SECRET_INPUTS) expect(defaults[input]).toBe('')
   })
 
   // Only `overview` reads `reports`.
   it.each(INPUT_NAMES.filter((name) => defaults[name] !== '' && name !== 'reports'))(
-    'alone has the default of %s',
+    'is the only source of the default of %s',
     (name) => {
       expect(problemsIn({ ...deploy, [name]: '' })).toEqual([
         `${name} is empty; omit the input to use its default (example: \${{ format('{0}', inputs.${name}) || '${defaults[name]}' }})`,
@@ -54,14 +54,14 @@ describe('action.yml', () => {
   )
 
   it.each(Object.entries(DEFAULT_PLACES))(
-    'says in words that a new cluster without %s gets %s',
+    'has no default for %s, and documents that a new cluster gets %s',
     (name, value) => {
       expect(defaults[name]).toBe('')
       expect(inputs[name]?.description).toContain(`a new one gets \`${value}\``)
     },
   )
 
-  it('describes everything', () => {
+  it('describes every input and output', () => {
     for (const [name, { description }] of [...Object.entries(inputs), ...Object.entries(outputs)]) {
       expect(`${name}: ${description}`).toMatch(/^[a-z0-9-]+: \S.{10,}\.$/s)
     }
@@ -69,7 +69,7 @@ describe('action.yml', () => {
 })
 
 describe('the inputs of a run', () => {
-  it('are frozen all the way down', () => {
+  it('are deeply frozen', () => {
     const { desired, warnings } = readWith(deploy)
     const frozen = (value: unknown): boolean =>
       typeof value !== 'object' ||
@@ -79,7 +79,7 @@ describe('the inputs of a run', () => {
     expect(frozen(warnings)).toBe(true)
   })
 
-  it('are what the document has, when nothing is said', () => {
+  it("default to kubeasz's settings", () => {
     const { desired } = readWith(deploy)
     expect(desired).toMatchObject({
       operation: 'deploy',
@@ -123,12 +123,12 @@ describe('the inputs of a run', () => {
     )
   })
 
-  it('shows long and strange values on one short line', () => {
+  it('are truncated and escaped in error messages', () => {
     const [line] = problemsIn({ ...deploy, version: `1\n\u001b[31m${'x'.repeat(300)}` })
     expect(line).toMatch(/^version "1\\n\\u001b\[31mx{70,74}\.\.\." is not a version/)
   })
 
-  it('are refused together with what is wrong with how they were handed over', () => {
+  it('are rejected together with problems in the flags that supplied them', () => {
     const problems = [{ input: '--host', value: '', rule: 'is not an input', example: '' }]
     const read = inputReaderFor({ ...deploy, 'ssh-port': 'x' })
     expect(() => readInputs(read, {}, now, { problems })).toThrow(
@@ -138,8 +138,8 @@ describe('the inputs of a run', () => {
   })
 })
 
-describe('summary', () => {
-  it('counts where other inputs are wrong too, and is told where it is wrong itself', () => {
+describe('the summary input', () => {
+  it('is read independently of other inputs, and is reported if it is not a boolean', () => {
     expect(['true', 'false', 'False', 'no'].map((text) => wantsSummary(() => text))).toEqual([
       true,
       false,
@@ -155,10 +155,10 @@ describe('summary', () => {
 const member = 'etcd-192.168.1.1'
 const force: Texts = { ...deploy, 'force-new-cluster': member, confirm: 'cdf818194e3a8c32' }
 
-describe('a cluster that is forced', () => {
-  it('is nowhere unless it is asked for', () => expect(readWith(deploy).desired.force).toBeUndefined())
+describe('force-new-cluster', () => {
+  it('is off by default', () => expect(readWith(deploy).desired.force).toBeUndefined())
 
-  it('has a member, an id, and whoever is gone', () => {
+  it('is read with the confirmed cluster ID and gone-members', () => {
     const { desired } = readWith({
       ...force,
       confirm: '0xCDF818194E3A8C32',
@@ -169,27 +169,27 @@ describe('a cluster that is forced', () => {
 
   it.each<[string, Texts, string]>([
     [
-      'without its id',
+      'without confirm',
       { ...force, confirm: '' },
       'confirm is empty, and force-new-cluster needs the ID of the cluster; the plan operation shows it (example: cdf818194e3a8c32)',
     ],
     [
-      'for a member of nobody',
+      'for a member that is not in hosts',
       { ...force, hosts: '192.168.1.1 name=infra1', 'force-new-cluster': 'infra9' },
       'force-new-cluster "infra9" is not the name of a member in hosts: did you mean infra1? (example: infra1)',
     ],
     [
-      'with a member in hosts that is gone',
+      'if a member is in both hosts and gone-members',
       { ...force, 'gone-members': 'etcd-192.168.1.2' },
       'gone-members "etcd-192.168.1.2" is also listed in hosts; remove that line if the host is gone',
     ],
   ])('is refused %s', (_, texts, problem) => expect(problemsIn(texts)).toEqual([problem]))
 
-  it('may name a member whose name only its host knows', () => {
+  it('accepts an unknown member name if hosts does not set the names', () => {
     expect(readWith({ ...force, 'force-new-cluster': 'infra1' }).desired.force?.member).toBe('infra1')
   })
 
-  it('is for a deploy alone', () => {
+  it('is ignored with a warning by a health check', () => {
     const { desired, warnings } = readWith({ ...force, operation: 'health' })
     expect(desired.force).toBeUndefined()
     expect(warnings.join()).toContain('force-new-cluster does nothing here')
@@ -197,7 +197,7 @@ describe('a cluster that is forced', () => {
 })
 
 describe('max-fsync', () => {
-  it('is no limit unless it is given', () => {
+  it('has no default, and requires a unit', () => {
     expect(readWith(deploy).desired.maxFsyncMs).toBeUndefined()
     expect(readWith({ ...deploy, 'max-fsync': '20ms' }).desired.maxFsyncMs).toBe(20)
     expect(problemsIn({ ...deploy, 'max-fsync': '20' })).toEqual([
@@ -209,10 +209,10 @@ describe('max-fsync', () => {
 const LIST = '(example: 192.168.1.1, 192.168.1.2, 192.168.1.3)'
 const URL = '(example: https://192.168.1.1:2379)'
 
-describe('what a run works on', () => {
+describe('the operation, its targets and its limits', () => {
   it.each<[string, Texts, string[]]>([
     [
-      'an operation of nobody',
+      'an unknown operation',
       { ...deploy, operation: 'upgrade' },
       [`operation "upgrade" is not one of ${OPERATION_WORDS.join(', ')} (example: deploy)`],
     ],
@@ -222,17 +222,17 @@ describe('what a run works on', () => {
       [`hosts contains only comments: deploy needs the hosts that become the members, one per line ${LIST}`],
     ],
     [
-      'a deploy onto endpoints',
+      'a deploy with endpoints',
       { ...deploy, endpoints: 'https://10.0.0.1:2379' },
       ['endpoints "https://10.0.0.1:2379" is for health and backup without SSH; deploy works on hosts'],
     ],
     [
-      'health of nothing',
+      'a health check without hosts or endpoints',
       { ...healthByEndpoints, endpoints: '' },
       [`hosts is empty, and so is endpoints: health needs one of them ${LIST}`],
     ],
     [
-      'health of both',
+      'a health check with both hosts and endpoints',
       { ...deploy, operation: 'health', endpoints: 'https://192.168.1.1:2379' },
       [
         'endpoints "https://192.168.1.1:2379" is set together with hosts; set either hosts (checked over SSH) or endpoints ' +
@@ -240,7 +240,7 @@ describe('what a run works on', () => {
       ],
     ],
     [
-      'endpoints that are none',
+      'endpoints that contain a password',
       {
         ...healthByEndpoints,
         endpoints: '10.0.0.1:2379\nhttps://10.0.0.2\nhttps://u:secret@h:1\nhttps://h:2379/v3\nhttps://h:0',
@@ -273,7 +273,7 @@ describe('what a run works on', () => {
       ],
     ],
     [
-      'limits that are none',
+      'invalid health limits',
       {
         ...deploy,
         'health-timeout': '0s',
@@ -291,26 +291,26 @@ describe('what a run works on', () => {
       ],
     ],
     [
-      'a limit that is none',
+      'a max-latency above one hour',
       { ...deploy, 'max-latency': '2h' },
       ['max-latency "2h" is longer than an hour (example: 100ms)'],
     ],
     [
-      'a wait without end',
+      'a health-timeout above 24 hours',
       { ...deploy, 'health-timeout': '2d' },
       ['health-timeout "2d" is longer than 24 hours (example: 60s)'],
     ],
-  ])('is refused: %s', (_, texts, problems) => {
+  ])('rejects %s', (_, texts, problems) => {
     expect(problemsIn(texts)).toEqual(problems)
   })
 
-  it('is read from endpoints', () => {
+  it('normalizes endpoints', () => {
     const { desired } = readWith({ ...healthByEndpoints, endpoints: 'https://[FD00::1]:443/\nhttp://h:80' })
     expect(desired.endpoints).toEqual(['https://[fd00::1]:443', 'http://h:80'])
     expect(desired.members).toEqual([])
   })
 
-  it('is read with its limits', () => {
+  it('reads the health limits', () => {
     const limits = { 'max-latency': '250ms', 'health-timeout': '1m30s', 'expect-cluster-id': '0x00CDF8' }
     expect(readWith({ ...deploy, ...limits, 'commit-probe': '50' }).desired.health).toEqual({
       maxLatencyMs: 250,

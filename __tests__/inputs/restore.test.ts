@@ -33,7 +33,7 @@ describe('the inputs of a restore', () => {
     [NAME, { kind: 'name', name: NAME }],
     [`/var/backups/etcd/${NAME}`, { kind: 'name', name: NAME }],
     ['package.json', { kind: 'file', path: 'package.json' }],
-  ])('restore-from %s', (text, from) => {
+  ])('parses restore-from %s', (text, from) => {
     expect(readWith({ ...restore, 'restore-from': text }).desired.restore?.from).toEqual(from)
   })
 
@@ -85,20 +85,20 @@ describe('the inputs of a restore', () => {
     ['in its file', KEY_FILE],
     ['in a file on one line', KEY_FILE.replaceAll('\n', ' ')],
     ['in base64', btoa(KEY_FILE)],
-  ])('finds and masks an identity %s', (_, text) => {
+  ])('extracts and masks an age identity %s', (_, text) => {
     const texts = { ...restore, 'snapshot-identity': text }
     expect(readWith(texts).secrets.snapshotIdentities).toEqual([KEY])
     expect(JSON.stringify(readWith(texts))).not.toContain(KEY)
     expect(secretTexts(inputReaderFor(texts))).toContain(KEY)
   })
 
-  it('restores single keys with another operation, which needs no CA', () => {
+  it('switches to the restore-keys operation, which needs no CA, if prefixes are given', () => {
     const { desired } = readWith({ ...restore, 'restore-keys': '/a/\n/b/', 'ca-cert': '', 'ca-key': '' })
     expect(desired).toMatchObject({ operation: 'restore-keys', restore: { keys: ['/a/', '/b/'] } })
   })
 
   it.each(['restore', 'plan-restore'])(
-    '%s with restore-keys asks for the same as its own word',
+    'treats %s with the restore-keys input like the operation with the -keys suffix',
     (operation) => {
       const texts = { ...restore, 'restore-keys': '/a/' }
       expect(readWith({ ...texts, operation: `${operation}-keys` }).desired).toEqual(
@@ -115,12 +115,12 @@ describe('the inputs of a restore', () => {
     expect(readWith({ ...restore, ...texts }).desired.restore?.leases).toBe(leases),
   )
 
-  it('names a prefix that joined lines have put into a comment', () => {
+  it('warns about a prefix that line folding moved into a comment', () => {
     const { warnings } = readWith({ ...restore, 'restore-keys': '/a/ # first /b/ # second' })
     expect(warnings).toContainEqual(expect.stringContaining('"/b/" after a #'))
   })
 
-  it('changes no deploy, which names them', () => {
+  it('are ignored by a deploy, with a warning for each', () => {
     const texts = {
       'restore-from': 'latest',
       'restore-leases': 'keep',
@@ -132,7 +132,7 @@ describe('the inputs of a restore', () => {
     for (const input of Object.keys(texts)) expect(warnings.join()).toContain(`${input} does nothing here`)
   })
 
-  it('takes endpoints for a backup into a folder, and names what only hosts can do', () => {
+  it('allows a backup through endpoints, and reports the options that need hosts', () => {
     const backup = { ...healthByEndpoints, operation: 'backup', 'snapshot-download': 'backups' }
     expect(readWith({ ...backup, 'snapshot-keep': '7' }).warnings).toEqual([
       'snapshot-keep does nothing here: a backup with endpoints deletes nothing',

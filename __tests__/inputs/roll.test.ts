@@ -2,17 +2,17 @@ import { generateHybridIdentity, identityToRecipient } from 'age-encryption'
 import { describe, expect, it } from 'vitest'
 import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 
-/** Of a key pair that nobody has kept. */
+/** A post-quantum recipient whose private key is discarded. */
 const HYBRID = await identityToRecipient(await generateHybridIdentity())
 const RECIPIENT = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
 
-describe('what is said of changing a running cluster', () => {
-  it('takes a snapshot-dir beside data-dir whose name begins like it', () => {
+describe('rolling change and snapshot inputs', () => {
+  it('accepts a snapshot-dir outside data-dir whose name starts with the same text', () => {
     const dirs = { 'data-dir': '/var/lib/etcd', 'snapshot-dir': '/var/lib/etcd-backups' }
     expect(readWith({ ...deploy, ...dirs }).desired.snapshot.dir).toBe('/var/lib/etcd-backups')
   })
 
-  it('has defaults', () => {
+  it('uses the defaults for omitted inputs', () => {
     const { roll, snapshot, expectPlan } = readWith(deploy).desired
     expect(roll).toEqual({
       allowDowntime: false,
@@ -44,7 +44,7 @@ describe('what is said of changing a running cluster', () => {
       expect(readWith({ ...deploy, operation, 'stop-after': text }).desired.stopAfter).toBe(value)
   })
 
-  it('is read', () => {
+  it('reads explicit values', () => {
     const digest = 'AB'.repeat(32)
     const { roll, snapshot, expectPlan } = readWith({
       ...deploy,
@@ -81,33 +81,33 @@ describe('what is said of changing a running cluster', () => {
   })
 
   it.each<[string, Texts, string]>([
-    ['a soak without unit', { soak: '5' }, 'soak "5" has no unit'],
+    ['a soak without a unit', { soak: '5' }, 'soak "5" has no unit'],
     [
-      'a gap nobody measures',
+      'max-write-gap without the canary',
       { canary: 'false', 'max-write-gap': '2s' },
       'max-write-gap "2s" needs canary to be true',
     ],
     [
-      'a negative stage',
+      'a negative stop-after',
       { 'stop-after': '-1' },
       'stop-after "-1" is neither a number of members nor all-but-one',
     ],
-    ['a stage in percent', { 'stop-after': '50%' }, 'stop-after "50%" is neither'],
-    ['a misspelled stage', { 'stop-after': 'all-but-on' }, 'did you mean'],
-    ['a gap of nothing', { 'max-write-gap': '0s' }, 'max-write-gap "0s" is too short'],
-    ['a canary that is none', { canary: 'yellow' }, 'canary "yellow" is neither true nor false'],
+    ['stop-after as a percentage', { 'stop-after': '50%' }, 'stop-after "50%" is neither'],
+    ['a misspelled stop-after', { 'stop-after': 'all-but-on' }, 'did you mean'],
+    ['a max-write-gap of zero', { 'max-write-gap': '0s' }, 'max-write-gap "0s" is too short'],
+    ['a canary that is not a boolean', { canary: 'yellow' }, 'canary "yellow" is neither true nor false'],
     [
-      'a snapshot at times',
+      'an unknown snapshot mode',
       { snapshot: 'sometimes' },
       'snapshot "sometimes" is not one of auto, always, never',
     ],
     [
-      'a recipient with a slip',
+      'a mistyped age recipient',
       { 'snapshot-download': 'out', 'snapshot-encrypt-to': RECIPIENT.replace('ql3z', 'ql3y') },
       'is not an age recipient, the public key that age-keygen prints',
     ],
     [
-      'the key that decrypts',
+      'a secret key as recipient',
       { 'snapshot-download': 'out', 'snapshot-encrypt-to': `AGE-SECRET-KEY-1${'Q'.repeat(58)}` },
       'snapshot-encrypt-to (secret) is the secret key, which can decrypt: the public one belongs here',
     ],
@@ -117,32 +117,36 @@ describe('what is said of changing a running cluster', () => {
       'snapshot-encrypt-to "ssh-ed25519" is an SSH key: only native age keys are accepted',
     ],
     [
-      'a recipient of no copy',
+      'a recipient without snapshot-download',
       { 'snapshot-encrypt-to': RECIPIENT },
       'snapshot-encrypt-to is for the copy on this machine, and there is none without snapshot-download',
     ],
     [
-      'a key that quantum computers break beside one that they do not',
+      'a mix of classic and post-quantum recipients',
       { 'snapshot-download': 'out', 'snapshot-encrypt-to': `${RECIPIENT}, ${HYBRID}` },
       'snapshot-encrypt-to mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind',
     ],
-    ['no snapshot kept', { 'snapshot-keep': '0' }, 'snapshot-keep "0" is not a whole number from 1 to 1000'],
     [
-      'snapshots that a reboot deletes',
+      'a snapshot-keep of zero',
+      { 'snapshot-keep': '0' },
+      'snapshot-keep "0" is not a whole number from 1 to 1000',
+    ],
+    [
+      'a snapshot-dir in /tmp',
       { 'snapshot-dir': '/tmp/x' },
       'snapshot-dir "/tmp/x" is in /tmp, which does not survive',
     ],
     [
-      'snapshots beside the data',
+      'a snapshot-dir inside data-dir',
       { 'snapshot-dir': '/var/lib/etcd/backup' },
       'snapshot-dir "/var/lib/etcd/backup" is inside data-dir, which only etcd may use',
     ],
-    ['a digest that is none', { 'expect-plan': 'abc' }, 'expect-plan "abc" is not a SHA-256'],
-  ])('is refused: %s', (_, texts, problem) => {
+    ['an expect-plan that is not a digest', { 'expect-plan': 'abc' }, 'expect-plan "abc" is not a SHA-256'],
+  ])('rejects %s', (_, texts, problem) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual([expect.stringContaining(problem)])
   })
 
-  it('is planned with the hosts and the CA, and without its key', () => {
+  it('requires valid hosts for a plan, but not the CA key', () => {
     const plan = { ...deploy, operation: 'plan' }
     expect(problemsIn({ ...plan, 'ca-key': '' })).toEqual([])
     expect(readWith({ ...plan, 'ca-cert': '', 'ca-key': '' }).missingCa).toMatch(/^ca-cert is empty/)
@@ -159,7 +163,7 @@ describe('allow-downgrade', () => {
   const older = { ...deploy, version: '3.5.33', 'etcd-args': '--corrupt-check-time=5m,--log-format=json' }
   const allowed = { ...older, 'allow-downgrade': 'true' }
 
-  it('translates etcd-args for the older release, and says what to write', () => {
+  it('translates etcd-args for the older release, and warns about each changed flag', () => {
     const { desired, warnings } = readWith(allowed)
     expect(desired).toMatchObject({
       allowDowngrade: true,
@@ -174,7 +178,11 @@ describe('allow-downgrade', () => {
   })
 
   it.each<[string, Texts, string]>([
-    ['is needed for that', older, '--corrupt-check-time'],
-    ['refuses what has no older form', { ...allowed, 'etcd-args': '--log-format=console' }, '--log-format'],
+    ['is required to translate a flag for an older release', older, '--corrupt-check-time'],
+    [
+      'rejects a flag that the older release has no equivalent for',
+      { ...allowed, 'etcd-args': '--log-format=console' },
+      '--log-format',
+    ],
   ])('%s', (_, texts, flag) => expect(JSON.stringify(problemsIn(texts))).toContain(flag))
 })

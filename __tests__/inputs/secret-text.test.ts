@@ -32,11 +32,11 @@ describe('cleanPem', () => {
     expect(both.problems).toEqual([])
   })
 
-  it.each(KEYS)('leaves a key that opens: %s', (_, pem, passphrase) => {
+  it.each(KEYS)('returns a usable key: %s', (_, pem, passphrase) => {
     expect(print(pem, passphrase)).toMatch(/^SHA256:/)
   })
 
-  it.each(KEYS)('undoes any sequence of them: %s', (_, pem) => {
+  it.each(KEYS)('undoes any sequence of alterations: %s', (_, pem) => {
     const expected = cleanPem(pem)
     fc.assert(
       fc.property(anyManglings, (manglings) => {
@@ -47,12 +47,12 @@ describe('cleanPem', () => {
     )
   })
 
-  it('undoes escapes that were torn apart where the text was folded', () => {
+  it('decodes escapes that a line break has split', () => {
     const [begin = '', ...rest] = ca.keyPem.split('\n')
     expect(cleanPem([begin, ...rest].join('%0\nA'))).toBe(ca.keyPem)
   })
 
-  it('undoes any sequence of them around a bundle, whose order stays', () => {
+  it('undoes any sequence of alterations of a bundle, and keeps its order', () => {
     const two = `${ca.certPem}${ca.keyPem}`
     fc.assert(
       fc.property(anyManglings, (manglings) => {
@@ -63,7 +63,7 @@ describe('cleanPem', () => {
     )
   })
 
-  it('hides the key in every form that it has on its way', () => {
+  it('redacts both the altered and the cleaned key', () => {
     const lines = (text: string): readonly string[] => text.split('\n').filter((line) => line.length > 40)
     fc.assert(
       fc.property(anyManglings, (manglings) => {
@@ -77,7 +77,7 @@ describe('cleanPem', () => {
     )
   })
 
-  it('takes a PuTTY key through what leaves its lines whole', () => {
+  it('recovers a PuTTY key unless its line breaks were lost', () => {
     const ppk = puttyKey().replaceAll('\r\n', '\n')
     for (const whole of [
       'a byte order mark',
@@ -94,7 +94,7 @@ describe('cleanPem', () => {
     )
   })
 
-  it('leaves two keys two, a public one beside the private one alone, and two copies of a certificate two', () => {
+  it('keeps two private keys and duplicate certificates, and ignores a public key before a private key', () => {
     const [one, other] = [openSshKey('ed25519'), openSshKey('ed25519')]
     expect(print(`${one}${other}`, '')).toBe('it contains 2 private keys')
     const line = `ssh-ed25519 ${parsed(one).getPublicSSH().toString('base64')} me`
@@ -108,9 +108,9 @@ describe('cleanPem', () => {
     ['a word', 'hunter2'],
     ['nothing', ''],
     ['escapes alone', '\\n%0A'],
-  ])('gives back %s', (_, text) => expect(cleanPem(text)).toBe(text))
+  ])('returns non-PEM input unchanged: %s', (_, text) => expect(cleanPem(text)).toBe(text))
 
-  it('never throws, and takes no longer than the text is long', () => {
+  it('never throws, and stays fast on long pathological input', () => {
     const piece = fc.constantFrom(
       '-----BEGIN ',
       '-----END ',

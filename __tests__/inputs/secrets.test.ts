@@ -25,7 +25,7 @@ const bodyOf = (pem: string): readonly string[] =>
   pem.split('\n').filter((line) => line.length >= 8 && !line.startsWith('-----'))
 
 describe('the secrets of a run', () => {
-  it('are there for those who ask, and in nothing that is printed', () => {
+  it('are readable as properties, but hidden from inspect, JSON and String', () => {
     const { secrets, desired, authority } = readWith(all)
     expect(secrets.clientKey).toBe(client.keyPem)
     const printed = [
@@ -46,18 +46,18 @@ describe('the secrets of a run', () => {
   })
 })
 
-describe('the texts to keep out of every log', () => {
+describe('the values that are redacted from logs', () => {
   const base64 = (text: string): string => Buffer.from(text).toString('base64')
   const textsOf = (texts: Texts): readonly string[] => secretTexts(inputReaderFor(texts))
-  /** What is hidden of a text that shows all of `shown`. */
+  /** Returns `shown` after redacting the secrets in `texts`. */
   const hides = (texts: Texts, shown: string): string => makeRedactor(textsOf(texts))(shown)
 
-  it('are the secrets alone: certificates are public', () => {
+  it('include secrets, but not certificates', () => {
     expect(textsOf(all)).toEqual(expect.arrayContaining([locked.trim(), ca.keyPem.trim(), PASSPHRASE]))
     for (const line of bodyOf(ca.certPem)) expect(hides(all, line)).toBe(line)
   })
 
-  it('need no inputs that are right', () => {
+  it('include invalid secrets of at least four characters', () => {
     expect(textsOf({ 'ca-key': 'not a key at all' })).toEqual(['not a key at all'])
     expect(textsOf({ 'ca-key': '-----BEGIN PRIVATE KEY-----\nQUJDREVGR0g=' })[0]).toContain('QUJDREVGR0g=')
     expect(textsOf({})).toEqual([])
@@ -65,7 +65,7 @@ describe('the texts to keep out of every log', () => {
     expect(textsOf({ 'ssh-passphrase': 'abc' })).toEqual([])
   })
 
-  it('hold the lines of a key inside base64 that only its passphrase opens', () => {
+  it('include the lines of an encrypted key that is given as base64', () => {
     const old = `-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nQUJDREVGR0g=\n-----END RSA PRIVATE KEY-----`
     expect(hides({ 'ssh-private-key': base64(old) }, 'x QUJDREVGR0g=')).toBe('x ***')
   })
@@ -73,17 +73,17 @@ describe('the texts to keep out of every log', () => {
   const wrappedAt = (text: string, width: number): string =>
     (text.match(new RegExp(`.{1,${width}}`, 'g')) ?? []).join('\n')
   const ways: readonly [name: string, way: (pem: string) => string][] = [
-    ['as it is', (pem) => pem],
-    ['with the line ends of Windows', (pem) => pem.replaceAll('\n', '\r\n')],
-    ['with escaped line ends', (pem) => pem.replaceAll('\n', '\\n')],
-    ['with blanks for line ends', (pem) => pem.replaceAll('\n', ' ')],
+    ['as plain PEM', (pem) => pem],
+    ['with Windows line endings', (pem) => pem.replaceAll('\n', '\r\n')],
+    ['with escaped line breaks', (pem) => pem.replaceAll('\n', '\\n')],
+    ['with spaces for line breaks', (pem) => pem.replaceAll('\n', ' ')],
     ['indented', (pem) => pem.replaceAll('\n', '\n    ')],
     ['as base64', base64],
     ['as base64 in lines', (pem) => wrappedAt(base64(pem), 76)],
-    ['as base64 of escaped line ends', (pem) => base64(pem.replaceAll('\n', '\\n'))],
+    ['as base64 with escaped line breaks', (pem) => base64(pem.replaceAll('\n', '\\n'))],
   ]
 
-  it.each(ways)('hold a key that comes %s in that form and in its plain one', (_, way) => {
+  it.each(ways)('include both the original and the decoded form of a key that is given %s', (_, way) => {
     const given = way(ca.keyPem)
     const lines = given.split(/\r?\n|\\n/).map((line) => line.trim())
     for (const line of [...bodyOf(ca.keyPem), ...lines, given.replace(/\s+/g, '')]) {
@@ -92,7 +92,7 @@ describe('the texts to keep out of every log', () => {
     }
   })
 
-  it('hold every line of any secret, whichever way it comes and whatever is printed of it', () => {
+  it('include every line of a random key, in any encoding and any secret input', () => {
     const key = fc.uint8Array({ minLength: 48, maxLength: 400 }).map((der) => writePem('PRIVATE KEY', der))
     const input = fc.constantFrom('ca-key', 'ssh-private-key', 'client-key', 'ssh-passphrase')
     const way = fc.constantFrom(...ways.map(([, each]) => each))
@@ -107,9 +107,9 @@ describe('the texts to keep out of every log', () => {
   })
 })
 
-describe('a problem', () => {
+describe('an input error', () => {
   const open = { ...all, 'ssh-private-key': sshKey, 'ssh-passphrase': PASSPHRASE }
-  // Whole, one of its lines, and a line of a key that is in no input.
+  // A whole key, one of its lines, and a line of a key that is not in any input.
   const secrets = [
     ca.keyPem,
     ...bodyOf(ca.keyPem).slice(0, 1),
@@ -124,7 +124,7 @@ describe('a problem', () => {
     }
   })
 
-  it('never shows secrets, wherever they are and whatever else is wrong', () => {
+  it('never shows a random secret, even if it is also pasted into another input', () => {
     const secret = fc.stringMatching(/^[A-Za-z0-9+/]{24,80}$/)
     const shape = fc.constantFrom(
       (text: string) => text,
@@ -144,7 +144,7 @@ describe('a problem', () => {
       fc.property(secret, shape, inputs, fc.constantFrom(...INPUT_NAMES), (text, wrap, input, other) => {
         const given = wrap(text)
         expect(problemsIn({ ...open, [input]: given }).join('\n')).not.toContain(text)
-        // The same text in a second place, as when two inputs were confused.
+        // The same text in a second input, as when a user confuses two inputs.
         const confused = problemsIn({ ...open, [input]: given, [other]: given }).join('\n')
         expect(confused).not.toContain(text)
         expect(confused).not.toContain(given)
@@ -153,8 +153,8 @@ describe('a problem', () => {
   })
 })
 
-describe('garbage', () => {
-  it('in any inputs ends in a Desired or in one Failure that lists problems', () => {
+describe('random input values', () => {
+  it('produce a desired state, or one Failure that lists the problems', () => {
     const garbage = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 200 }),
       fc.string({ unit: 'grapheme' }),

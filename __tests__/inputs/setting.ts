@@ -13,7 +13,7 @@ export const ACTION_YML = readFileSync(new URL('../../action.yml', import.meta.u
 
 export { now }
 
-/** What a run gets when the workflow says nothing. */
+/** The inputs of a workflow that sets nothing. */
 export const defaults: Texts = Object.fromEntries(
   Object.entries(readAction(ACTION_YML).inputs).map(([name, input]) => [name, input.default ?? '']),
 )
@@ -30,10 +30,10 @@ export const sshKey = openSshKey('ed25519')
 const hostKey = parsed(sshKey).getPublicSSH().toString('base64')
 export const knownHost = (name: string): string => `${name} ssh-ed25519 ${hostKey}`
 
-/** known_hosts lines that know every name. */
+/** A known_hosts line that matches every host. */
 export const anyHost = knownHost('*')
 
-/** The least that a deploy needs, on top of the defaults. */
+/** The minimal inputs of a deploy, including the defaults. */
 export const deploy: Texts = {
   ...defaults,
   hosts: '192.168.1.1\n192.168.1.2\n192.168.1.3',
@@ -43,7 +43,7 @@ export const deploy: Texts = {
   'ca-key': ca.keyPem,
 }
 
-/** The least that a health check from the runner needs. */
+/** The minimal inputs of a health check without SSH. */
 export const healthByEndpoints: Texts = {
   ...defaults,
   operation: 'health',
@@ -56,7 +56,7 @@ export const healthByEndpoints: Texts = {
 export const readWith = (texts: Texts, env: RunnerEnvironment = {}, at: Date = now): Inputs =>
   readInputs(inputReaderFor(texts), env, at)
 
-/** The lines that name problems, without their dash; empty where the inputs are right. */
+/** Returns the reported problems without their leading dash, or an empty list if the inputs are valid. */
 export const problemsIn = (texts: Texts, env: RunnerEnvironment = {}, at: Date = now): readonly string[] => {
   try {
     readWith(texts, env, at)

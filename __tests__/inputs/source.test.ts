@@ -33,36 +33,36 @@ const problemsOf = (given: Given): readonly string[] => sourceOf(given).problems
 describe('an input', () => {
   const cases: readonly [name: string, given: Given, port: string][] = [
     ['has the default of action.yml', {}, '22'],
-    ['comes from the runner of GitHub', { env: { 'INPUT_SSH-PORT': ' 23\n' } }, '23'],
+    ["is read from GitHub's INPUT_ variable", { env: { 'INPUT_SSH-PORT': ' 23\n' } }, '23'],
     [
-      'has its default where the runner leaves it empty',
+      'has its default if the INPUT_ variable is empty',
       { env: { 'INPUT_SSH-PORT': '', ETCD_DEPLOY_SSH_PORT: '1' } },
       '22',
     ],
-    ['comes from a variable of ours', { env: { ETCD_DEPLOY_SSH_PORT: '23' } }, '23'],
-    ['has its default where that variable is empty', { env: { ETCD_DEPLOY_SSH_PORT: '' } }, '22'],
-    ['comes from a setting of the plugin', { plugin: true, env: { PLUGIN_SSH_PORT: '23' } }, '23'],
-    ['comes from a setting as Drone spells it', { plugin: true, env: { 'PLUGIN_SSH-PORT': '23' } }, '23'],
+    ['is read from an ETCD_DEPLOY_ variable', { env: { ETCD_DEPLOY_SSH_PORT: '23' } }, '23'],
+    ['has its default if the ETCD_DEPLOY_ variable is empty', { env: { ETCD_DEPLOY_SSH_PORT: '' } }, '22'],
+    ['is read from a PLUGIN_ variable', { plugin: true, env: { PLUGIN_SSH_PORT: '23' } }, '23'],
     [
-      'takes the setting before the variable',
+      'is read from a PLUGIN_ variable with a hyphen, as Drone sets it',
+      { plugin: true, env: { 'PLUGIN_SSH-PORT': '23' } },
+      '23',
+    ],
+    [
+      'prefers the PLUGIN_ variable to the ETCD_DEPLOY_ variable',
       { plugin: true, env: { PLUGIN_SSH_PORT: '23', ETCD_DEPLOY_SSH_PORT: '24' } },
       '23',
     ],
     [
-      'takes the variable where the setting is empty',
+      'falls back to the ETCD_DEPLOY_ variable if the PLUGIN_ variable is empty',
       { plugin: true, env: { PLUGIN_SSH_PORT: '', ETCD_DEPLOY_SSH_PORT: '24' } },
       '24',
     ],
-    ['knows no settings where we are no plugin', { env: { PLUGIN_SSH_PORT: '23' } }, '22'],
-    [
-      'comes from a flag first of all',
-      { words: ['--ssh-port', '25'], env: { 'INPUT_SSH-PORT': '23' } },
-      '25',
-    ],
+    ['ignores PLUGIN_ variables outside plugin mode', { env: { PLUGIN_SSH_PORT: '23' } }, '22'],
+    ['prefers a flag to a variable', { words: ['--ssh-port', '25'], env: { 'INPUT_SSH-PORT': '23' } }, '25'],
     ['may be emptied by a flag', { words: ['--ssh-port='] }, ''],
-    ['comes from a file', { words: ['--ssh-port=@/port'], files: { '/port': '26\n' } }, '26'],
+    ['is read from a file with @PATH', { words: ['--ssh-port=@/port'], files: { '/port': '26\n' } }, '26'],
     [
-      'comes from the file that a variable of its name points to',
+      'is read from a file if its variable holds the path of a file with the same name',
       {
         env: { ETCD_DEPLOY_SSH_PORT: '/b/p.tmp/ETCD_DEPLOY_SSH_PORT' },
         files: { '/b/p.tmp/ETCD_DEPLOY_SSH_PORT': '27' },
@@ -70,7 +70,7 @@ describe('an input', () => {
       '27',
     ],
     [
-      'may be a path otherwise',
+      'keeps any other path as its value',
       { env: { ETCD_DEPLOY_SSH_PORT: '/port' }, files: { '/port': '27' } },
       '/port',
     ],
@@ -80,17 +80,17 @@ describe('an input', () => {
     expect(problemsOf(given)).toEqual([])
   })
 
-  it('given by several flags is a list', () => {
+  it('becomes a list if its flag is repeated', () => {
     expect(sourceOf({ words: ['--hosts', 'a', '--hosts', '@f'], files: { f: 'b\nc\n' } }).read('hosts')).toBe(
       'a\nb\nc',
     )
   })
 
-  it.each(INPUT_NAMES)('%s has the same default as a runner gives it', (name) => {
+  it.each(INPUT_NAMES)('has the same default as on a GitHub runner: %s', (name) => {
     expect(sourceOf({}).read(name)).toBe(readAction(ACTION_YML).inputs[name]?.default ?? '')
   })
 
-  it.each(INPUT_NAMES)('%s is reached in each way', (name) => {
+  it.each(INPUT_NAMES)('can be set by a flag and by each kind of variable: %s', (name) => {
     const sources = [
       sourceOf({ env: { [`INPUT_${name.toUpperCase()}`]: 'v' } }),
       sourceOf({ env: { [variableOf(name)]: 'v' } }),
@@ -104,64 +104,65 @@ describe('an input', () => {
   })
 })
 
-describe('what is wrong with how inputs are handed over', () => {
+describe('validation of flags and variables', () => {
   const cases: readonly [name: string, given: Given, problems: string[]][] = [
-    ['an unknown flag', { words: ['--host', 'a'] }, ['--host is not an input: did you mean --hosts?']],
     [
-      'a flag like none',
+      'suggests the closest input for an unknown flag',
+      { words: ['--host', 'a'] },
+      ['--host is not an input: did you mean --hosts?'],
+    ],
+    [
+      'points to the help for a flag that resembles no input',
       { words: ['--frobnicate', 'a'] },
       ['--frobnicate is not an input; etcd-deploy help inputs lists them'],
     ],
     [
-      'a flag of etcd',
+      'points to etcd-args for an etcd flag',
       { words: ['--election-timeout', '5000'] },
       [
         '--election-timeout is not an input, but a flag of etcd; add it to etcd-args, as in --etcd-args=--election-timeout=VALUE',
       ],
     ],
-    ['a flag without value', { words: ['--hosts'] }, ['--hosts has no value']],
+    ['reports a flag without a value', { words: ['--hosts'] }, ['--hosts has no value']],
     [
-      'a word that is no flag',
+      'reports an unexpected argument without printing it',
       { words: ['deploy', 'production', 'hunter22'] },
       [
         'the command line has an unexpected argument; the only positional argument is one cluster name, right after the operation',
       ],
     ],
     [
-      'a setting of another name',
+      'reports an unknown plugin setting',
       { plugin: true, env: { PLUGIN_SSH_PROT: '1' } },
       ['ssh-prot is not a setting of this plugin; its settings are the inputs: did you mean ssh-port?'],
     ],
     [
-      'a file that is not there',
+      'reports a missing @ file',
       { words: ['--hosts=@x'] },
       ['--hosts refers to a file that cannot be read: x: ENOENT (no such file)'],
     ],
     [
-      'a file variable whose file is not there',
+      'reports a file variable whose file is missing',
       { env: { ETCD_DEPLOY_CA_KEY: '/t/ETCD_DEPLOY_CA_KEY' } },
       [
         'ETCD_DEPLOY_CA_KEY refers to a file that cannot be read: /t/ETCD_DEPLOY_CA_KEY: ENOENT (no such file)',
       ],
     ],
-    ['variables of other programs', { env: { PLUGIN_X: '1', INPUT_X: '1', X: '1' } }, []],
+    ['ignores the variables of other programs', { env: { PLUGIN_X: '1', INPUT_X: '1', X: '1' } }, []],
   ]
   it.each(cases)('%s', (_, given, problems) => {
     expect(problemsOf(given)).toEqual(problems)
   })
 
-  it.each([...HIDDEN_INPUTS])(
-    '%s as a word of the command line, which is not repeated but still hidden',
-    (name) => {
-      const given = { words: [`--${name}`, 'hunter22'] }
-      expect(problemsOf(given)).toEqual([
-        `${name} (secret) must not be given on the command line, which every user of the machine can read: set it in the environment ` +
-          `variable ${variableOf(name)}, or use a file that only you can read (example: --${name}=@/run/secrets/${name})`,
-      ])
-      expect(sourceOf(given).read(name)).toBe('hunter22')
-      expect(problemsOf({ words: [`--${name}=`] })).toEqual([])
-    },
-  )
+  it.each([...HIDDEN_INPUTS])('rejects the secret %s on the command line without printing it', (name) => {
+    const given = { words: [`--${name}`, 'hunter22'] }
+    expect(problemsOf(given)).toEqual([
+      `${name} (secret) must not be given on the command line, which every user of the machine can read: set it in the environment ` +
+        `variable ${variableOf(name)}, or use a file that only you can read (example: --${name}=@/run/secrets/${name})`,
+    ])
+    expect(sourceOf(given).read(name)).toBe('hunter22')
+    expect(problemsOf({ words: [`--${name}=`] })).toEqual([])
+  })
 })
 
 it.each([
@@ -173,11 +174,11 @@ it.each([
     { env: { ETCD_DEPLOY_SSH_JUMP: '/t/ETCD_DEPLOY_SSH_JUMP' }, files: { '/t/ETCD_DEPLOY_SSH_JUMP': '' } },
     'ETCD_DEPLOY_SSH_JUMP refers to an empty file: /t/ETCD_DEPLOY_SSH_JUMP',
   ],
-])('a file that is empty is named, as what was to write it may have failed: %o', (given, warning) =>
+])('warns about an empty input file, because the step that writes it may have failed: %o', (given, warning) =>
   expect(sourceOf(given).warnings).toEqual([warning]),
 )
 
-describe('a flag that is given and empty', () => {
+describe('a flag with an empty value', () => {
   const env = Object.fromEntries(Object.entries(deploy).map(([name, text]) => [variableOf(name), text]))
   const reading = (typed: string, more = {}) => {
     const source = sourceOf({ env: { ...env, ...more }, words: typed.split(' '), files: { empty: '\n' } })
@@ -190,7 +191,7 @@ describe('a flag that is given and empty', () => {
     ['plan-restore --restore-from=latest --restore-keys=', 'restore-keys'],
     ['deploy --expect-plan=', 'expect-plan'],
     ['backup --snapshot-download=copies --snapshot-encrypt-to=@empty', 'snapshot-encrypt-to'],
-  ])('is refused where it would choose the drastic way: %s', (typed, input) =>
+  ])('is rejected if omitting it would be more dangerous: %s', (typed, input) =>
     expect(reading(typed)).toThrow(`- ${input} is given, but empty`),
   )
 
@@ -199,14 +200,14 @@ describe('a flag that is given and empty', () => {
     'plan --expect-plan=',
     'backup --snapshot-encrypt-to=',
     'restore --restore-from=latest --restore-keys= --restore-keys=/a/',
-  ])('counts as omitted elsewhere, as scripts that pass every flag expect: %s', (typed) =>
+  ])('is otherwise treated as omitted, for scripts that pass every flag: %s', (typed) =>
     expect(reading(typed)).not.toThrow(),
   )
 
-  it('is not what an empty variable is, which GitLab sets for every input', () =>
+  it('differs from an empty variable, which is accepted because GitLab sets one for every input', () =>
     expect(reading('restore --restore-from=latest', { ETCD_DEPLOY_RESTORE_KEYS: '' })).not.toThrow())
 
-  it('is named in a warning', () =>
+  it('causes a warning', () =>
     expect(sourceOf({ words: ['--etcd-args', ''] }).warnings).toEqual(['--etcd-args is given, but empty']))
 })
 
@@ -217,25 +218,25 @@ it.each([
   ['hosts', '@~/hosts', '192.0.2.1'],
   ['snapshot-download', './~/a', './~/a'],
   ['restore-keys', '~/a', '~/a'],
-] as const)('~/ is the home folder in a path on the runner: --%s=%s', (name, value, read) => {
+] as const)('expands a leading ~/ only in local paths: --%s=%s', (name, value, read) => {
   const given = { env: { HOME: '/home/ann' }, files: { '/home/ann/hosts': '192.0.2.1' } }
   expect(sourceOf({ ...given, words: [`--${name}=${value}`] }).read(name)).toBe(read)
 })
 
-it('a command in a hook does not take the version of the member for its own input', () => {
+it("a command run by a hook does not read the member's ETCD_DEPLOY_VERSION as its version input", () => {
   const env = { ETCD_DEPLOY_MEMBER: 'etcd-1', ETCD_DEPLOY_STEP: 'roll', ETCD_DEPLOY_VERSION: '3.5.16' }
   const source = sourceOf({ env })
   expect([source.read('version'), source.warnings]).toEqual(['', []])
   expect(sourceOf({ env, words: ['deploy', '--version=3.6.14'] }).read('version')).toBe('3.6.14')
 })
 
-describe('variables with our prefix that belong to no input', () => {
-  it('tells which variable of ours an input was taken from', () => {
+describe('ETCD_DEPLOY_ variables', () => {
+  it('are recorded as the origin of the inputs that they set', () => {
     const env = { ETCD_DEPLOY_VERSION: '3.5.16', ETCD_DEPLOY_HOSTS: '', INPUT_OPERATION: 'plan' }
     expect(sourceOf({ env }).variables).toEqual({ version: 'ETCD_DEPLOY_VERSION' })
   })
 
-  it('are named, but not those that we set or read ourselves', () => {
+  it('cause a warning if they match no input, unless etcd-deploy itself uses them', () => {
     const ours = [
       'RESULTS_DIR',
       'DEBUG',
@@ -269,7 +270,7 @@ it.each([
   ['big-endian UTF-16 without a mark', swapped(TEXT)],
   ['big-endian UTF-16 that was cut', Buffer.concat([swapped(`\uFEFF${TEXT}`), Buffer.from('a')])],
   ['an empty file', Buffer.from('')],
-])('%s', (name, bytes) => {
+])('readTextFile decodes %s', (name, bytes) => {
   const path = join(folder, name)
   writeFileSync(path, bytes)
   expect(readTextFile(path).replace('\uFEFF', '')).toBe(bytes.length === 0 ? '' : TEXT)
@@ -279,7 +280,7 @@ it.each([
   ['a spreadsheet or an archive', Buffer.from('504b030414000600', 'hex')],
   ['a compressed file', Buffer.from('1f8b080000000000', 'hex')],
   ['a certificate in DER', Buffer.from('3082030a308201f2a00302010202010030', 'hex')],
-])('refuses %s', (name, bytes) => {
+])('readTextFile rejects %s', (name, bytes) => {
   const path = join(folder, name)
   writeFileSync(path, bytes)
   expect(() => readTextFile(path)).toThrow(
@@ -287,7 +288,7 @@ it.each([
   )
 })
 
-it('refuses what never ends, and what is far too large', () =>
+it('readTextFile rejects an endless file at the size limit', () =>
   expect(() => readTextFile('/dev/zero')).toThrow(
     expect.objectContaining({ code: 'larger than 4 MiB, the limit for an input' }),
   ))

@@ -15,7 +15,7 @@ const AGE = [
 ]
 const DIGESTS = ['0', '1'].map((first) => first.repeat(64))
 
-/** The least that is read quickly: a health check takes no CA. */
+/** A health check needs no CA, so its inputs are the fastest to parse. */
 const health: Texts = { ...defaults, operation: 'health', 'ssh-host-key-checking': 'accept-new' }
 const onHosts: Texts = { ...health, hosts: '10.1.0.1\n10.1.0.2\n10.1.0.3' }
 const forced: Texts = {
@@ -33,7 +33,7 @@ type Case = readonly [
   more?: Texts,
 ]
 
-/** Every input that takes a list, with items of each form that it has. */
+/** Every list input, with items in each form that it accepts. */
 const LISTS: readonly Case[] = [
   ['hosts', ['10.0.0.1', '10.0.0.2', '10.0.0.3'], ({ members }) => members],
   ['hosts', ['fd00::1', 'fd00::2', 'fd00::3'], ({ members }) => members],
@@ -74,7 +74,7 @@ const LISTS: readonly Case[] = [
   ],
 ]
 
-/** Host, type and key of each line, without remarks; an empty name before a comma matches nothing. */
+/** Returns the host, type and key of each line. Drops comments and empty names, which match nothing. */
 const keysIn = (knownHosts: string): readonly string[] =>
   knownHosts
     .split(/[\r\n]+/)
@@ -89,7 +89,7 @@ const keysIn = (knownHosts: string): readonly string[] =>
 
 const ENV = { SSH_AUTH_SOCK: '/agent' }
 
-/** What an input comes to; undefined where it is refused. */
+/** Returns the parsed value of an input, or undefined if it is rejected. */
 const valueOf = ([input, , valueIn, more = {}]: Case, text: string): unknown => {
   const base = input === 'endpoints' ? { ...health } : onHosts
   try {
@@ -100,7 +100,7 @@ const valueOf = ([input, , valueIn, more = {}]: Case, text: string): unknown => 
   }
 }
 
-describe('a list in any mix of spellings has the value of the plain one, or is refused', () => {
+describe('a list in a random format is parsed like the plain list, or is rejected', () => {
   it.each(LISTS.map((one) => [`${one[0]}: ${one[1][0] ?? ''}`, one] as const))('%s', (_, one) => {
     const [, items] = one
     const plain = valueOf(one, items.join('\n'))

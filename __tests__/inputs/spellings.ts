@@ -1,22 +1,22 @@
 import fc from 'fast-check'
 
-/** How a person, a program or a spreadsheet writes down a list of items. */
+/** A format in which a person, a program or a spreadsheet writes a list. */
 export interface Spelling {
-  /** Around each item. */
+  /** Wraps each item. */
   readonly item: (item: string) => string
   readonly between: string
-  /** Around the whole list. */
+  /** Wraps the whole list. */
   readonly whole: (list: string, items: readonly string[]) => string
   readonly lineEnd: string
 }
 
-/** Each with a name for the report of a test that fails. */
+/** The name appears in the report of a failing test. */
 type Named<T> = readonly [name: string, value: T]
 
 const ITEMS: readonly Named<Spelling['item']>[] = [
   ['plain', (item) => item],
-  ['blanks around', (item) => `  ${item}\t`],
-  ['blanks that do not break', (item) => `\u00a0${item}\u3000`],
+  ['surrounding whitespace', (item) => `  ${item}\t`],
+  ['non-breaking spaces', (item) => `\u00a0${item}\u3000`],
   ['invisible characters', (item) => `\u202a${item}\u200b`],
   ['a byte order mark', (item) => `\ufeff${item}`],
   ['double quotes', (item) => `"${item}"`],
@@ -30,7 +30,7 @@ const LINES: readonly Named<Spelling['item']>[] = [
   ['a dash', (item) => `- ${item}`],
   ['a star', (item) => `* ${item}`],
   ['a comment', (item) => `${item} # rack A, see #12`],
-  ['a comment of its own', (item) => `# Zürich\n${item}`],
+  ['a comment line', (item) => `# Zürich\n${item}`],
   ['an empty line', (item) => `${item}\n \n`],
   ['an empty column', (item) => `${item},`],
   ["an empty column of Excel's", (item) => `${item};`],
@@ -40,13 +40,13 @@ const SEPARATORS = [',', ', ', ' ,', ';', '; ', '，', '、', '；', ',\n', '\n,
 
 const WHOLES: readonly Named<Spelling['whole']>[] = [
   ['plain', (list) => list],
-  ['blanks around', (list) => `\n\n  ${list}\n \n`],
+  ['surrounding whitespace', (list) => `\n\n  ${list}\n \n`],
   ['a byte order mark', (list) => `\ufeff${list}`],
   ['JSON', (_, items) => JSON.stringify(items)],
   ['JSON in lines', (_, items) => JSON.stringify(items, null, 2)],
   ["Terraform's set", (_, items) => `toset([\n${items.map((item) => `  "${item}",\n`).join('')}])`],
   ['YAML', (_, items) => `---\n${items.map((item) => `- ${item}\n`).join('')}...\n`],
-  ['a fence of Markdown', (list) => `\`\`\`text\n${list}\n\`\`\`\n`],
+  ['a Markdown code fence', (list) => `\`\`\`text\n${list}\n\`\`\`\n`],
   ['a title', (list) => `IP\n${list}`],
   ['a title and a column', (_, items) => `Name,Remark\n${items.map((item) => `${item},checked\n`).join('')}`],
   ['a heading', (list) => `Hosts of rack A\n\n${list}`],
@@ -56,7 +56,7 @@ const WHOLES: readonly Named<Spelling['whole']>[] = [
 
 const one = <T>(all: readonly Named<T>[]): fc.Arbitrary<Named<T>> => fc.constantFrom(...all)
 
-/** Any mix of them, as a text for some items. */
+/** A random combination of the formats, as a function that renders a list of items. */
 export const anySpelling: fc.Arbitrary<(items: readonly string[]) => string> = fc
   .record({
     item: one(ITEMS),
@@ -66,7 +66,7 @@ export const anySpelling: fc.Arbitrary<(items: readonly string[]) => string> = f
     lineEnd: fc.constantFrom('\n', '\r\n', '\r'),
   })
   .map(({ item, line, whole, between, lineEnd }) => {
-    // What makes a line of its own does not go with a separator on one line.
+    // Line decorations, such as dashes and comments, apply only with one item per line.
     const written = (text: string): string => (between === '\n' ? line[1](item[1](text)) : item[1](text))
     const spelled = (items: readonly string[]): string =>
       whole[1](items.map(written).join(between), items).replaceAll('\n', lineEnd)

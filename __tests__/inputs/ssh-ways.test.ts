@@ -7,7 +7,7 @@ describe('ssh-proxy-command', () => {
   const EXAMPLE = '(example: ssh -W %h:%p gateway.example.com)'
   const told = (texts: Texts): readonly string[] => problemsIn({ ...deploy, ...texts })
 
-  it('is in no plan and no report', () => {
+  it('stays out of plans and reports', () => {
     const command = 'cloudflared access ssh --hostname %h'
     const { commands, desired } = readWith({ ...deploy, 'ssh-proxy-command': command })
     expect(commands.sshProxy).toBe(command)
@@ -16,14 +16,14 @@ describe('ssh-proxy-command', () => {
 
   it.each<[string, Texts, string[]]>([
     [
-      'a token that OpenSSH has elsewhere',
+      'rejects an OpenSSH token that ProxyCommand does not support',
       { 'ssh-proxy-command': 'nc %d %p' },
       [
         `ssh-proxy-command "%d" is unknown: use %h (host), %p (port), %r (login), and %% for a percent sign ${EXAMPLE}`,
       ],
     ],
     [
-      'the same connection for all hosts',
+      'rejects a command that is the same for all hosts',
       { 'ssh-proxy-command': 'nc gateway %p' },
       [
         'ssh-proxy-command "nc gateway %p" is the same for several of the 3 hosts, and would reach the wrong one: ' +
@@ -31,19 +31,19 @@ describe('ssh-proxy-command', () => {
       ],
     ],
     [
-      'a login that a shell would run',
+      'rejects a login with shell syntax if the command uses %r',
       { 'ssh-proxy-command': 'nc %h %p %r', 'ssh-user': '$(id)' },
       [
         `ssh-proxy-command "$(id)" cannot be filled in: a shell could read it as more than one word ${EXAMPLE}`,
       ],
     ],
     [
-      'such a login where the command does not hold it',
+      'accepts a login with shell syntax if the command does not use %r',
       { 'ssh-proxy-command': 'nc %h %p', 'ssh-user': '$(id)' },
       [],
     ],
     [
-      'one bastion, which all go through',
+      'accepts a fixed command if all hosts use one jump host',
       { 'ssh-proxy-command': 'nc gateway 22', 'ssh-jump': 'bastion' },
       [],
     ],
@@ -62,10 +62,10 @@ describe('ssh-certificate', () => {
     )
 
   it.each<[string, string]>([
-    ['as it is', ours.certificate],
+    ['as plain text', ours.certificate],
     ['as base64', Buffer.from(ours.certificate).toString('base64')],
     ['in quotes, with \\n', JSON.stringify(`${ours.certificate}\n`)],
-  ])('is taken %s, for whatever principals: hosts may map them to logins', (_, text) => {
+  ])('is accepted %s with any principals, because hosts may map them to logins', (_, text) => {
     expect(told(text)).toEqual([])
     const texts = { ...deploy, 'ssh-private-key': ours.privateKey, 'ssh-certificate': text }
     expect(readSshCertificate(readWith(texts).secrets.sshCertificate)?.principals).toEqual(['ops'])
@@ -78,7 +78,7 @@ describe('ssh-certificate', () => {
       'is a public key without a certificate; give the file that ends in "-cert.pub"',
     ],
     [
-      'something else',
+      'a file name',
       'cert.pub',
       'is not an OpenSSH certificate for an Ed25519, ECDSA or RSA key; use the contents of the file that ends in "-cert.pub"',
     ],
@@ -91,7 +91,7 @@ describe('ssh-certificate', () => {
     expect(told(text)).toEqual([`ssh-certificate (secret) ${rule} ${EXAMPLE}`]),
   )
 
-  it('is refused where no host would take it, with a key in the agent too', () => {
+  it('is rejected if it has expired or is a host certificate, also with a key in the agent', () => {
     const agent = [{ 'ssh-private-key': '' }, { SSH_AUTH_SOCK: '/agent' }] as const
     expect(told(ca.sign('rsa', RANGE).certificate, ...agent)).toEqual([
       `ssh-certificate (secret) expired at 2021-01-01T00:00:00Z; have a new one signed ${EXAMPLE}`,

@@ -11,10 +11,10 @@ const JUMP = '(example: admin@bastion.example.com:2222)'
 const locked = openSshKey('ed25519', 'open sesame')
 const hashed = 'has a line 1 that cannot be read: the hashed host name is damaged'
 
-describe('SSH inputs that are wrong', () => {
+describe('invalid SSH inputs', () => {
   it.each<[string, Record<string, string>, string[]]>([
     [
-      'a passphrase whose key is not set',
+      'a passphrase without a key',
       { 'ssh-private-key': '', 'ssh-passphrase': 'open sesame' },
       [
         'ssh-private-key is empty, and there is no SSH agent either (SSH_AUTH_SOCK is not set): the secret it comes ' +
@@ -40,7 +40,7 @@ describe('SSH inputs that are wrong', () => {
       ],
     ],
     [
-      'an encrypted key with another passphrase',
+      'an encrypted key with the wrong passphrase',
       { 'ssh-private-key': locked, 'ssh-passphrase': 'shut sesame' },
       [
         `ssh-private-key (secret) cannot be used: the passphrase does not decrypt it; check ssh-passphrase ${KEY}`,
@@ -54,7 +54,7 @@ describe('SSH inputs that are wrong', () => {
       ],
     ],
     [
-      'no known_hosts',
+      'empty known_hosts',
       { 'ssh-known-hosts': '' },
       [
         'ssh-known-hosts is empty, so the hosts cannot be verified: the secret it comes from is probably not ' +
@@ -63,7 +63,7 @@ describe('SSH inputs that are wrong', () => {
       ],
     ],
     [
-      'known_hosts that are none',
+      'malformed known_hosts lines',
       { 'ssh-known-hosts': `${anyHost}\n|1|x|y ${anyHost.slice(2)}\n${anyHost.slice(2)}` },
       [
         `ssh-known-hosts ${hashed.replace('line 1', 'line 2')} ${KNOWN}`,
@@ -71,7 +71,7 @@ describe('SSH inputs that are wrong', () => {
       ],
     ],
     [
-      'hosts and bastions that are not in known_hosts',
+      'hosts and jump hosts that are not in known_hosts',
       {
         hosts: '10.0.0.1 ssh=10.0.0.1:2222\n10.0.0.2 ssh=10.0.0.9:2222\n10.0.0.3',
         'ssh-jump': 'bastion',
@@ -88,7 +88,7 @@ describe('SSH inputs that are wrong', () => {
       ),
     ],
     [
-      'two keys in one',
+      'two keys in one input',
       { 'ssh-private-key': sshKey + openSshKey('ed25519') },
       [
         `ssh-private-key (secret) cannot be used: it contains 2 private keys; keep the key that the hosts accept and remove the others ${KEY}`,
@@ -112,7 +112,7 @@ describe('SSH inputs that are wrong', () => {
     ).map(
       ([text, rule]) =>
         [
-          `no key but ${rule}`,
+          `a key that ${rule}`,
           { 'ssh-private-key': text, 'ca-key': text },
           [
             `ssh-private-key (secret) ${rule} ${KEY}`,
@@ -121,12 +121,12 @@ describe('SSH inputs that are wrong', () => {
         ] as [string, Texts, string[]],
     ),
     [
-      'a word that host key checking does not know',
+      'an unknown host key checking mode',
       { 'ssh-host-key-checking': 'no' },
       ['ssh-host-key-checking "no" is not one of strict, accept-new (example: strict)'],
     ],
     [
-      'bastions that are none',
+      'malformed jump hosts',
       { 'ssh-jump': 'http://b\n@b\nb:x\nb:70000\n10.0.0.999' },
       [
         `ssh-jump "http://b" is a URL; write it as [USER@]HOST[:PORT] ${JUMP}`,
@@ -137,44 +137,41 @@ describe('SSH inputs that are wrong', () => {
       ],
     ],
     [
-      'a bastion twice',
+      'a duplicate jump host',
       { 'ssh-jump': 'a, u@A:22' },
       [
         'ssh-jump "a" is listed twice; list each jump host once, in order (example: admin@bastion.example.com)',
       ],
     ],
     [
-      'a login that is none',
+      'an invalid login name',
       { 'ssh-user': '-oProxyCommand=x' },
       [
         'ssh-user "-oProxyCommand=x" is not a login name: no spaces, none of : / , ; |, no leading dash (example: root)',
       ],
     ],
     [
-      'a port that is none',
+      'an invalid port',
       { 'ssh-port': '70000' },
       ['ssh-port "70000" is not a port, a whole number from 1 to 65535 (example: 22)'],
     ],
-  ])('%s', (_, texts, problems) => {
+  ])('rejects %s', (_, texts, problems) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual(problems)
   })
 })
 
-describe('SSH inputs that are right', () => {
-  it('takes an encrypted key with its passphrase', () => {
+describe('valid SSH inputs', () => {
+  it('accepts an encrypted key with its passphrase', () => {
     const { secrets } = readWith({ ...deploy, 'ssh-private-key': locked, 'ssh-passphrase': 'open sesame' })
     expect(secrets.sshPassphrase).toBe('open sesame')
     expect(secrets.sshPrivateKey).toBe(locked)
   })
 
-  it.each([...MANGLINGS, ...MANGLINGS_OF_PEM])(
-    'takes a key whatever became of it on its way: %s',
-    (_, mangle) => {
-      const given = mangle(locked)
-      const { secrets } = readWith({ ...deploy, 'ssh-private-key': given, 'ssh-passphrase': 'open sesame' })
-      expect(secrets.sshPrivateKey).toBe(locked)
-    },
-  )
+  it.each([...MANGLINGS, ...MANGLINGS_OF_PEM])('recovers a key that was altered by %s', (_, mangle) => {
+    const given = mangle(locked)
+    const { secrets } = readWith({ ...deploy, 'ssh-private-key': given, 'ssh-passphrase': 'open sesame' })
+    expect(secrets.sshPrivateKey).toBe(locked)
+  })
 
   const two = `${knownHost('192.168.1.1')}\n${knownHost('192.168.1.2')}\n`
 
@@ -187,11 +184,11 @@ describe('SSH inputs that are right', () => {
     ['as base64 of its \\n form', Buffer.from(two.replaceAll('\n', '\\n')).toString('base64')],
     ['as a list in JSON', JSON.stringify(two.trim().split('\n'))],
     ['as a list in YAML', two.trim().replace(/^/gm, '- ')],
-    ['with blanks that do not break', two.replaceAll(' ', '\u00a0')],
+    ['with non-breaking spaces', two.replaceAll(' ', '\u00a0')],
     ['on one line, with commas', two.trim().replaceAll('\n', ', ')],
     ['on one line', two.replaceAll('\n', ' ')],
     ['with a byte order mark, indented', `\ufeff  ${two.replaceAll('\n', '\r\n  ')}`],
-  ])('takes known_hosts lines %s', (_, given) => {
+  ])('accepts known_hosts lines %s', (_, given) => {
     const hosts = '192.168.1.1\n192.168.1.2'
     const { desired } = readWith({ ...deploy, hosts, 'allow-even-members': 'true', 'ssh-known-hosts': given })
     expect(parseKnownHosts(desired.ssh.knownHosts).entries).toHaveLength(2)
@@ -202,7 +199,7 @@ describe('SSH inputs that are right', () => {
     ['a comment with a backslash', `${knownHost('*')} C:\\new`],
     ['a comment that looks like another line', `# ${knownHost('evil')} ${knownHost('other')}\n${anyHost}`],
     ['a marker before the second key of a line', `@revoked ${knownHost('a')} ${knownHost('b')}`],
-  ])('leaves known_hosts as it is: %s', (_, given) => {
+  ])('leaves known_hosts unchanged: %s', (_, given) => {
     expect(cleanKnownHosts(given)).toBe(given)
   })
 
@@ -214,20 +211,20 @@ describe('SSH inputs that are right', () => {
     ])
   })
 
-  it('takes a sudo password literally, even if it is the name of the user', () => {
+  it('reads a sudo password literally, even if it is the user name', () => {
     for (const password of ['vagrant', '"a\\n%41 b"', 'x'.repeat(254)]) {
       const { secrets } = readWith({ ...deploy, 'ssh-user': 'vagrant', 'sudo-password': `${password}\r\n` })
       expect(secrets.sudoPassword).toBe(password)
     }
   })
 
-  it('needs no key where there is an agent, and nothing at all where nobody logs in', () => {
+  it('needs no key with an agent, and no SSH inputs with endpoints', () => {
     expect(problemsIn({ ...deploy, 'ssh-private-key': '' }, { SSH_AUTH_SOCK: '/agent' })).toEqual([])
     const endpoints = { ...defaults, operation: 'health', endpoints: 'http://10.0.0.1:2379' }
     expect(problemsIn(endpoints)).toEqual([])
   })
 
-  it('takes bastions in order, with the defaults where they say nothing', () => {
+  it('reads jump hosts in order, with the default user and port', () => {
     const { desired } = readWith({ ...deploy, 'ssh-jump': '# two\nb1\nu@[fd00::1]:2222', 'ssh-user': 'ops' })
     expect(desired.ssh.jumps).toEqual([
       { user: 'ops', host: 'b1', port: 22 },
@@ -235,7 +232,7 @@ describe('SSH inputs that are right', () => {
     ])
   })
 
-  it('takes accept-new without known_hosts, with a warning', () => {
+  it('allows accept-new without known_hosts, with a warning', () => {
     const { warnings } = readWith({ ...deploy, 'ssh-host-key-checking': 'accept-new', 'ssh-known-hosts': '' })
     expect(warnings).toEqual([
       'ssh-host-key-checking is accept-new: the key of a host that is not in ssh-known-hosts is accepted unchecked, ' +

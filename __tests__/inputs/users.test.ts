@@ -8,7 +8,7 @@ import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 
 const usersIn = (users: string) => readWith({ ...deploy, operation: 'plan', users }).desired.users ?? []
 
-describe('users', () => {
+describe('the users input', () => {
   it.each([
     ['a: { readwrite: [/a/] }', 'readwrite on /a/'],
     ['a:\r\n  read:\r\n  - /b/\r\n  - /a/\r\n  write: /c/', 'read on /a/, read on /b/, write on /c/'],
@@ -20,9 +20,9 @@ describe('users', () => {
     ["a: { read: '*' }", 'read on all keys'],
     ['a: { read: [007, /é/] }', 'read on /é/, read on 007'],
     ['{"a": {"root": true}}', 'the role root'],
-  ])('%j is %s', (text, rights) => expect(usersIn(text).map(describeRights)).toEqual([rights]))
+  ])('parses %j as %s', (text, rights) => expect(usersIn(text).map(describeRights)).toEqual([rights]))
 
-  it('are sorted, and log in with a certificate by default', () =>
+  it('sorts users by name, and defaults to certificate login', () =>
     expect(usersIn('b: { root: true, login: password }\nsystem:a: { root: true }')).toMatchObject([
       { name: 'b', usesPassword: true },
       { name: 'system:a', usesPassword: false },
@@ -56,13 +56,13 @@ describe('users', () => {
     [`a: { read: [${many(101, (at) => `/${at}/`).join()}] }`, 'more than 100 prefixes'],
     [many(101, (at) => `u${at}: { root: true }`).join('\n'), 'at most 100'],
     [`# ${'a '.repeat(40_000)}`, 'longer than 64 KiB'],
-  ])('refuses case %#: %.40j', (users, words) => {
+  ])('rejects invalid case %#: %.40j', (users, words) => {
     const problems = problemsIn({ ...deploy, operation: 'plan', users })
     expect(problems).toEqual([expect.stringContaining(words)])
     expect(problems.join()).not.toContain('sesame')
   })
 
-  it('is a mapping in etcd-clusters.yml, where no other input is', () => {
+  it('can be a YAML mapping in etcd-clusters.yml, unlike other inputs', () => {
     const text = 'a: { read: [/a/, "1, 2"], login: password }'
     const { clusters, problems } = parseClustersFile('f', `clusters:\n  c:\n    users:\n      ${text}`)
     expect(problems).toEqual([])
@@ -70,7 +70,7 @@ describe('users', () => {
     expect(parseClustersFile('f', 'clusters: { c: { hosts: { a: b } } }').problems).toHaveLength(1)
   })
 
-  it('counts only for a deploy', () => {
+  it('is ignored with a warning by a backup', () => {
     const inputs = readWith({
       ...deploy,
       operation: 'backup',
@@ -117,7 +117,7 @@ describe('user-passwords', () => {
     ['a=x', 'must have root: true and login: password', { ...login, 'etcd-user': 'b' }],
     ['', 'contains whitespace', { ...login, 'etcd-password': 'open sesame' }],
     [`a=x${'\n#'.repeat(1000)}`, 'more than 1000 lines'],
-  ])('refuses %.30j: %s', (passwords, words, more = {}) => {
+  ])('rejects %.30j: %s', (passwords, words, more = {}) => {
     const problems = problemsIn({ ...deploy, users, 'user-passwords': passwords, ...more })
     expect(problems).toEqual([expect.stringContaining(words)])
     expect(problems.join()).not.toContain('sesame')
@@ -139,10 +139,12 @@ describe('client-certificates', () => {
       { name: 'b', folder: '/run/b' },
     ]))
 
-  it.each(['a=/run/a login=certificate', 'b=/run/b login=password'])('may not contradict users: %s', (line) =>
-    expect(problemsIn({ ...texts, 'client-certificates': line })).toEqual([
-      expect.stringContaining('a login that differs'),
-    ]),
+  it.each(['a=/run/a login=certificate', 'b=/run/b login=password'])(
+    'may not contradict the login method in users: %s',
+    (line) =>
+      expect(problemsIn({ ...texts, 'client-certificates': line })).toEqual([
+        expect.stringContaining('a login that differs'),
+      ]),
   )
 })
 

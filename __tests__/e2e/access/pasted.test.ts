@@ -46,10 +46,10 @@ describe('what people paste into secrets and lists', () => {
       'double quotes',
       'a shell assignment',
       'base64 in lines of 76',
-      'blanks for line ends',
-      'words around it',
-      'the same once more',
-      'other columns',
+      'line breaks replaced with spaces',
+      'surrounding text',
+      'a duplicate paste',
+      'a different line width',
     ].includes(name),
   )
 

@@ -48,7 +48,7 @@ const directoryWith = (files: Texts): string => {
 const lines = (length: number, line: (index: number) => string): string =>
   Array.from({ length }, (_, index) => line(index)).join('\n')
 
-describe('an inventory', () => {
+describe('an Ansible inventory', () => {
   it.each(Object.entries(LOGINS))('%s has the logins that Ansible uses', (name, logins) => {
     const text = fixtureText(name)
     for (const saved of [text, ['```yaml', text, '```'].join('\n'), `\ufeff${text.replaceAll('\n', '\r\n')}`])
@@ -108,7 +108,7 @@ describe('an inventory', () => {
     expect(sourceOf({}, [`--hosts=@${directory}/hosts`, '--hosts=c leave']).read('hosts')).toBe('a\nc leave')
   })
 
-  it('can nest groups up to the limit of their number', () =>
+  it('can nest as many groups as the group limit allows', () =>
     expect(read(`[etcd:children]\n${lines(9998, (n) => `g${n}\n[g${n}:children]`)}\nz\n[z]\na`).hosts).toBe(
       'a',
     ))
@@ -185,7 +185,9 @@ describe('an invalid inventory', () => {
     ['more than 16 MiB', bomb],
     ['line 2) is nested more than 100 deep', `all:\n ${'['.repeat(500_000)}`],
     ['line 2) is nested more than 100 deep', `all:\n ${'- '.repeat(250_000)}`],
-  ])('%s (%#)', (message, text) => expect(read(text).problems).toEqual([expect.stringContaining(message)]))
+  ])('is reported with "%s" (%#)', (message, text) =>
+    expect(read(text).problems).toEqual([expect.stringContaining(message)]),
+  )
 
   it('lists only its first problems', () => {
     const { problems } = read(`[etcd]\n${lines(99, () => 'a b')}`)
@@ -200,7 +202,7 @@ describe('an invalid inventory', () => {
   })
 })
 
-describe('a warning', () => {
+describe('an inventory warning', () => {
   it.each([
     ['ansible_ssh_pass', PASSWORD, 'ssh-private-key'],
     ['ansible_ssh_private_key_file', '~/key', 'ssh-private-key'],
@@ -219,7 +221,7 @@ describe('a warning', () => {
     ['has a bastion host', 'bastion\n[etcd]\na'],
     ['line 4) lists a group as a host', '[control]\na\n[etcd]\ncontrol'],
     ['line 4) is ignored', 'etcd:\n hosts:\n  a:\n b:'],
-  ])('says: %s', (message, text) =>
+  ])('contains "%s"', (message, text) =>
     expect(read(text, { 'ssh-user': 'ops' }).warnings).toEqual([expect.stringContaining(message)]),
   )
 
@@ -243,7 +245,7 @@ describe('a warning', () => {
   })
 })
 
-describe('a list', () => {
+describe('a plain list of hosts', () => {
   it.each([
     '[etcd]',
     '[etcd]\n[db]',
@@ -255,7 +257,7 @@ describe('a list', () => {
     'hosts:\n- 10.0.0.1',
     'etcd:\n- 10.0.0.1\n- fd00::',
     '[fd00::1]\nnot valid',
-  ])('is not taken for an inventory: %j', (hosts) =>
+  ])('is not mistaken for an inventory: %j', (hosts) =>
     expect(read(hosts)).toEqual({ hosts, problems: [], warnings: [] }),
   )
 
