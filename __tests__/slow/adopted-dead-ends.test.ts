@@ -26,7 +26,7 @@ import { remainsOf } from '../plan/recovery/worlds.js'
 import * as w from '../plan/world.js'
 
 describe.each(['flags', 'config file'] as const)(
-  '--client-cert-auth after tls: only with passwords and %s',
+  '--client-cert-auth on an adopted cluster with passwords and %s, after tls: only',
   (form) => {
     const etcd = { ...w.desired.etcd, args: [{ name: 'client-cert-auth', value: 'true' }] }
     const closed = () => afterRun(situation({ tls: 'only', etcdUser: 'root' }, { form }))
@@ -42,7 +42,7 @@ describe.each(['flags', 'config file'] as const)(
     }
     const WARNED = /whose certificate has a name.*gRPC client/
 
-    test('is set by etcd-args, with a warning for as long as members lack it', () => {
+    test('is set by etcd-args, with a warning until the members have it', () => {
       const [asked, observed] = closed()
       expect(judgeFlag('3.5.30', etcd.args[0]!)).toBeUndefined()
       expect(readyOf(makePlan({ ...asked, etcd }, observed, options)).warnings?.join()).toMatch(WARNED)
@@ -52,7 +52,7 @@ describe.each(['flags', 'config file'] as const)(
       expect(readyOf(planOwnLayout(after)).summary).toContain('in a new layout')
     })
 
-    test('comes with our layout, as its refusal advises', () => {
+    test('can be added together with layout: own, as the refusal advises', () => {
       expect(findingsOf(planOwnLayout(closed()))[0]).toMatchObject({
         kind: 'layout-locks-clients-out',
         next: expect.stringContaining('add --client-cert-auth=true to etcd-args') as string,
@@ -62,14 +62,14 @@ describe.each(['flags', 'config file'] as const)(
       expect(warnings?.join()).toMatch(WARNED)
     })
 
-    test('is refused beside plain HTTP, and without a CA', () => {
+    test('is refused while plain HTTP is enabled, or without a CA', () => {
       const [asked, observed] = afterRun(situation({ tls: 'both' }, { form }))
       const withoutCa = { clients: 'https', peers: 'https', more: { 'trusted-ca-file': '' } } as const
       for (const plan of [makePlan({ ...asked, etcd }, observed, options), planOf({ etcd }, withoutCa)])
         expect(findingsOf(plan)[0]).toMatchObject({ kind: 'certificate-names-without-tls' })
     })
 
-    test("is said to be hidden by our drop-in if it was set in the other tool's files", () => {
+    test('is reported as overridden by our drop-in if it was set in the original configuration', () => {
       const [asked, observed] = closed()
       const hosts = observed.hosts.filter(isAdopted).map(({ adopted, ...host }) => {
         const { config, units } = adopted
@@ -115,13 +115,21 @@ const PEER_AUTO_TLS = {
 } as const
 const kindsIn = (plan: Plan) => [...new Set(findingsOf(plan).map(({ kind }) => kind))]
 
-describe('settings that have no effect beside plain HTTP', () => {
+describe('TLS settings that are unused on a plain HTTP cluster', () => {
   test.each([
-    ['a pair for peers without a CA', { ...UNUSED_PAIR, 'peer-trusted-ca-file': '' }, '--peer-cert-file'],
-    ['a missing pair for peers', { ...UNUSED_PAIR, 'peer-cert-file': '/tls/gone.crt' }, '--peer-cert-file'],
-    ['a missing pair for clients', { 'cert-file': '/tls/gone.crt', 'key-file': '/tls/a.key' }, '--cert-file'],
-    ['users named by certificates', { 'client-cert-auth': 'true' }, '--client-cert-auth'],
-  ])('keep tls from starting: %s', (_, more, flag) =>
+    ['a peer certificate without a CA', { ...UNUSED_PAIR, 'peer-trusted-ca-file': '' }, '--peer-cert-file'],
+    [
+      'a missing peer certificate file',
+      { ...UNUSED_PAIR, 'peer-cert-file': '/tls/gone.crt' },
+      '--peer-cert-file',
+    ],
+    [
+      'a missing server certificate file',
+      { 'cert-file': '/tls/gone.crt', 'key-file': '/tls/a.key' },
+      '--cert-file',
+    ],
+    ['client certificate authentication', { 'client-cert-auth': 'true' }, '--client-cert-auth'],
+  ])('block enabling TLS: %s', (_, more, flag) =>
     expect(findingsOf(planOf({ tls: 'both' }, { more }))).toMatchObject(
       w.names.map(() => ({ kind: 'tls-with-unused-setting', next: expect.stringContaining(flag) as string })),
     ),
@@ -132,7 +140,7 @@ describe('settings that have no effect beside plain HTTP', () => {
     ['unix://peer:0', false],
     ['unixs://peer:0', true],
     ['http://10.0.0.1:2380,unixs://peer:0', true],
-  ])('cut a member off once they expire, if it listens for peers at %s: %s', (urls, isCut) => {
+  ])('isolate a member with peer listeners %s once its certificate expires: %s', (urls, isCut) => {
     const { hosts } = situation({}, { more: { ...UNUSED_PAIR, 'listen-peer-urls': urls } })[1]
     expect(isCutOff(hosts[0]!, hosts, new Date('2200-01-01'))).toBe(isCut)
   })
@@ -140,13 +148,13 @@ describe('settings that have no effect beside plain HTTP', () => {
   test.each([
     [{}, false],
     [{ peers: 'https' }, true],
-  ] as const)("are judged by the next start if the process's are unknown: %j, %s", (made, isCut) => {
+  ] as const)('are read from the unit if the running flags are unknown: %j, isolated: %s', (made, isCut) => {
     const { hosts } = situation({}, { ...made, more: UNUSED_PAIR })[1]
     const host = { ...hosts[0]!, process: { ...hosts[0]!.process!, argv: ['etcd', '--config-file=/gone'] } }
     expect(isCutOff(host, hosts, new Date('2200-01-01'))).toBe(isCut)
   })
 
-  test('pass on a new member, whose certificate is only foreseen', () => {
+  test('do not block TLS on a new member whose certificate is only planned', () => {
     const [asked, observed] = situation({ tls: 'both' }, { more: UNUSED_PAIR })
     const [, , third] = observed.hosts
     const foreseen = { ...third!, files: withRenewedInPlace(observed.hosts[0]!.files) }
@@ -155,7 +163,7 @@ describe('settings that have no effect beside plain HTTP', () => {
     ).toBeUndefined()
   })
 
-  test("are used by tls if they fit, but not with another member's certificate", () => {
+  test("are reused for TLS if they are valid, but not if the certificate is another member's", () => {
     const [asked, observed] = situation({ tls: 'only' }, { more: UNUSED_PAIR })
     expect(firstMemberHas(afterRun([asked, observed]))).toMatchObject(UNUSED_PAIR)
     const hosts = observed.hosts.map((host) => ({ ...host, files: observed.hosts[0]!.files }))
@@ -165,27 +173,30 @@ describe('settings that have no effect beside plain HTTP', () => {
   })
 })
 
-describe.each(['flags', 'variables', 'config file'] as const)('plain members with %s', (form) => {
-  test.each([
-    ['port', ':2380', ':2480', {}],
-    ['port', ':2380', ':2480', { ownLayout: true, tls: 'only' }],
-    ['address', '10.0.0.', '10.9.0.', { ownLayout: true, tls: 'only' }],
-  ] as const)('are to get our layout before another %s (%s, %s, %j)', (_, from, to, inputs) => {
-    // No etcd matches the inputs, so the search shows no layout.
-    const hosts = situation({}, { form })[1].hosts.map(({ adopted, ...host }) => host)
-    const members = JSON.parse(JSON.stringify(w.members).replaceAll(from, to)) as Member[]
-    const named = members.map((one, at) => ({ ...one, name: w.names[at]! }))
-    const desired = { ...w.desired, members: named, leftOut: KEPT_INPUTS, ...inputs }
-    const findings = findingsOf(makePlan(desired, w.world(hosts), options))
-    expect(findings.map(({ kind }) => kind)).toEqual(w.names.map(() => 'adopted-at-other-urls'))
-    // The layout needs TLS. An unread config file does not show that the members lack it.
-    const isAdvised = 'tls' in inputs || form === 'config file'
-    expect(findings[0]?.advice).toEqual(isAdvised ? OWN_LAYOUT_FIRST : undefined)
-  })
-})
+describe.each(['flags', 'variables', 'config file'] as const)(
+  'adopted plain HTTP members with %s',
+  (form) => {
+    test.each([
+      ['port', ':2380', ':2480', {}],
+      ['port', ':2380', ':2480', { ownLayout: true, tls: 'only' }],
+      ['address', '10.0.0.', '10.9.0.', { ownLayout: true, tls: 'only' }],
+    ] as const)('must move to layout: own before changing their %s (%s, %s, %j)', (_, from, to, inputs) => {
+      // No etcd matches the inputs, so discovery finds no layout.
+      const hosts = situation({}, { form })[1].hosts.map(({ adopted, ...host }) => host)
+      const members = JSON.parse(JSON.stringify(w.members).replaceAll(from, to)) as Member[]
+      const named = members.map((one, at) => ({ ...one, name: w.names[at]! }))
+      const desired = { ...w.desired, members: named, leftOut: KEPT_INPUTS, ...inputs }
+      const findings = findingsOf(makePlan(desired, w.world(hosts), options))
+      expect(findings.map(({ kind }) => kind)).toEqual(w.names.map(() => 'adopted-at-other-urls'))
+      // layout: own needs TLS. If the config file was not read, TLS is not known to be off.
+      const isAdvised = 'tls' in inputs || form === 'config file'
+      expect(findings[0]?.advice).toEqual(isAdvised ? OWN_LAYOUT_FIRST : undefined)
+    })
+  },
+)
 
 test.each([{}, { clients: 'https', peers: 'https' }] as const)(
-  'our layout comes before a new peer=: %j',
+  'an adopted cluster must move to layout: own before it changes peer=: %j',
   (made) => {
     const members = w.members.map((one) => ({
       ...one,
@@ -201,7 +212,7 @@ test.each([{}, { clients: 'https', peers: 'https' }] as const)(
 )
 
 test.each(['flags', 'variables', 'config file'] as const)(
-  'a given port must be that of members with %s',
+  'an explicit port must match the port of adopted members with %s',
   (form) => {
     const plan = (givenLayout: GivenPlaces) => planOf({ givenLayout }, { form })
     expect(readyOf(plan({ clientPort: 2379, peerPort: 2380 })).stages).toEqual([])
@@ -210,27 +221,32 @@ test.each(['flags', 'variables', 'config file'] as const)(
   },
 )
 
-describe('members that can never get our layout', () => {
+describe('adopted members that cannot move to layout: own', () => {
   test.each([
     ['no CA for clients', { tls: 'only' }, { clients: 'https', more: { 'trusted-ca-file': '' } }],
     ['auto-tls for peers', {}, PEER_AUTO_TLS],
-  ] as const)('are told so with %s', (_, inputs, made) =>
+  ] as const)('are refused as layout-without-ca with %s', (_, inputs, made) =>
     expect(kindsIn(planOf({ ...inputs, ownLayout: true }, made))).toEqual(['layout-without-ca']),
   )
 
   test('are not advised to set tls, which auto-tls rules out', () =>
     expect(readyOf(planOf({}, PEER_AUTO_TLS)).warnings?.join()).not.toContain('tls: both'))
 
-  test.each([{}, { clients: 'https' }] as const)('learn how to finish a change of address: %j', (made) => {
-    const [asked, { cluster, ...observed }] = situation({}, made)
-    const row = { ...cluster!.members[2]!, peerUrls: ['http://10.0.9.3:2380'] }
-    const before = { ...cluster!, members: cluster!.members.with(2, row) }
-    expect(findingsOf(makePlan(asked, { ...observed, cluster: before }, options))).toMatchObject([
-      { next: expect.stringContaining(`member update ${row.id} --peer-urls=http://10.0.0.3:2380`) as string },
-    ])
-  })
+  test.each([{}, { clients: 'https' }] as const)(
+    'get an etcdctl member update command to finish an address change: %j',
+    (made) => {
+      const [asked, { cluster, ...observed }] = situation({}, made)
+      const row = { ...cluster!.members[2]!, peerUrls: ['http://10.0.9.3:2380'] }
+      const before = { ...cluster!, members: cluster!.members.with(2, row) }
+      expect(findingsOf(makePlan(asked, { ...observed, cluster: before }, options))).toMatchObject([
+        {
+          next: expect.stringContaining(`member update ${row.id} --peer-urls=http://10.0.0.3:2380`) as string,
+        },
+      ])
+    },
+  )
 
-  test('are not promised a move once their hosts have lost their addresses', () => {
+  test('get manual advice if their hosts have lost their addresses', () => {
     const [asked, observed] = situation({})
     const hosts = observed.hosts.map((host) => ({
       ...host,
@@ -247,9 +263,9 @@ describe('members that can never get our layout', () => {
 describe.each([
   ['plain HTTP', {}],
   ['TLS only for clients', { clients: 'https' }],
-  ['plain HTTP beside expired certificates', { more: { ...UNUSED_PAIR, 'cert-file': '/tls/a.crt' } }],
+  ['plain HTTP and unused expired certificates', { more: { ...UNUSED_PAIR, 'cert-file': '/tls/a.crt' } }],
   ['TLS without a CA for peers', { clients: 'https', peers: 'https', more: { 'peer-trusted-ca-file': '' } }],
-] as const)('stopped members with %s', (title, made) => {
+] as const)('stopped adopted members with %s', (title, made) => {
   const now = title.includes('expired') ? new Date('2200-01-01') : w.now
   const { issuerPem, ...certificates } = { ...w.desired.certificates, caPem: '' }
   const [asked, { cluster, ...observed }] = situation({ certificates }, made)
@@ -266,26 +282,26 @@ describe.each([
     expect(started({ ...observed, hosts: stopped, cluster: undefined, offlineData })).toEqual(w.names)
   })
 
-  test('are all started after a move to TLS that has only changed the member list', () => {
+  test('are all started after an interrupted TLS migration that only changed the member list', () => {
     const members = cluster!.members.with(1, { ...cluster!.members[1]!, peerUrls: [w.members[1]!.peerUrl] })
     const offlineData = [0, 1, 2].map((index) => remainsOf(index, { members }))
     expect(started({ ...observed, hosts: stopped, cluster: undefined, offlineData })).toEqual(w.names)
   })
 
-  test('are started beside those that serve', () => {
+  test('are started while the other members are running', () => {
     const hosts = [...observed.hosts.slice(0, 2), stopped[2]!]
     const serving = { ...cluster!, statuses: cluster!.statuses!.slice(0, 2) }
     expect(started({ ...observed, hosts, cluster: serving })).toEqual(w.names.slice(2))
   })
 })
 
-describe('a member that joins', () => {
+describe('a member that joins an adopted cluster', () => {
   const joiner = { member: memberAt('10.0.0.4'), joinFlags: [], now: w.now }
 
   test.each([
     [{}, true],
     [{ more: UNUSED_PAIR }, false],
-  ])('with TLS for peers in its unit, beside plain members with %j, is refused: %s', (made, isRefused) => {
+  ])('with peer TLS in its unit, while plain HTTP members have %j, is refused: %s', (made, isRefused) => {
     const [asked, observed] = situation({}, made)
     const [{ members }, { hosts }] = situation({}, PEER_AUTO_TLS)
     const mixed = { ...observed, hosts: observed.hosts.with(2, hosts[2]!) }
@@ -296,7 +312,7 @@ describe('a member that joins', () => {
   test.each([
     ['ADDRESS', true],
     ['0.0.0.0', false],
-  ])('behind NAT, beside members that listen at %s, is refused: %s', (at, isRefused) => {
+  ])('behind NAT, while the other members listen on %s, is refused: %s', (at, isRefused) => {
     const more = { 'listen-client-urls': `http://${at}:2379`, 'listen-peer-urls': `http://${at}:2380` }
     const [asked, observed] = situation({}, { more })
     const grown = { ...asked, members: [...asked.members, joiner.member] }

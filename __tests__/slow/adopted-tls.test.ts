@@ -22,7 +22,7 @@ import * as w from '../plan/world.js'
 
 const OURS = '/etc/etcd-deploy/etcd/tls'
 
-/** Returns each step as the parts that its restarts change, after `+` if it places certificates. */
+/** Returns the parts that each step's restarts change, prefixed with `+` if the step writes certificates. */
 const course = (plan: Plan): readonly string[] =>
   stepsIn(readyOf(plan)).flatMap(({ stages }) =>
     stages.flatMap((stage) =>
@@ -32,43 +32,46 @@ const course = (plan: Plan): readonly string[] =>
     ),
   )
 
-describe.each(['flags', 'variables', 'config file', 'bash -c'] as const)('a cluster with %s', (form) => {
-  test('gets certificates, then TLS between members, and advertises https last', () => {
-    const listening = afterStep(situation({ tls: 'only' }, { form }))
-    expect(firstMemberHas(listening)).toMatchObject({
-      'listen-client-urls': 'http://10.0.0.1:2379,https://10.0.0.1:2379',
-      'advertise-client-urls': 'http://10.0.0.1:2379',
-      'listen-peer-urls': 'http://10.0.0.1:2380',
-      'trusted-ca-file': `${OURS}/ca.pem`,
-      'peer-cert-file': `${OURS}/etcd.pem`,
-      'peer-client-cert-auth': 'true',
+describe.each(['flags', 'variables', 'config file', 'bash -c'] as const)(
+  'enabling TLS on an adopted cluster with %s',
+  (form) => {
+    test('installs certificates, then enables peer TLS, and advertises https last', () => {
+      const listening = afterStep(situation({ tls: 'only' }, { form }))
+      expect(firstMemberHas(listening)).toMatchObject({
+        'listen-client-urls': 'http://10.0.0.1:2379,https://10.0.0.1:2379',
+        'advertise-client-urls': 'http://10.0.0.1:2379',
+        'listen-peer-urls': 'http://10.0.0.1:2380',
+        'trusted-ca-file': `${OURS}/ca.pem`,
+        'peer-cert-file': `${OURS}/etcd.pem`,
+        'peer-client-cert-auth': 'true',
+      })
+      const both = afterStep(listening)
+      expect(firstMemberHas(both)).toEqual({
+        ...firstMemberHas(listening),
+        'listen-peer-urls': 'https://10.0.0.1:2380',
+        'initial-advertise-peer-urls': 'https://10.0.0.1:2380',
+      })
+      expect(firstMemberHas(both)).not.toHaveProperty('client-cert-auth')
+      expect(firstMemberHas(afterStep(both))).toEqual({
+        ...firstMemberHas(both),
+        'listen-client-urls': 'https://10.0.0.1:2379',
+        'advertise-client-urls': 'https://10.0.0.1:2379',
+        'client-cert-auth': 'true',
+      })
     })
-    const both = afterStep(listening)
-    expect(firstMemberHas(both)).toEqual({
-      ...firstMemberHas(listening),
-      'listen-peer-urls': 'https://10.0.0.1:2380',
-      'initial-advertise-peer-urls': 'https://10.0.0.1:2380',
-    })
-    expect(firstMemberHas(both)).not.toHaveProperty('client-cert-auth')
-    expect(firstMemberHas(afterStep(both))).toEqual({
-      ...firstMemberHas(both),
-      'listen-client-urls': 'https://10.0.0.1:2379',
-      'advertise-client-urls': 'https://10.0.0.1:2379',
-      'client-cert-auth': 'true',
-    })
-  })
 
-  test('never goes back, also when its drop-in is written again', () => {
-    const [{ tls, ...omitted }, observed] = afterRun(situation({ tls: 'only' }, { form }))
-    for (const asked of [omitted, { ...omitted, tls: 'both' as const }])
-      expect(readyOf(makePlan(asked, observed, options)).stages).toEqual([])
-    const etcd = { ...omitted.etcd, args: [{ name: 'snapshot-count', value: '7' }] }
-    expect(firstMemberHas(afterStep([{ ...omitted, etcd }, observed]))).toEqual({
-      ...firstMemberHas([omitted, observed]),
-      'snapshot-count': '7',
+    test('is never undone, even when the drop-in is rewritten', () => {
+      const [{ tls, ...omitted }, observed] = afterRun(situation({ tls: 'only' }, { form }))
+      for (const asked of [omitted, { ...omitted, tls: 'both' as const }])
+        expect(readyOf(makePlan(asked, observed, options)).stages).toEqual([])
+      const etcd = { ...omitted.etcd, args: [{ name: 'snapshot-count', value: '7' }] }
+      expect(firstMemberHas(afterStep([{ ...omitted, etcd }, observed]))).toEqual({
+        ...firstMemberHas([omitted, observed]),
+        'snapshot-count': '7',
+      })
     })
-  })
-})
+  },
+)
 
 test.each<[string, Partial<Desired>, Made, readonly string[]]>([
   ['omitted', {}, {}, []],
@@ -78,7 +81,7 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
   ['only, where peers have TLS', { tls: 'only' }, { peers: 'https' }, ['+unit', 'unit']],
   ['only, where all have TLS', { tls: 'only' }, { clients: 'https', peers: 'https' }, []],
   [
-    'only, where plain HTTP is only a further listener on loopback',
+    'only, where plain HTTP is just an extra listener on loopback',
     { tls: 'only' },
     {
       clients: 'https',
@@ -88,14 +91,19 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
     [],
   ],
   [
-    'both with a release',
+    'both, with an upgrade',
     { tls: 'both', release: { ...w.desired.release, version: '3.5.33' } },
     {},
     ['release,unit', '+unit', 'unit,address'],
   ],
-  ['only with our layout', { tls: 'only', ownLayout: true }, {}, ['+unit', 'unit,address', 'unit', 'layout']],
   [
-    'only with our layout and one more address for clients',
+    'only, with layout: own',
+    { tls: 'only', ownLayout: true },
+    {},
+    ['+unit', 'unit,address', 'unit', 'layout'],
+  ],
+  [
+    'only, with layout: own and an extra client address',
     {
       tls: 'only',
       ownLayout: true,
@@ -105,18 +113,18 @@ test.each<[string, Partial<Desired>, Made, readonly string[]]>([
     ['+unit', 'unit,address', 'unit', 'layout'],
   ],
   [
-    'only with our layout and every address for clients',
+    'only, with layout: own and the wildcard client address',
     { tls: 'only', ownLayout: true, members: w.members.map((one) => ({ ...one, listen: ['0.0.0.0'] })) },
     {},
     ['+unit', 'unit,address', 'unit', 'layout'],
   ],
   [
-    'both with our layout, where clients have TLS',
+    'both, with layout: own, where clients have TLS',
     { tls: 'both', ownLayout: true },
     { clients: 'https' },
     ['+unit', 'unit,address', 'layout'],
   ],
-])('tls %s shows its whole course', (_, inputs, made, expected) => {
+])('the plan lists every step for tls: %s', (_, inputs, made, expected) => {
   const plan = planOf(inputs, made)
   expect(course(plan)).toEqual(expected)
   expect(readyOf(plan).openEnd).toBeUndefined()
@@ -132,11 +140,11 @@ test.each<[string, Partial<Desired>, Made]>([
   ],
   ['tls-with-http-port', { tls: 'both' }, { more: { 'listen-client-http-urls': 'http://ADDRESS:2382' } }],
   ['tls-with-ca-dir', { tls: 'both', givenLayout: { caDir: '/etc/pki' } }, {}],
-])('refuses before any change: %s', (kind, inputs, made) => {
+])('refuses to enable TLS before any change: %s', (kind, inputs, made) => {
   expect(new Set(findingsOf(planOf(inputs, made)).map((finding) => finding.kind))).toEqual(new Set([kind]))
 })
 
-test('a port that has a certificate keeps it, and with passwords no certificate names a user', () => {
+test('enabling TLS keeps existing certificates, and leaves client-cert-auth off if passwords are used', () => {
   expect(firstMemberHas(afterRun(situation({ tls: 'only' }, { clients: 'https' })))).toMatchObject({
     'cert-file': '/tls/a.crt',
     'peer-cert-file': `${OURS}/etcd.pem`,
@@ -145,29 +153,32 @@ test('a port that has a certificate keeps it, and with passwords no certificate 
   expect(firstMemberHas(withPasswords)).not.toHaveProperty('client-cert-auth')
 })
 
-describe.each(['flags', 'config file'] as const)('the peer port of a cluster with users and %s', (form) => {
-  const asked = { tls: 'only', etcdUser: 'root' } as const
-  const allowing = (value: string) => ({
-    ...asked,
-    etcd: { ...w.desired.etcd, args: [{ name: 'peer-cert-allowed-cn', value }] },
-  })
+describe.each(['flags', 'config file'] as const)(
+  'the peer port of an adopted cluster with users and %s',
+  (form) => {
+    const asked = { tls: 'only', etcdUser: 'root' } as const
+    const allowing = (value: string) => ({
+      ...asked,
+      etcd: { ...w.desired.etcd, args: [{ name: 'peer-cert-allowed-cn', value }] },
+    })
 
-  test('is warned of by the first plan', () =>
-    expect(readyOf(planOf(asked, { form })).warnings?.join()).toContain('add --peer-cert-allowed-cn=etcd '))
+    test('gets a warning in the first plan that it accepts client certificates', () =>
+      expect(readyOf(planOf(asked, { form })).warnings?.join()).toContain('add --peer-cert-allowed-cn=etcd '))
 
-  test('is closed in the same run', () =>
-    expect(firstMemberHas(afterRun(situation(allowing('etcd'), { form })))).toMatchObject({
-      'peer-cert-allowed-cn': 'etcd',
-      'listen-peer-urls': 'https://10.0.0.1:2380',
-    }))
+    test('can be restricted to one CN in the run that enables TLS', () =>
+      expect(firstMemberHas(afterRun(situation(allowing('etcd'), { form })))).toMatchObject({
+        'peer-cert-allowed-cn': 'etcd',
+        'listen-peer-urls': 'https://10.0.0.1:2380',
+      }))
 
-  test('is not closed to the members themselves', () =>
-    expect(findingsOf(planOf(allowing('other'), { form }))).toMatchObject([
-      { kind: 'peer-name-not-allowed' },
-    ]))
-})
+    test('cannot be restricted to a CN that excludes the members', () =>
+      expect(findingsOf(planOf(allowing('other'), { form }))).toMatchObject([
+        { kind: 'peer-name-not-allowed' },
+      ]))
+  },
+)
 
-test('loopback gets TLS too, unless local-http-listener keeps it', () => {
+test('tls: only also applies to loopback, unless local-http-listener is true', () => {
   const made = { more: { 'listen-client-urls': 'http://ADDRESS:2379,http://localhost:2379' } }
   const listeners = (inputs: Partial<Desired>) =>
     firstMemberHas(afterRun(situation({ tls: 'only', ...inputs }, made)))['listen-client-urls']
@@ -181,7 +192,7 @@ test('loopback gets TLS too, unless local-http-listener keeps it', () => {
   )
 })
 
-test('the warning is of what is left after the run, and names the next value', () => {
+test('the plain HTTP warning describes the state after the run, and suggests the next tls value', () => {
   const advice = (inputs: Partial<Desired>) =>
     readyOf(planOf(inputs))
       .warnings?.find((text) => text.includes('without TLS'))
@@ -195,7 +206,7 @@ test('the warning is of what is left after the run, and names the next value', (
 })
 
 test.each(['flags', 'config file'] as const)(
-  "a new member has TLS only in our files, beside the other tool's %s",
+  'a new member has TLS settings only in our drop-in, not in the copy of the original %s',
   (form) => {
     const made = { form, more: { 'listen-client-urls': 'http://0.0.0.0:2379' } }
     const [asked, observed] = afterRun(situation({ tls: 'both' }, made))
@@ -216,7 +227,7 @@ test.each(['flags', 'config file'] as const)(
   },
 )
 
-describe('a member that joins', () => {
+describe('a member that joins an adopted cluster', () => {
   const joiner = { member: memberAt('10.0.0.4'), joinFlags: [], now: w.now }
   const onBlankHost = ([asked, observed]: Situation, more: Partial<Observed> = {}) =>
     planSetup(
@@ -227,12 +238,12 @@ describe('a member that joins', () => {
   const guarded = () =>
     situation({}, { unit: 'AssertPathExists=/var/lib/etcd/member/wal\nAssertPathIsMountPoint=/var/lib' })
 
-  test('on a blank host gets no check for the WAL that it lacks', () => {
+  test('gets no WAL assertion in its unit on a blank host', () => {
     const unit = onBlankHost(guarded())?.setup?.copy?.files.at(-1)?.content
     expect(unit?.match(/^Assert.*/gm)).toEqual(['AssertPathIsMountPoint=/var/lib'])
   })
 
-  test('under its own unit starts once without that check', () => {
+  test('starts once without the WAL assertion if it already has a unit', () => {
     const [asked, observed] = guarded()
     const { dropIn } = planSetup(asked, observed, { ...joiner, member: asked.members[1]! })!.setup!
       .firstStart!
@@ -250,7 +261,7 @@ describe('a member that joins', () => {
   })
 })
 
-test("the gateway would lend the members' name to everybody beside plain HTTP", () => {
+test("refuses authentication if the gateway would give plain HTTP clients the members' identity", () => {
   const more = {
     'listen-client-urls': 'http://ADDRESS:2379,https://ADDRESS:2379',
     'client-cert-auth': 'true',
@@ -262,7 +273,7 @@ test("the gateway would lend the members' name to everybody beside plain HTTP", 
   ])
 })
 
-describe('a member that is listed with TLS and runs without', () => {
+describe('a member that has an https peer URL in the member list but still runs without TLS', () => {
   const interrupted = (inputs: Partial<Desired>): Situation => {
     const [{ tls, ...asked }, observed] = afterStep(situation({ tls: 'both' }))
     const members = observed.cluster!.members.with(1, {
@@ -278,7 +289,7 @@ describe('a member that is listed with TLS and runs without', () => {
   test.each<[Partial<Desired>, readonly string[]]>([
     [{}, []],
     [{ tls: 'both' }, ['unit,address']],
-  ])('is first listed as it runs, with %o', (inputs, restarts) => {
+  ])('first gets its actual peer URL back in the member list, with %o', (inputs, restarts) => {
     const plan = readyOf(makePlan(...interrupted(inputs), options))
     expect(plan.stages).toMatchObject([{ kind: 'readdress', items: [{ member: w.names[1] }] }])
     expect(course(plan)).toEqual(restarts)
@@ -292,7 +303,7 @@ describe('a member that is listed with TLS and runs without', () => {
   })
 })
 
-test('only ends plain HTTP that our unit has kept from another tool, except on loopback', () => {
+test('tls: only removes plain HTTP listeners inherited from an adopted cluster, except on loopback', () => {
   const value = 'http://{address}:{port},https://{address}:{port},http://localhost:{port}'
   const urls = [{ name: 'listen-client-urls', value }]
   const etcd = { ...w.desired.etcd, inherited: [{ member: w.names[0]!, flags: [], lines: [], urls }] }

@@ -27,16 +27,19 @@ const listedLogins = (listing: Listing): readonly string[] => {
 }
 
 describe('ansible-inventory', { timeout: 300_000 }, () => {
-  it.for(Object.keys(LOGINS))('lists the same hosts for %s, and its export can be read', (name, { skip }) => {
-    if ('missing' in ansible) return skip(ansible.missing)
-    const list = (...flags: string[]): string =>
-      execFileSync(ansible.path, ['-i', fixturePath(name), '--list', ...flags], {
-        encoding: 'utf8',
-        stdio: ['ignore', 'pipe', 'pipe'],
-        env: { ...process.env, LC_ALL: 'C.UTF-8', ANSIBLE_INVENTORY_UNPARSED_FAILED: 'true' },
-      })
-    const expected = listedLogins(JSON.parse(list()) as Listing)
-    expect(ourLogins(fixtureText(name))).toEqual(expected)
-    expect(ourLogins(list('--yaml')).toSorted()).toEqual(expected.toSorted())
-  })
+  it.for(Object.keys(LOGINS))(
+    'lists the same hosts as our parser for %s, and its YAML export can be read',
+    (name, { skip }) => {
+      if ('missing' in ansible) return skip(ansible.missing)
+      const list = (...flags: string[]): string =>
+        execFileSync(ansible.path, ['-i', fixturePath(name), '--list', ...flags], {
+          encoding: 'utf8',
+          stdio: ['ignore', 'pipe', 'pipe'],
+          env: { ...process.env, LC_ALL: 'C.UTF-8', ANSIBLE_INVENTORY_UNPARSED_FAILED: 'true' },
+        })
+      const expected = listedLogins(JSON.parse(list()) as Listing)
+      expect(ourLogins(fixtureText(name))).toEqual(expected)
+      expect(ourLogins(list('--yaml')).toSorted()).toEqual(expected.toSorted())
+    },
+  )
 })

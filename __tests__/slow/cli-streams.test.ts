@@ -50,7 +50,7 @@ it('prints every output with --json', async () => {
   expect(outputs['healthy']).toBe('false')
 })
 
-it('asks at the terminal if both output streams are piped', async () => {
+it('prompts at the terminal even if both output streams are piped', async () => {
   const program = `const { askYesOrNo, promptOfProcess } = require('./src/terminal/question.ts')
     askYesOrNo(promptOfProcess(), 'Go on?').then((answer) => console.log('answer', answer))`
   const line = `${quote(process.execPath)} --import tsx -e ${quote(program)} 2>&1 | cat`

@@ -25,7 +25,7 @@ const THREE: Wishes = { size: [3, 3] }
 const options = { now: w.now }
 
 interface Asks {
-  /** Absent: `certificate-subject` is left out. Empty: it has no CN. */
+  /** If undefined, `certificate-subject` is omitted. If empty, the subject has no CN. */
   readonly name?: string
   readonly flags?: Readonly<Record<string, string>>
   readonly wishes?: Wishes
@@ -47,7 +47,7 @@ const asking = ({ name, flags = {}, wishes = THREE, more }: Asks): Desired => {
   }
 }
 
-/** Returns a cluster whose members admit `allowed`, each its own if it is a list, and are named `name`. */
+/** Returns a cluster whose members have the CN `name` and allow `allowed` (per member if it is a list). */
 const clusterWith = async (allowed: string | readonly string[], name = 'etcd', wishes = THREE) => {
   const certificates = { ...w.desired.certificates, subject: subjectOf(name) }
   const issued = await issueForMembers({
@@ -81,8 +81,8 @@ const planOn = (model: Model, asks: Asks) => {
 }
 
 /**
- * Carries a run out, and returns the cluster after each step, and after each member's turn. Every step must
- * be one that the first plan has shown.
+ * Simulates a run, and returns the cluster after each step and after each member's change. Asserts that the
+ * first plan showed every step.
  */
 const runOn = async (before: Model, asks: Asks) => {
   const [steps, turns]: [Model[], Model[]] = [[], []]
@@ -103,7 +103,7 @@ const runOn = async (before: Model, asks: Asks) => {
   }
 }
 
-describe('a new cluster', () => {
+describe('--peer-cert-allowed-cn of a new cluster', () => {
   const unitOf = (asks: Asks, observed: Observed = w.freshWorld) => ({
     unit: wantedUnit(fillUnsetInputs(asking(asks), observed), w.members[0]!),
   })
@@ -116,51 +116,61 @@ describe('a new cluster', () => {
     [{ name: 'etcd', flags: { [ALLOWED_CN]: '' } }, ''],
     [{ name: 'etcd', flags: { [ALLOWED_CN]: 'etcd,more' } }, 'etcd,more'],
     [{ name: 'etcd', flags: { [ALLOWED_HOSTNAME]: 'localhost' } }, ''],
-  ])('with %j admits %j', (asks, allowed) => {
+  ])('with the inputs %j is %j', (asks, allowed) => {
     expect(allowedIn(unitOf(asks))).toBe(allowed)
     expect(unitOf(asks).unit.includes(ALLOWED_CN)).toBe(allowed !== '')
     expect(peerNameFindings(fillUnsetInputs(asking(asks), w.freshWorld), w.freshWorld)).toEqual([])
   })
 
-  it('is finished as an earlier release has begun it', () =>
+  it('stays unset when a bootstrap of an earlier release is resumed', () =>
     expect(allowedIn(unitOf({}, w.world(w.hostsOf(w.waitingHost))))).toBe(''))
 
-  it('is not one whose data lies under the unit of another tool', () =>
+  it('stays unset if the hosts have data from another tool', () =>
     expect(allowedIn(unitOf({}, w.world(w.hostsOf(w.but(w.bareHost, { hasMemberData: true })))))).toBe(''))
 })
 
-describe('a running cluster', () => {
+describe('the allowed peer CN of a running cluster', () => {
   const BOTH = ['etcd admits etcd,new', 'new admits etcd,new', 'new admits new']
   it.each<[string, string | readonly string[], Asks, readonly string[]]>([
-    ['stays open', '', {}, []],
-    ['stays closed', 'etcd', {}, []],
-    ['follows most members', ['etcd', '', 'etcd'], {}, ['etcd admits etcd']],
-    ['is closed', '', { flags: { [ALLOWED_CN]: 'etcd' } }, ['etcd admits etcd']],
-    ['is opened', 'etcd', { flags: { [ALLOWED_CN]: '' } }, ['etcd admits all']],
-    ['admits by host name', 'etcd', { flags: { [ALLOWED_HOSTNAME]: 'localhost' } }, ['etcd admits all']],
-    ['is renamed while open', '', { name: 'new' }, ['new admits all']],
-    ['is renamed in three steps', 'etcd', { name: 'new' }, BOTH],
-    ['is renamed with its flag', 'etcd', { name: 'new', flags: { [ALLOWED_CN]: 'new' } }, BOTH],
+    ['stays unrestricted by default', '', {}, []],
+    ['stays restricted by default', 'etcd', {}, []],
+    ['follows the majority if the members differ', ['etcd', '', 'etcd'], {}, ['etcd admits etcd']],
+    ['is restricted by etcd-args', '', { flags: { [ALLOWED_CN]: 'etcd' } }, ['etcd admits etcd']],
+    ['is unrestricted by an empty flag', 'etcd', { flags: { [ALLOWED_CN]: '' } }, ['etcd admits all']],
     [
-      'is renamed, then closed',
+      'is replaced by an allowed host name',
+      'etcd',
+      { flags: { [ALLOWED_HOSTNAME]: 'localhost' } },
+      ['etcd admits all'],
+    ],
+    ['stays unrestricted when the CN changes', '', { name: 'new' }, ['new admits all']],
+    ['follows a CN change in three steps', 'etcd', { name: 'new' }, BOTH],
+    [
+      'follows a CN change if etcd-args has the new CN',
+      'etcd',
+      { name: 'new', flags: { [ALLOWED_CN]: 'new' } },
+      BOTH,
+    ],
+    [
+      'is restricted only after the CN has changed',
       '',
       { name: 'new', flags: { [ALLOWED_CN]: 'new' } },
       ['new admits all', 'new admits new'],
     ],
     [
-      'is opened, then loses its name',
+      'is unrestricted before the CN is removed',
       'etcd',
       { name: '', flags: { [ALLOWED_CN]: '' } },
       ['etcd admits all', ' admits all'],
     ],
     [
-      'is renamed with a new CA',
+      'follows a CN change during a CA rotation',
       'etcd',
       { name: 'new', wishes: { ...THREE, ca: true } },
       [...BOTH, 'new admits new'],
     ],
     [
-      'grows under its old name',
+      'changes only after new members have joined with the old CN',
       'etcd',
       { name: 'new', wishes: { size: [3, 5] } },
       ['etcd admits etcd and etcd admits etcd,new', ...BOTH],
@@ -171,7 +181,7 @@ describe('a running cluster', () => {
     expect(turns.filter((model) => !isWhole(model)).map(stateOf)).toEqual([])
   })
 
-  it('stays whole wherever its renaming ends, whatever name the next run asks for', async () => {
+  it('lets all members connect after any interrupted CN change, whichever CN the next run requests', async () => {
     const { turns } = await runOn(await clusterWith('etcd'), { name: 'new' })
     expect(turns).toHaveLength(9)
     for (const model of turns)
@@ -183,7 +193,7 @@ describe('a running cluster', () => {
       }
   }, 60_000)
 
-  it('waits with the new name while a change of the CA pauses', async () => {
+  it('allows both CNs while a CA rotation is paused', async () => {
     const asks = { name: 'new', wishes: { ...THREE, ca: true } }
     const certificates = { ...asking(asks).certificates, rotation: 'pause' } as const
     const { states, end } = await runOn(await clusterWith('etcd'), { ...asks, more: { certificates } })
@@ -193,7 +203,7 @@ describe('a running cluster', () => {
     )
   })
 
-  it('that an earlier release has renamed past its flag gets the old name back first', async () => {
+  it('triggers a repair of the certificates first if an earlier release issued a CN that it excludes', async () => {
     const model = await clusterWith('etcd', 'new')
     expect(
       actsOf(planOn(model, {}).plan)
@@ -203,7 +213,7 @@ describe('a running cluster', () => {
     expect((await runOn(model, { name: 'new' })).states.at(-1)).toBe('new admits new')
   })
 
-  it('gives a member with the files of another CA its certificate together with the CA file', async () => {
+  it('does not cause a separate renewal for a member whose certificate and CA file are from another CA', async () => {
     const model = await clusterWith('etcd')
     const foreign = { ...model[2]!, ca: w.otherCa.certPem, certificate: w.otherCa.certPem }
     const observed = look(model.with(2, foreign), asking({ name: 'etcd' }))
@@ -219,14 +229,14 @@ describe('a running cluster', () => {
     expect(kinds).not.toContain('certificates')
   })
 
-  it('lets in no name for the sake of one stray certificate or unit', async () => {
+  it('does not gain a CN because of one stray certificate or unit', async () => {
     const [stray] = await clusterWith('etcd', 'stray')
     const models = [(await clusterWith('etcd')).with(0, stray!), await clusterWith(['stray', 'etcd', 'etcd'])]
     for (const model of models) expect((await runOn(model, {})).states).toEqual(['etcd admits etcd'])
   })
 })
 
-describe('a deploy is refused', () => {
+describe('the peer CN checks of a deploy', () => {
   const OLD = { release: { ...w.desired.release, version: '3.5.14' } }
   const clients = [{ name: 'etcd', folder: '/run/a' }]
   const CASES: readonly [string, Asks][] = [
@@ -243,7 +253,7 @@ describe('a deploy is refused', () => {
   const refusal = async (asks: Asks): Promise<readonly Finding[]> =>
     blockedOf(planOn(await before(asks), asks).plan).findings
 
-  it.each(CASES)('as %s in case %#, and its advice passes', async (kind, asks) => {
+  it.each(CASES)('refuse with %s in case %#, and any advised flag then works', async (kind, asks) => {
     const findings = await refusal(asks)
     expect(findings.map((one) => one.kind)).toEqual([kind])
     const advised = findings[0]!.advice?.set?.['etcd-args']?.split('=')[1]
@@ -252,10 +262,10 @@ describe('a deploy is refused', () => {
     expect([turns.every(isWhole), nameOf(end[0]!)]).toEqual([true, asks.name ?? 'etcd'])
   })
 
-  it('in these words', async () =>
+  it('have the expected messages', async () =>
     expectWording('common-name', (await Promise.all(CASES.map(([, asks]) => refusal(asks)))).flat()))
 
-  it("if another tool's members would turn each other away", async () => {
+  it('refuse changes with which adopted members would reject each other', async () => {
     const kinds = async (allowed: string, asks: Asks) =>
       peerNameFindings({ ...asking(asks), layouts: {} }, look(await clusterWith(allowed), asking(asks))).map(
         ({ about }) => about,
@@ -266,13 +276,13 @@ describe('a deploy is refused', () => {
     expect(await kinds('', { flags: { [ALLOWED_CN]: 'etcd' } })).toEqual([])
   })
 
-  it('before any connection for both kinds of limit', () =>
+  it('reject an allowed CN together with an allowed host name, before connecting', () =>
     expect(problemsIn({ ...deploy, 'etcd-args': `--${ALLOWED_CN}=etcd\n--${ALLOWED_HOSTNAME}=a` })).toEqual([
       mentioning('set only one of them'),
     ]))
 })
 
-describe('a client that is named like the members', () => {
+describe('a client certificate with the CN of the members', () => {
   const certificates = {
     ...asking({ name: 'etcd' }).certificates,
     clients: [{ name: 'etcd', folder: '/run/a' }],
@@ -284,11 +294,11 @@ describe('a client that is named like the members', () => {
     ['', { [ALLOWED_CN]: 'etcd' }, 'blocked'],
     ['etcd', {}, 'blocked'],
     ['etcd', { [ALLOWED_CN]: '' }, 'ready'],
-  ])('where they admit %j, with %j: %s', async (allowed, flags, kind) =>
+  ])('with the allowed CN %j and the flags %j gives a %s plan', async (allowed, flags, kind) =>
     expect(planOn(await clusterWith(allowed), { flags, more }).plan.kind).toBe(kind),
   )
 
-  it('leaves the peer port of a new cluster open', () => {
+  it('leaves the peer port of a new cluster unrestricted', () => {
     const desired = fillUnsetInputs(asking({ name: 'etcd', more }), w.freshWorld)
     expect(wantedUnit(desired, w.members[0]!)).not.toContain(ALLOWED_CN)
     expect(makePlan(desired, w.freshWorld, options).kind).toBe('ready')
@@ -301,14 +311,14 @@ describe('a client that is named like the members', () => {
     ).toHaveLength(1))
 })
 
-describe('the warning of an open peer port', () => {
+describe('the warning about an unrestricted peer port', () => {
   const warningsOf = async (allowed: string, asks: Asks, hasUsers = true) => {
     const observed = { ...look(await clusterWith(allowed), asking(asks)), ...(hasUsers && { hasUsers }) }
     const plan = makePlan(fillUnsetInputs(asking(asks), observed), observed, options)
     return readyOf(plan).warnings ?? []
   }
 
-  it('names the flag for a cluster with users', async () =>
+  it('suggests --peer-cert-allowed-cn for a cluster with users', async () =>
     expect(await warningsOf('', {})).toMatchInlineSnapshot(`
       [
         "a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --peer-cert-allowed-cn=etcd to etcd-args, which restarts the members one at a time",
@@ -317,22 +327,22 @@ describe('the warning of an open peer port', () => {
 
   it.each<[string, string, Asks, boolean?]>([
     ['without users', '', {}, false],
-    ['if it is closed', 'etcd', {}],
-    ['if it is being closed', '', { flags: { [ALLOWED_CN]: 'etcd' } }],
-    ['if it is left open on purpose', '', { flags: { [ALLOWED_CN]: '' } }],
-    ['without a name to admit', '', { name: '' }],
-    ['for a name that etcd-args cannot have', '', { name: 'a b' }],
+    ['if the port is restricted', 'etcd', {}],
+    ['if this run restricts the port', '', { flags: { [ALLOWED_CN]: 'etcd' } }],
+    ['if the flag is explicitly empty', '', { flags: { [ALLOWED_CN]: '' } }],
+    ['if the members have no CN', '', { name: '' }],
+    ['for a CN that etcd-args cannot express', '', { name: 'a b' }],
   ])('is not given %s', async (_, allowed, asks, hasUsers = true) =>
     expect(await warningsOf(allowed, asks, hasUsers)).toEqual([]),
   )
 
-  it("is not given for another tool's members without a CA", () => {
+  it('is not given for adopted members without a CA', () => {
     const desired = { ...w.desired, layouts: {}, leftOut: KEPT_INPUTS }
     expect(openPeerPortWarnings(desired, { ...w.convergedWorld, hasUsers: true })).toEqual([])
   })
 })
 
-it('a restore under another name changes only that in the units', async () => {
+it('a restore with another CN changes only the allowed CN in the units', async () => {
   const asks = { name: 'root' }
   const { hosts } = look(await clusterWith('etcd'), asking(asks))
   const scene = situation({ desired: { certificates: asking(asks).certificates } })

@@ -5,7 +5,7 @@ import { loadRecording, plansPath, recordingNames } from '../corpus/recording.js
 import { recordedSessions } from '../corpus/sessions.js'
 
 it.each(recordingNames())(
-  '%s has the same members under every request, and is planned as before',
+  'the recording %s has the same members for every request, and matches its saved plans',
   { timeout: 600_000 },
   async (name) => {
     const recording = loadRecording(name)
@@ -18,7 +18,8 @@ it.each(recordingNames())(
 
     expect(members.get('none')).toEqual(Array(3).fill(expect.objectContaining({ holdsData: true })))
     for (const [request, found] of members) {
-      // This form has another service name and other ports, so a free peer port asks for a second cluster.
+      // This recording has another service name and other ports, so an unused peer port means a second
+      // cluster.
       const isSecondCluster = name.startsWith('config-file') && request.includes('port')
       expect(found, request).toEqual(
         isSecondCluster ? [undefined, undefined, undefined] : members.get('none'),
@@ -27,7 +28,7 @@ it.each(recordingNames())(
   },
 )
 
-it('has at least 1,000 plans', () => {
+it('the corpus has at least 1,000 plans', () => {
   const lines = recordingNames().flatMap((name) => readFileSync(plansPath(name), 'utf8').trim().split('\n'))
   expect(lines.length).toBeGreaterThanOrEqual(1000)
 })

@@ -15,10 +15,10 @@ const alarms = ['ff', 'aa'].map((memberId) => ({ memberId, alarm: 'NOSPACE' }))
 
 const WORLDS: readonly [name: string, world: Observed][] = [
   ['bare hosts', w.freshWorld],
-  ['a bootstrap that was not finished', w.world(w.hostsOf(w.waitingHost, w.readyHost, w.bareHost))],
-  ['a bootstrap that is to be confirmed', w.world(w.hostsOf(marked, marked, w.runningHost), { cluster })],
+  ['an unfinished bootstrap', w.world(w.hostsOf(w.waitingHost, w.readyHost, w.bareHost))],
+  ['an unconfirmed bootstrap', w.world(w.hostsOf(marked, marked, w.runningHost), { cluster })],
   [
-    'bare hosts that do not reach each other',
+    'bare hosts that cannot reach each other',
     {
       ...w.freshWorld,
       links: [one, two, three].flatMap((from) =>
@@ -28,7 +28,7 @@ const WORLDS: readonly [name: string, world: Observed][] = [
   ],
   ['nothing to do', changed({})],
   [
-    'members that work with old members',
+    'members with stale raft membership',
     changed({
       1: () => ({ raftMembers: { now: { voters: ['a1'], learners: ['b2'] } } }),
       2: () => ({ raftMembers: { now: { voters: ['b2'], learners: [] } } }),
@@ -44,7 +44,7 @@ const WORLDS: readonly [name: string, world: Observed][] = [
     }),
   ],
   [
-    'changes that were left unconfirmed',
+    'unconfirmed changes',
     changed({
       0: unit('RestartSec=15', 'RestartSec=1'),
       1: () => ({ unconfirmed: true }),
@@ -52,14 +52,14 @@ const WORLDS: readonly [name: string, world: Observed][] = [
     }),
   ],
   [
-    'members that are silent',
+    'members that do not answer',
     changed(
       { 0: down, 1: down },
       { cluster: undefined, silent: [one, two, three].map((member) => ({ member, reason: member })) },
     ),
   ],
   [
-    'alarms, and other members than asked for',
+    'alarms and unexpected members',
     changed(
       { 0: unit('RestartSec=15', 'RestartSec=1') },
       {
@@ -78,7 +78,7 @@ const WORLDS: readonly [name: string, world: Observed][] = [
   ],
 ]
 
-/** The same answers in another order: of every list that is as long as there were answers. */
+/** Shuffles every list whose order depends on the order of the hosts' replies. */
 const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
   const any = <T>(rows: readonly T[]) => fc.shuffledSubarray([...rows], { minLength: rows.length })
   const { cluster: seen } = observed
@@ -105,7 +105,7 @@ const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
     }))
 }
 
-describe('deterministic plans: the same plan and the same digest, in any order of answers', () => {
+describe('deterministic plans: the plan and its digest do not depend on the order of replies', () => {
   it.each(WORLDS)('%s', (_, world) => {
     const decided = (observed: Observed) => {
       const { plan, target: desired } = planRun(w.desired, observed, { now: w.now })
@@ -120,7 +120,7 @@ describe('deterministic plans: the same plan and the same digest, in any order o
     )
   })
 
-  it('is tried on plans of every kind', () => {
+  it('the cases cover every kind of plan', () => {
     const kinds = WORLDS.map(([, world]) => planKind(planRun(w.desired, world, { now: w.now }).plan))
     expect(new Set(kinds)).toEqual(new Set(PLAN_KINDS))
   })

@@ -75,7 +75,7 @@ const VALUES: Partial<Record<InputName, readonly string[]>> = {
   'force-new-cluster': [w.names[0]!],
 }
 
-/** These select files or keys on hosts, which the plan lists. Their planners have the tests. */
+/** These select files or keys on hosts, which the plan lists. They are tested with their planners. */
 const TESTED_ELSEWHERE = [
   'restore-from',
   'restore-keys',
@@ -206,14 +206,14 @@ const checkInput = (input: InputName, scenario: string, others: Texts = {}): boo
 
 const COVERED = Object.keys(VALUES) as InputName[]
 
-it('covers each input, unless the manual lists it as an exception', () =>
+it('the digest covers every input, except those listed in docs/plan-digest.md', () =>
   expect([...COVERED, ...TESTED_ELSEWHERE, ...EXCLUDED].sort()).toEqual(INPUT_NAMES.toSorted()))
 
-it.each(COVERED)('changes with the writes that %s causes', (input) =>
+it.each(COVERED)('the digest changes if %s changes what a run writes', (input) =>
   expect(Object.keys(SCENARIOS).filter((scenario) => checkInput(input, scenario))).not.toEqual([]),
 )
 
-it('also does so when other inputs change in the same run', () => {
+it('the digest changes with the writes for random combinations of inputs', () => {
   const anyInput = fc.constantFrom(...COVERED)
   const anySetting = anyInput.chain((input) =>
     fc.tuple(fc.constant(input), fc.constantFrom(...VALUES[input]!)),
@@ -230,7 +230,7 @@ it('also does so when other inputs change in the same run', () => {
 })
 
 it.each(['a new cluster', 'a renewal', 'a CA rotation with an upgrade', 'a new member', 'a switch to TLS'])(
-  'approves %s from a plan with other credentials and checks',
+  'the digest of %s is the same for a plan with other credentials and checks',
   (scenario) => {
     const { digest, origin } = outcomeOf(scenario, {})
     const planning = {

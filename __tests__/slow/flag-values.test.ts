@@ -118,101 +118,112 @@ for (const version of TABLED_RELEASES) {
   const archive = archivesHere().get(version)
   const options = { ...longUnless(['3.5.33', '3.6.15'].includes(version)), timeout: 900_000 }
 
-  describe.skipIf(archive === undefined)(`etcd ${version}`, options, () => {
-    let binary = ''
-    beforeAll(() => {
-      const cwd = mkdtempSync(join(tmpdir(), 'etcd-values-'))
-      execFileSync('tar', ['-xzf', archive!, '--strip-components=1', '--wildcards', '*/etcd'], { cwd })
-      binary = join(cwd, 'etcd')
-      return () => rmSync(cwd, { recursive: true })
-    }, 120_000)
+  describe.skipIf(archive === undefined)(
+    `flag validation compared with the binary of etcd ${version}`,
+    options,
+    () => {
+      let binary = ''
+      beforeAll(() => {
+        const cwd = mkdtempSync(join(tmpdir(), 'etcd-values-'))
+        execFileSync('tar', ['-xzf', archive!, '--strip-components=1', '--wildcards', '*/etcd'], { cwd })
+        binary = join(cwd, 'etcd')
+        return () => rmSync(cwd, { recursive: true })
+      }, 120_000)
 
-    const applicable = (cases: readonly string[]) =>
-      cases.filter((line) =>
-        settingsOf(line.split(' ')).known.every((flag) => !whyFlagUnknown(version, flag)),
-      )
+      const applicable = (cases: readonly string[]) =>
+        cases.filter((line) =>
+          settingsOf(line.split(' ')).known.every((flag) => !whyFlagUnknown(version, flag)),
+        )
 
-    /** Returns a description if the validation disagrees with etcd. */
-    const mismatch = (line: string, args: readonly string[], isAccepted: boolean, log: string): string[] => {
-      const settings = settingsOf(args)
-      const rejected = rejectedSettings({ version, settings })
-      if (!isAccepted)
-        return rejected.length > 0
-          ? []
-          : [`missed ${line}: ${/^panic.*/m.exec(log)?.[0] ?? log.trim().split('\n').at(-1)}`]
-      return [...rejected, ...rejectedArgs(version, settings.known), ...rejectedArgs('', settings.known)].map(
-        ({ problem }) => `wrongly refused ${line}: ${problem}`,
-      )
-    }
-
-    const parseMismatches = (cases: readonly string[]): string[] => {
-      const parse = (args: readonly string[]) =>
-        spawnSync(binary, [...args, '--version'], { encoding: 'utf8' })
-      const valid = applicable(cases).filter((line) => mismatch(line, [line], true, '').length === 0)
-      // One process can confirm all valid values.
-      const confirmed = parse(valid).status === 0 ? valid : []
-      return applicable(cases)
-        .filter((line) => !confirmed.includes(line))
-        .flatMap((line) => {
-          const { status, stderr } = parse([line])
-          return mismatch(line, [line], status === 0, stderr.split('\n')[0]!)
-        })
-    }
-
-    const startMismatches = async (cases: readonly string[]): Promise<string[]> => {
-      const found: string[] = []
-      for (const line of applicable(cases)) {
-        const fast = /heartbeat|election/.test(line)
-          ? []
-          : ['--heartbeat-interval=10', '--election-timeout=50']
-        const address = `127.0.0.1:${(collector.address() as AddressInfo).port}`
-        const args = [...BASE_ARGS, ...fast, ...line.replace('COLLECTOR', address).split(' ')]
-        const { serves, log } = await startEtcd(binary, args)
-        found.push(...mismatch(line, args, serves, log))
+      /** Returns a description if the validation disagrees with etcd. */
+      const mismatch = (
+        line: string,
+        args: readonly string[],
+        isAccepted: boolean,
+        log: string,
+      ): string[] => {
+        const settings = settingsOf(args)
+        const rejected = rejectedSettings({ version, settings })
+        if (!isAccepted)
+          return rejected.length > 0
+            ? []
+            : [`missed ${line}: ${/^panic.*/m.exec(log)?.[0] ?? log.trim().split('\n').at(-1)}`]
+        return [
+          ...rejected,
+          ...rejectedArgs(version, settings.known),
+          ...rejectedArgs('', settings.known),
+        ].map(({ problem }) => `wrongly refused ${line}: ${problem}`)
       }
-      return found
-    }
 
-    const flagsOfType = (type: string) =>
-      TABLED_FLAGS.filter((name) => flagValueType(name) === type && !FLAG_CATALOGUE.get(name)?.owner)
+      const parseMismatches = (cases: readonly string[]): string[] => {
+        const parse = (args: readonly string[]) =>
+          spawnSync(binary, [...args, '--version'], { encoding: 'utf8' })
+        const valid = applicable(cases).filter((line) => mismatch(line, [line], true, '').length === 0)
+        // One process can confirm all valid values.
+        const confirmed = parse(valid).status === 0 ? valid : []
+        return applicable(cases)
+          .filter((line) => !confirmed.includes(line))
+          .flatMap((line) => {
+            const { status, stderr } = parse([line])
+            return mismatch(line, [line], status === 0, stderr.split('\n')[0]!)
+          })
+      }
 
-    it('agrees on the syntax of values', () => expect(parseMismatches(SYNTAX)).toEqual([]))
+      const startMismatches = async (cases: readonly string[]): Promise<string[]> => {
+        const found: string[] = []
+        for (const line of applicable(cases)) {
+          const fast = /heartbeat|election/.test(line)
+            ? []
+            : ['--heartbeat-interval=10', '--election-timeout=50']
+          const address = `127.0.0.1:${(collector.address() as AddressInfo).port}`
+          const args = [...BASE_ARGS, ...fast, ...line.replace('COLLECTOR', address).split(' ')]
+          const { serves, log } = await startEtcd(binary, args)
+          found.push(...mismatch(line, args, serves, log))
+        }
+        return found
+      }
 
-    it('agrees on the type of every flag', () => {
-      const notAllowedInArgs = /^(?:h|help|version|proxy|discovery-fallback|listen-client-http-urls)$/
-      const free = [...flagsOfType('string'), ...flagsOfType('list')].filter(
-        (name) => !STRING_CHECKS.has(name) && !notAllowedInArgs.test(name),
-      )
-      const cases = [
-        ...flagsOfType('boolean').flatMap((name) => each(`--${name}`, 'false|2')),
-        ...flagsOfType('duration').flatMap((name) => each(`--${name}`, '1s|1')),
-        ...flagsOfType('number').flatMap((name) =>
-          each(`--${name}`, name === 'election-timeout' ? '500|+500|1s' : '100|+100|1s'),
-        ),
-        ...free.map((name) => `--${name}=stderr`),
-      ]
-      expect(parseMismatches(cases)).toEqual([])
-    })
+      const flagsOfType = (type: string) =>
+        TABLED_FLAGS.filter((name) => flagValueType(name) === type && !FLAG_CATALOGUE.get(name)?.owner)
 
-    it('agrees on keywords, ranges and combinations', async () =>
-      expect(await startMismatches(STARTS)).toEqual([]))
+      it('agrees on the syntax of values', () => expect(parseMismatches(SYNTAX)).toEqual([]))
 
-    it('agrees on zero and negative values', { tags: ['long'] }, async () => {
-      const cases = [
-        ...flagsOfType('number').flatMap((name) => each(`--${name}`, '0|-1')),
-        ...flagsOfType('duration').flatMap((name) => each(`--${name}`, '0|-1s')),
-      ]
-      // With --max-request-bytes=0, etcd 3.6 neither serves nor exits.
-      const skipped = /^--(?:proxy|discovery|max-request-bytes=0)/
-      expect(await startMismatches(cases.filter((line) => !skipped.test(line)))).toEqual([])
-    })
+      it('agrees on the type of every flag', () => {
+        const notAllowedInArgs = /^(?:h|help|version|proxy|discovery-fallback|listen-client-http-urls)$/
+        const free = [...flagsOfType('string'), ...flagsOfType('list')].filter(
+          (name) => !STRING_CHECKS.has(name) && !notAllowedInArgs.test(name),
+        )
+        const cases = [
+          ...flagsOfType('boolean').flatMap((name) => each(`--${name}`, 'false|2')),
+          ...flagsOfType('duration').flatMap((name) => each(`--${name}`, '1s|1')),
+          ...flagsOfType('number').flatMap((name) =>
+            each(`--${name}`, name === 'election-timeout' ? '500|+500|1s' : '100|+100|1s'),
+          ),
+          ...free.map((name) => `--${name}=stderr`),
+        ]
+        expect(parseMismatches(cases)).toEqual([])
+      })
 
-    it('exits with the setting that the rollback tests use, which passes the validation', async () => {
-      const args = [...BASE_ARGS, ...FAILS_AT_START['etcd-args'].split('\n')]
-      expect(rejectedSettings({ version, settings: settingsOf(args) })).toEqual([])
-      const { serves, log } = await startEtcd(binary, args)
-      expect(serves).toBe(false)
-      expect(log).toMatch(START_FAILURE)
-    })
-  })
+      it('agrees on keywords, ranges and combinations', async () =>
+        expect(await startMismatches(STARTS)).toEqual([]))
+
+      it('agrees on zero and negative values', { tags: ['long'] }, async () => {
+        const cases = [
+          ...flagsOfType('number').flatMap((name) => each(`--${name}`, '0|-1')),
+          ...flagsOfType('duration').flatMap((name) => each(`--${name}`, '0|-1s')),
+        ]
+        // With --max-request-bytes=0, etcd 3.6 neither serves nor exits.
+        const skipped = /^--(?:proxy|discovery|max-request-bytes=0)/
+        expect(await startMismatches(cases.filter((line) => !skipped.test(line)))).toEqual([])
+      })
+
+      it('accepts the setting that the rollback tests use to make etcd exit', async () => {
+        const args = [...BASE_ARGS, ...FAILS_AT_START['etcd-args'].split('\n')]
+        expect(rejectedSettings({ version, settings: settingsOf(args) })).toEqual([])
+        const { serves, log } = await startEtcd(binary, args)
+        expect(serves).toBe(false)
+        expect(log).toMatch(START_FAILURE)
+      })
+    },
+  )
 }

@@ -4,7 +4,7 @@ import { PARSERS } from '../parsers/registry.js'
 
 const CASES = 30_000
 
-describe(`${CASES} changed texts`, { timeout: 300_000 }, () => {
+describe(`parsers neither crash nor misbehave on ${CASES} mutated inputs`, { timeout: 300_000 }, () => {
   it.each(shared(PARSERS, CASES).map(([parser, cases]) => [parser.name, parser, cases] as const))(
     '%s',
     (_, parser, cases) => expect(fuzz(parser, cases, SEED)).toBe(undefined),

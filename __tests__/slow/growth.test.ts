@@ -4,17 +4,18 @@ import { IS_LONG_RUN } from '../long.js'
 import { growsTooFast, growths, hangs } from '../parsers/growth.js'
 import { PARSERS } from '../parsers/registry.js'
 
-/** One text of so many is tried. */
+/** Only every nth input is tested. */
 const STEP = IS_LONG_RUN ? 1 : 6
-/** Beginnings of the titles of what is tried in full size as well: blanks, backslashes, and what was made against a reader. */
+/** Title prefixes of the inputs that are also tested at full size: spaces, backslashes and crafted inputs. */
 const HUNG = ['" "', '"\\\\"', '["']
 
-describe('the time that a reader takes grows with its text, and no faster', () => {
+describe('parsing time grows linearly with the input', () => {
   it.each(PARSERS.map((parser) => [parser.name, parser] as const))(
     '%s',
     (_, parser) => {
       const all = [...growths(parser)]
-      // A reader that is slow for one sign mostly is for its like; in what was made against it each piece counts.
+      // A parser that is slow for one character is usually slow for similar ones, so a sample is enough.
+      // Crafted inputs are all tested.
       const some = all.filter(([title], at) => at % STEP === 0 || title.startsWith('["'))
       const tooFast = some.flatMap(([title, grow]) => {
         const found =
@@ -27,7 +28,7 @@ describe('the time that a reader takes grows with its text, and no faster', () =
     600_000,
   )
 
-  it('also if each of many different problems is compared with many passwords', () => {
+  it('when many different problems are checked against many passwords', () => {
     const read = (text: string) => {
       const form = openForm((name) => (name === 'user-passwords' ? text : ''))
       for (const line of text.split('\n'))
@@ -40,18 +41,18 @@ describe('the time that a reader takes grows with its text, and no faster', () =
 })
 
 // These patterns are slow on purpose, and more so on a busy machine.
-describe('what is too fast is seen', { timeout: 600_000 }, () => {
+describe('the detector of superlinear growth', { timeout: 600_000 }, () => {
   it.each<[string, RegExp, string]>([
-    ['blanks before an end that does not come', /^\s*([^=\s]+)\s*=\s*(.*?)\s*$/s, ' '],
-    ['backslashes at the end', /\\*$/, '\\'],
-    ['strings that nothing closes', /"(?:\\.|[^"\\])*"/g, '-\\"\\'],
-  ])('%s', (_, pattern, piece) => {
+    ['spaces before a missing terminator', /^\s*([^=\s]+)\s*=\s*(.*?)\s*$/s, ' '],
+    ['trailing backslashes', /\\*$/, '\\'],
+    ['unterminated strings', /"(?:\\.|[^"\\])*"/g, '-\\"\\'],
+  ])('reports a regular expression that backtracks on %s', (_, pattern, piece) => {
     const read = (text: string) => text.replace(pattern, '')
     const grow = (characters: number) => `a==${piece.repeat(Math.floor(characters / piece.length))}\0`
     expect(growsTooFast(read, grow, [4 * 1024, 32 * 1024])).toMatch(/characters took/)
   })
 
-  it('and what is in proportion is not', () => {
+  it('does not report a linear function', () => {
     expect(
       growsTooFast(
         (text) => text.replaceAll('a', 'bb'),

@@ -71,7 +71,7 @@ const tool = '#!/bin/sh\nexit 0\n'
 const complete = (version: string): ReleaseArchive =>
   archiveOf(`complete-${version}`, version, { etcd: prints(version), etcdctl: tool, etcdutl: tool })
 
-/** The first bytes of a 64-bit ELF program for a machine (elf.h EM_*). */
+/** Returns the start of a 64-bit ELF header for a machine type (EM_* in elf.h). */
 const elfHeader = (machine: number): string =>
   `\x7fELF\x02\x01\x01${'\0'.repeat(9)}\x02\0${String.fromCharCode(machine)}\0`
 
@@ -79,11 +79,11 @@ const store = (): string[] =>
   existsSync(join(binDir, '.etcd')) ? readdirSync(join(binDir, '.etcd')).sort() : []
 const release = ({ version, sha256 }: ReleaseArchive): string => `v${version}-${sha256.slice(0, 12)}`
 
-// Binaries belong to root, so only root can try this; the end-to-end tests do it on real hosts in any case.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', ({ argv }) => {
+// Binaries belong to root, so this needs root. The end-to-end tests always cover it on real hosts.
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('installing a release with $name', ({ argv }) => {
   const session = localSession(argv)
 
-  it('installs, activates, and finds nothing to do the second time', async () => {
+  it('installs and activates it, and changes nothing the second time', async () => {
     const wanted = complete('3.5.16')
     expect(await releaseInstalled(session, wanted)).toBe(false)
     await uploadArchive(session, wanted)
@@ -101,7 +101,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     expect(lstatSync(join(binDir, 'etcd')).ino).toBe(before)
   })
 
-  it("makes a missing bin-dir behind root's link to a missing folder", async () => {
+  it('creates a missing bin-dir behind a dangling symlink that root owns', async () => {
     symlinkSync('disk/kube', join(folder, 'linked'))
     const wanted = { ...complete('3.5.16'), binDir: join(folder, 'linked/bin') }
     await uploadArchive(session, wanted)
@@ -111,14 +111,14 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
   it.each([
     [false, /^etcd - 3\.5\.16 /],
     [true, /^etcd [0-9a-f]{64} 3\.5\.16 /],
-  ])("records etcd's own digest if that is asked for: %s", async (recordsDigest, line) => {
+  ])('records the digest of the etcd binary only on request: %s', async (recordsDigest, line) => {
     const wanted = { ...complete('3.5.16'), recordsDigest }
     await uploadArchive(session, wanted)
     expect(readFileSync(join(binDir, '.etcd', release(wanted), '.manifest'), 'utf8')).toMatch(line)
   })
 
   it.runIf(process.getuid?.() === 0).each([0o700, 0o755])(
-    'runs what nobody has vouched for without rights, wherever it lies (mode %o above it)',
+    'runs an unverified binary without privileges (parent directory mode %o)',
     async (mode) => {
       chmodSync(folder, mode)
       const says = `#!/bin/sh\n[ "$(id -u) $(id -G)" = '65534 65534' ] && [ ! -w "$0" ] && echo 'etcd Version: 3.5.30'\n`
@@ -128,7 +128,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     },
   )
 
-  it('switches to another version, keeps the one before, and drops the link to a tool it does not have', async () => {
+  it('switches versions, keeps the previous one, and removes the link to a tool that the new one lacks', async () => {
     const newer = complete('3.5.16')
     const older = archiveOf('old', '3.4.23', { etcd: prints('3.4.23'), etcdctl: tool })
     for (const wanted of [newer, older]) {
@@ -140,7 +140,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     expect(await releaseInstalled(session, newer)).toBe(true)
   })
 
-  it('keeps a plain binary that was in the place, and leaves a foreign link to etcdutl alone', async () => {
+  it("saves an existing regular binary, and keeps someone else's etcdutl link", async () => {
     writeFileSync(join(binDir, 'etcd'), 'someone else put it here')
     symlinkSync('/usr/bin/true', join(binDir, 'etcdutl'))
     const wanted = archiveOf('old', '3.4.23', { etcd: prints('3.4.23'), etcdctl: tool })
@@ -154,7 +154,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     expect(readlinkSync(join(binDir, 'etcdutl'))).toBe('/usr/bin/true')
   })
 
-  it('sees a binary that was tampered with, and puts it right without a moment without one', async () => {
+  it('detects a modified binary, refuses to activate it, and reinstalls it', async () => {
     const wanted = complete('3.5.16')
     await uploadArchive(session, wanted)
     await activateRelease(session, wanted)
@@ -166,7 +166,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     expect(execFileSync(join(binDir, 'etcd')).toString()).toContain('none')
   })
 
-  it('sweeps what a killed try left', async () => {
+  it('removes the files of an interrupted upload', async () => {
     mkdirSync(join(binDir, '.etcd', '.upload-4711', 'release'), { recursive: true })
     const wanted = complete('3.5.16')
     await uploadArchive(session, wanted)
@@ -175,12 +175,12 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
 
   const refusals: readonly [string, () => ReleaseArchive, RegExp][] = [
     [
-      'another digest',
+      'an archive with the wrong digest',
       () => ({ ...complete('3.5.16'), sha256: 'f'.repeat(64) }),
       /the archive that arrived is not the one asked for: SHA-256 is [0-9a-f]{64}, expected f{64}/,
     ],
     [
-      'another version inside',
+      'an archive with the wrong version',
       () => ({ ...complete('3.5.16'), version: '3.5.30' }),
       /contains another version: it prints 'etcd Version: 3\.5\.16', expected 3\.5\.30/,
     ],
@@ -190,22 +190,22 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
       /does not run on this host: .*architecture \(amd64\)/,
     ],
     [
-      'a binary whose header names another architecture',
+      'a binary whose ELF header has another architecture',
       () => archiveOf('elf', '3.5.16', { etcd: elfHeader(0xf3), etcdctl: tool }),
       /its etcd is built for riscv64, and this host is amd64/,
     ],
     [
-      'a binary whose loader is not here',
+      'a binary whose loader is missing',
       () => archiveOf('loader', '3.5.16', { etcd: '#!/no/such/loader\n', etcdctl: tool }),
       /its etcd needs a program loader .*that this host does not have/,
     ],
     [
-      'no etcdctl',
+      'an archive without etcdctl',
       () => archiveOf('half', '3.5.16', { etcd: prints('3.5.16') }),
       /the archive does not contain etcdctl/,
     ],
   ]
-  it.each(refusals)('refuses %s, and leaves what was there', async (_name, make, sentence) => {
+  it.each(refusals)('rejects %s, and keeps the installed release', async (_name, make, sentence) => {
     const there = archiveOf('there', '3.5.9', { etcd: prints('3.5.9'), etcdctl: tool })
     await uploadArchive(session, there)
     await activateRelease(session, there)
@@ -215,7 +215,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     expect(execFileSync(join(binDir, 'etcd')).toString()).toMatch(/3\.5\.9/)
   })
 
-  it('refuses an archive that was cut off on the way', async () => {
+  it('rejects a truncated upload', async () => {
     const wanted = complete('3.5.16')
     const cut = {
       ...session,
@@ -232,7 +232,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
         etcd: prints('3.5.16'),
         etcdctl: randomBytes(4_300_000).toString('latin1'),
       })
-    /** Uploads, and returns the number of bytes that the first session has carried. */
+    /** Uploads the archive, and returns the number of bytes sent over the first session. */
     const uploadWith = async (wanted: ReleaseArchive, other: typeof session.run): Promise<number> => {
       let bytes = 0
       const run = (command: Command) => {
@@ -244,32 +244,32 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
       return bytes
     }
 
-    /** Runs a command, and begins to read its input before the first part can be through. */
+    /** Runs a command, and starts reading its input before the first part can finish. */
     const atOnce: typeof session.run = (command) => (
       (command.stdin as Readable).read(0),
       session.run(command)
     )
 
-    /** Sends other bytes than those of the part. */
+    /** Replaces the content of a part. */
     const instead = (command: Command, stdin: Buffer) => (
       (command.stdin as Readable).read(0),
       session.run({ ...command, stdin })
     )
     const refused = () => Promise.reject(new Error('refused'))
-    /** Treats the session of one of the three other parts differently. */
+    /** Uses `run` for one of the three additional parts. */
     const except = (which: number, run: typeof session.run): typeof session.run => {
       let started = 0
       return (command) => (++started === which ? run : atOnce)(command)
     }
 
     it.each<[string, typeof session.run, number]>([
-      ['all arrive', atOnce, 1],
-      ['all wait for a session', () => new Promise(() => {}), 4],
-      ['none gets a session', refused, 4],
-      ['they arrive, but their answers do not', (one) => atOnce(one).then(refused), 4],
-      ['the second gets no session', except(1, refused), 2],
-      ['the third waits for a session', except(2, () => new Promise(() => {})), 3],
-      ['the last is cut off', except(3, (one) => instead(one, Buffer.from('x')).then(refused)), 4],
+      ['all parts arrive', atOnce, 1],
+      ['all extra parts wait for a session', () => new Promise(() => {}), 4],
+      ['no extra part gets a session', refused, 4],
+      ['the parts arrive but their replies are lost', (one) => atOnce(one).then(refused), 4],
+      ['the second part gets no session', except(1, refused), 2],
+      ['the third part waits for a session', except(2, () => new Promise(() => {})), 3],
+      ['the last part is truncated', except(3, (one) => instead(one, Buffer.from('x')).then(refused)), 4],
     ])('installs it if %s', async (_, other, parts) => {
       const wanted = large()
       expect(await uploadWith(wanted, other)).toBe(Math.min(wanted.size, parts * Math.ceil(wanted.size / 4)))
@@ -277,7 +277,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
       expect(store()).toEqual([release(wanted)])
     })
 
-    it('refuses it if a part is not its own', async () => {
+    it('rejects it if a part is corrupt', async () => {
       const wanted = large()
       const zeros = Buffer.alloc(Math.ceil(wanted.size / 4))
       await expect(
@@ -290,7 +290,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('releases under $name', (
     })
   })
 
-  it('refuses to write where a directory is in the place of a binary', async () => {
+  it('refuses to activate it if the path of a binary is a directory', async () => {
     const wanted = complete('3.5.16')
     await uploadArchive(session, wanted)
     mkdirSync(join(binDir, 'etcd'))

@@ -4,17 +4,19 @@ import type { Observed } from '../../src/cluster/observed.js'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { following, outline, planFor, POINTS, WISHES } from '../plan/members/interrupted.js'
 
-/** Returns the outline of a plan, and of the runs that its refusals advise, up to one that is not refused. */
+/** Returns the outline of a plan, then those of the advised runs, until one is not refused. */
 const wayOn = (asked: Desired, world: Observed, left = 4): readonly string[] => {
   const plan = planFor(asked, world)
   const [advice] = (plan.kind === 'blocked' && blockedFailure(plan).facts.advice) || []
   return [outline(plan), ...(advice && left > 0 ? wayOn(following(asked, advice), world, left - 1) : [])]
 }
 
-/** Nothing shows whose data that is, outside the folders of the inputs. The refusal names the command for it. */
+/**
+ * Outside the configured directories, the owner of this data is unknown. The refusal gives a manual command.
+ */
 const BY_HAND = 'removed, not cleared, new folder'
 
-it('unfinished work first and actionable advice: each pair of an interruption and a next wish has a plan, or advice that leads to one', async () => {
+it('unfinished work first and actionable advice: after any interruption, any request gets a plan or advice that leads to one', async () => {
   const lines = Object.entries(POINTS).flatMap(([point, world]) =>
     Object.entries(WISHES).map(([wish, asked]) => {
       const way = wayOn(asked, world)

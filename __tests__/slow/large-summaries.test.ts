@@ -8,7 +8,7 @@ const huge = fc.record({
 })
 
 it.each(fc.sample(fc.tuple(huge, huge, huge), 10))(
-  'a summary stays below 1 MiB and whole in its form, however much there is to say: sample %#',
+  'a summary of very large results stays below 1 MiB and well-formed: sample %#',
   { timeout: 600_000 },
   (a, b, c) => expectBounded(a, b, c),
 )

@@ -133,7 +133,7 @@ it.each(SCENARIOS)('dist/index.js can use %j', (_, scenario) => withFolder(scena
 const stderrOf = (bundle: string): string =>
   spawnSync(process.execPath, [bundle, 'health'], { env: {}, encoding: 'utf8' }).stderr
 
-it('index.js says that it needs the other files', () =>
+it('index.js reports that it needs the rest of dist/ if it is copied alone', () =>
   withFolder(async (directory) => {
     await copyFile(BUNDLE, join(directory, 'index.js'))
     expect(stderrOf(join(directory, 'index.js'))).toMatch(
@@ -141,7 +141,7 @@ it('index.js says that it needs the other files', () =>
     )
   }))
 
-it('index.js runs no file of another build', () =>
+it('index.js refuses to load files from another build', () =>
   withFolder(async (directory) => {
     await cp(pathOf('dist'), directory, { recursive: true })
     const bundle = join(directory, 'index.js')

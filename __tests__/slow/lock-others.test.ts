@@ -30,79 +30,85 @@ const other = async (script: string, uid?: number): Promise<void> => {
   others.push(await processOf(script, uid))
 }
 
-// Processes of another user are part of it.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('a lock among others under $name', ({ argv }) => {
-  const take = () => holdLock(localSession(argv), { serviceName: 'etcd', info, folder })
-  const heart = () => new Readable({ read: () => {} })
-  const takeAsBefore = (): Promise<HeldCommand> =>
-    localSession(argv).hold({
-      label: 'lock etcd',
-      script: OLDER_LOCK_SCRIPT,
-      timeoutMs: 15_000,
-      stdin: heart(),
-      args: [folder, 'etcd', Buffer.from(JSON.stringify({ ...info, run: 'older' })).toString('base64'), '60'],
+// Starting processes as another user needs root.
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
+  'the host lock with other users and earlier releases, using $name',
+  ({ argv }) => {
+    const take = () => holdLock(localSession(argv), { serviceName: 'etcd', info, folder })
+    const heart = () => new Readable({ read: () => {} })
+    const takeAsBefore = (): Promise<HeldCommand> =>
+      localSession(argv).hold({
+        label: 'lock etcd',
+        script: OLDER_LOCK_SCRIPT,
+        timeoutMs: 15_000,
+        stdin: heart(),
+        args: [
+          folder,
+          'etcd',
+          Buffer.from(JSON.stringify({ ...info, run: 'older' })).toString('base64'),
+          '60',
+        ],
+      })
+    const refusedBy = (run: string) => expect.stringContaining(`another run is working on this host: ${run}`)
+    const expectTaken = async (): Promise<void> => {
+      const lock = await take()
+      await expect(take()).rejects.toMatchObject({ message: refusedBy(info.run) })
+      await expect(takeAsBefore()).rejects.toThrow(/: could not lock etcd: locked-by /)
+      await lock.release()
+    }
+
+    test('is accessible only to root, as are its directory and the legacy lock file', async () => {
+      const lock = await take()
+      expect([join(folder, 'etcd-deploy'), join(folder, 'etcd-deploy/etcd.lock'), old()].map(modeOf)).toEqual(
+        ['700', '600', '600'],
+      )
+      await lock.release()
     })
-  const refusedBy = (run: string) => expect.stringContaining(`another run is working on this host: ${run}`)
-  const expectTaken = async (): Promise<void> => {
-    const lock = await take()
-    await expect(take()).rejects.toMatchObject({ message: refusedBy(info.run) })
-    await expect(takeAsBefore()).rejects.toThrow(/: could not lock etcd: locked-by /)
-    await lock.release()
-  }
 
-  test('is made for root alone, its folder and the file of earlier versions too', async () => {
-    const lock = await take()
-    expect([join(folder, 'etcd-deploy'), join(folder, 'etcd-deploy/etcd.lock'), old()].map(modeOf)).toEqual([
-      '700',
-      '600',
-      '600',
-    ])
-    await lock.release()
-  })
+    test('tightens the permissions of an existing directory and legacy lock file', async () => {
+      writeFileSync(old(), '', { mode: 0o644 })
+      mkdirSync(join(folder, 'etcd-deploy'), { mode: 0o755 })
+      await expectTaken()
+      expect([join(folder, 'etcd-deploy'), old()].map(modeOf)).toEqual(['700', '600'])
+    })
 
-  test('closes what an earlier version left open, and what was opened wider by hand', async () => {
-    writeFileSync(old(), '', { mode: 0o644 })
-    mkdirSync(join(folder, 'etcd-deploy'), { mode: 0o755 })
-    await expectTaken()
-    expect([join(folder, 'etcd-deploy'), old()].map(modeOf)).toEqual(['700', '600'])
-  })
+    test.each<[string, string, number | undefined]>([
+      ['a local user holds an exclusive lock', 'exec 9<"$file"; flock 9', undefined],
+      ['a local user holds a shared lock', 'exec 9<"$file"; flock -s 9', undefined],
+      ['a root process holds an inherited read-only lock', 'exec 9<"$file"; flock 9', 0],
+      [
+        'a local user opens a similarly named file and holds a lock',
+        'exec 9<"$file"; flock 9; cd "$mine"; ' +
+          'mkdir -p "fake -> $folder"; exec 8<>"fake -> $folder/etcd-deploy-etcd.lock"',
+        undefined,
+      ],
+    ])('is acquired even if %s on the legacy lock file', async (_name, script, uid) => {
+      const mine = join(folder, 'mine')
+      mkdirSync(mine)
+      chmodSync(mine, 0o777)
+      writeFileSync(old(), 'left by a run that was killed', { mode: 0o644 })
+      await other(`file='${old()}' folder='${folder}' mine='${mine}'\n${script}`, uid)
+      await expectTaken()
+      // The other process now holds a lock on an unlinked file.
+      await expectTaken()
+      expect(modeOf(old())).toBe('600')
+    })
 
-  test.each<[string, string, number | undefined]>([
-    ['a local user holds', 'exec 9<"$file"; flock 9', undefined],
-    ['a local user holds for reading', 'exec 9<"$file"; flock -s 9', undefined],
-    ['a program of root that was handed the file holds', 'exec 9<"$file"; flock 9', 0],
-    [
-      'a local user holds, and has a file of his own open whose name looks like it',
-      'exec 9<"$file"; flock 9; cd "$mine"; ' +
-        'mkdir -p "fake -> $folder"; exec 8<>"fake -> $folder/etcd-deploy-etcd.lock"',
-      undefined,
-    ],
-  ])('is taken where %s that of an earlier version', async (_name, script, uid) => {
-    const mine = join(folder, 'mine')
-    mkdirSync(mine)
-    chmodSync(mine, 0o777)
-    writeFileSync(old(), 'left by a run that was killed', { mode: 0o644 })
-    await other(`file='${old()}' folder='${folder}' mine='${mine}'\n${script}`, uid)
-    await expectTaken()
-    // He holds a file without a name now.
-    await expectTaken()
-    expect(modeOf(old())).toBe('600')
-  })
+    test('is refused while an earlier release holds it, even if a local user has the file open', async () => {
+      const older = await takeAsBefore()
+      await other(`exec 9<'${old()}'`)
+      await expect(take()).rejects.toMatchObject({ message: refusedBy('older') })
+      others[0]?.kill('SIGKILL')
+      await expect(take()).rejects.toMatchObject({ message: refusedBy('older') })
+      await older.release()
+      await expectTaken()
+    })
 
-  test('is refused while a run of an earlier version works, also where a local user reads its file', async () => {
-    const older = await takeAsBefore()
-    await other(`exec 9<'${old()}'`)
-    await expect(take()).rejects.toMatchObject({ message: refusedBy('older') })
-    others[0]?.kill('SIGKILL')
-    await expect(take()).rejects.toMatchObject({ message: refusedBy('older') })
-    await older.release()
-    await expectTaken()
-  })
-
-  test('cannot be opened by anybody else', async () => {
-    const lock = await take()
-    await expect(other(`exec 9<'${old()}'`)).rejects.toThrow(/ended/)
-    await expect(other(`exec 9<'${join(folder, 'etcd-deploy/etcd.lock')}'`)).rejects.toThrow(/ended/)
-    await lock.release()
-  })
-})
+    test('cannot be opened by other users', async () => {
+      const lock = await take()
+      await expect(other(`exec 9<'${old()}'`)).rejects.toThrow(/ended/)
+      await expect(other(`exec 9<'${join(folder, 'etcd-deploy/etcd.lock')}'`)).rejects.toThrow(/ended/)
+      await lock.release()
+    })
+  },
+)

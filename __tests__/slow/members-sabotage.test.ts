@@ -1,4 +1,4 @@
-/** The simulation of changes of members must notice an engine that breaks an invariant. */
+/** The simulation of membership changes must detect an engine that violates an invariant. */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Engine } from '../../src/engine/engine.js'
@@ -10,7 +10,7 @@ import { SEED } from '../simulation/play.js'
 
 const { join, remove, stages } = GOOD
 
-/** Takes whatever was started for a member that has all data. */
+/** Treats every started member as if it had caught up. */
 const withoutPatience: Engine<RollResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
   join(task, policy, world, signal, {
     ...rules,
@@ -26,7 +26,7 @@ const withoutLearner: Engine<RollResult> = (task, policy, world, signal, rules) 
   return join(task, policy, { ...world, addLearner }, signal, rules)
 }
 
-/** Does not care how the others are. */
+/** Ignores the health of the other members. */
 const withoutGate: Engine<RollResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
   remove(task, policy, world, signal, {
     judgeMember: () => PASSED,
@@ -62,24 +62,24 @@ const withoutSnapshots = stages.filter((stage) => !stage.endsWith('save-snapshot
 
 it.each<[what: string, hands: Partial<Hands>, invariant: string]>([
   ['removes a member while another one is unhealthy', { remove: withoutGate }, 'one voter at a time'],
-  ['removes all at once', { remove: allAtOnce }, 'one voter at a time'],
+  ['removes all members at once', { remove: allAtOnce }, 'one voter at a time'],
   [
     'replaces members that are only down',
     { isLost: (cluster, host) => !cluster.isHealthy(host) },
     'stable identity',
   ],
   ['sets data aside before the member is removed', { stages: [...stages].reverse() }, 'data preservation'],
-  ['forgets to give members their votes', { join: withoutVote }, 'convergence'],
-  ['gives votes to members without data', { join: withoutPatience }, 'planned quorum'],
-  ['adds members with a vote', { join: withoutLearner }, 'planned quorum'],
-  ['never has members save raft snapshots', { stages: withoutSnapshots }, 'consistent membership'],
+  ['never promotes learners', { join: withoutVote }, 'convergence'],
+  ['promotes learners that have no data', { join: withoutPatience }, 'planned quorum'],
+  ['adds members as voters', { join: withoutLearner }, 'planned quorum'],
+  ['never makes members save raft snapshots', { stages: withoutSnapshots }, 'consistent membership'],
   [
-    'leaves members that work with old members',
+    'keeps members with stale raft membership',
     { isLost: (_, { life }) => life === undefined },
     'consistent membership',
   ],
 ])(
-  'an engine that %s is caught',
+  'the simulation detects an engine that %s',
   async (_, hands, invariant) => {
     const details = await fc.check(
       fc.asyncProperty(memberScenarios, async (scenario) => {

@@ -8,18 +8,20 @@ type Host = ReturnType<typeof movingMember>
 const toDisk = (host: Host) =>
   host.move('fast/wal', ['old/member', 'disk/member'], ['disk/member/wal', 'fast/wal'])
 
-/** The syncs and renames that stage a move and start its timer. The tests of a roll cover those. */
+/**
+ * The number of syncs and renames that stage a move and start its timer. The rolling change tests cover them.
+ */
 const BEFORE_THE_STOP = 12
 
 describe.skipIf(process.getuid?.() !== 0)(
-  'unfinished work first: a host that loses power during a move',
+  'unfinished work first: a host that loses power during a data move',
   () => {
-    it('boots with the newest data in the place that its unit names, at every point there and back', async () => {
+    it('boots with the newest data where its unit expects it, at any point of the move or its rollback', async () => {
       let points = 0
       for (let isCut = true; isCut; points++) {
         const host = movingMember(['sh'])
         try {
-          // etcd writes to the copies and then fails, so that both folders are copied back.
+          // etcd writes to the copies and then fails, so both directories are copied back.
           put(host.path('fails'), '')
           put(host.path('power'), `${BEFORE_THE_STOP + points}\n`)
           await toDisk(host).catch(() => undefined)

@@ -14,7 +14,7 @@ const { version, scripts } = JSON.parse(readFileSync(join(PROJECT, 'package.json
 }
 
 describe('the npm package', () => {
-  it('holds the built program and what to read first, and nothing else', () => {
+  it('contains only dist/, the READMEs, the license and package.json', () => {
     const told = execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
       cwd: PROJECT,
       encoding: 'utf8',
@@ -48,8 +48,8 @@ describe('the npm package', () => {
     expect(Object.keys(packages)).toEqual(['', 'node_modules/etcd-deploy'])
   })
 
-  it('has no script for which npm would install all development tools where the package comes from a git address', () =>
-    // Those that pacote looks for (lib/git.js).
+  it('has no script that makes npm install development dependencies for a git URL', () =>
+    // The scripts that pacote checks for (lib/git.js).
     expect(Object.keys(scripts)).not.toEqual(
       expect.arrayContaining([expect.stringMatching(/^(?:build|(?:pre|post)?install|prepack|prepare)$/)]),
     ))

@@ -34,7 +34,7 @@ const asking = (hosts: string): Desired => ({
   members: readWith({ ...deploy, hosts }).desired.members,
 })
 
-describe('a line of hosts', () => {
+describe('listen= and peer= in hosts', () => {
   it.each([
     ['10.0.0.N listen=10.0.0.N+[FD00:0::N]', '10.0.0.1 [fd00::1]', '10.0.0.1', '10.0.0.1'],
     ['10.0.0.N peer=10.9.0.N', '10.0.0.1', '10.9.0.1', '10.9.0.1'],
@@ -43,24 +43,27 @@ describe('a line of hosts', () => {
     ['203.0.113.N listen=10.0.0.N peer=10.0.0.N', '10.0.0.1 127.0.0.1', '10.0.0.1', '10.0.0.1'],
     ['203.0.113.N listen=::', '0.0.0.0', '0.0.0.0', '203.0.113.1'],
     ['db-N.example.com listen=10.0.0.N', '10.0.0.1 127.0.0.1', '10.0.0.1 127.0.0.1', 'db-1.example.com'],
-  ])('%s listens for clients at %s and for peers at %s, who use %s', (line, clients, peers, peer) => {
-    const desired = asking(lines(line))
-    const units = desired.members.map((member) => wantedUnit(desired, member))
-    const at = (addresses: string, port: number) =>
-      addresses.split(' ').map((one) => `https://${one}:${port}`)
-    const settings = settingsIn(units[0]!)
-    expect(settings.urls('listen-client-urls')).toEqual(at(clients, 2379))
-    expect(settings.urls('listen-peer-urls')).toEqual(at(peers, 2380))
-    expect(settings.urls('initial-advertise-peer-urls')).toEqual(at(peer, 2380))
-    const omitted = asking(lines(line.split(' ')[0]!))
-    const hosts = desired.members.map(w.runningHost).map((host, index) => ({
-      ...host,
-      service: { ...host.service, unit: w.publicFile(units[index]!) },
-    }))
-    const kept = fillUnsetInputs(omitted, w.world(hosts))
-    expect(kept.members.map((member) => wantedUnit(kept, member))).toEqual(units)
-    expect(needsAnotherPass(guessUnsetInputs(omitted, units), kept)).toBe(false)
-  })
+  ])(
+    'with %s, etcd listens for clients on %s and for peers on %s, and advertises %s',
+    (line, clients, peers, peer) => {
+      const desired = asking(lines(line))
+      const units = desired.members.map((member) => wantedUnit(desired, member))
+      const at = (addresses: string, port: number) =>
+        addresses.split(' ').map((one) => `https://${one}:${port}`)
+      const settings = settingsIn(units[0]!)
+      expect(settings.urls('listen-client-urls')).toEqual(at(clients, 2379))
+      expect(settings.urls('listen-peer-urls')).toEqual(at(peers, 2380))
+      expect(settings.urls('initial-advertise-peer-urls')).toEqual(at(peer, 2380))
+      const omitted = asking(lines(line.split(' ')[0]!))
+      const hosts = desired.members.map(w.runningHost).map((host, index) => ({
+        ...host,
+        service: { ...host.service, unit: w.publicFile(units[index]!) },
+      }))
+      const kept = fillUnsetInputs(omitted, w.world(hosts))
+      expect(kept.members.map((member) => wantedUnit(kept, member))).toEqual(units)
+      expect(needsAnotherPass(guessUnsetInputs(omitted, units), kept)).toBe(false)
+    },
+  )
 
   it.each([
     ['10.0.0.1 listen=', 'lacks an address'],
@@ -80,7 +83,7 @@ describe('a line of hosts', () => {
     expect(problemsIn({ ...deploy, hosts })).toEqual([mentioning(words)]),
   )
 
-  it('that leaves out the advertised address has only its own host ask elsewhere', () => {
+  it("if listen= omits the advertised address, only requests from the member's own host use the listen address", () => {
     const desired = asking(lines('203.0.113.N listen=10.0.0.N'))
     const opened: string[] = []
     const session = { member: desired.members[0]!.name, openTcp: (address: string) => opened.push(address) }
@@ -105,7 +108,7 @@ describe('a line of hosts', () => {
 const NETWORKS = ['10.0.0.', '10.9.0.']
 const sourceTo = (to: string, number: number): string => `${to.slice(0, -1)}${number}`
 
-/** Each host has an address in both networks, and connects from the one in the network of its peer. */
+/** Each host has an address in both networks, and connects from the one in its peer's network. */
 const networks: readonly HostNetwork[] = w.names.map((member, index) => ({
   member,
   routes: NETWORKS.flatMap((network) => [1, 2, 3].map((number) => `${network}${number}`))
@@ -124,13 +127,15 @@ const planOn = (model: Model, hosts: string, more: Partial<Observed> = {}) => {
 }
 const ipsOf = ({ certificate }: Model[number]) => readCertificate(certificate)!.sans.ips
 
-/** Checks that every certificate has its member's address, and those from which it reaches the others. */
+/** Checks that each certificate covers its member's address and the source addresses that it uses. */
 const isWhole = (model: Model): boolean =>
   model.every((host, index) =>
     model.every(({ member }) => ipsOf(host).includes(sourceTo(peerAddressOf(member), index + 1))),
   )
 
-/** Carries a run out, and returns the cluster after each member's turn. Each step must have been shown. */
+/**
+ * Simulates a run, and returns the cluster after each member's change. Asserts that each step was planned.
+ */
 const turnsOf = async (before: Model, hosts: string): Promise<readonly Model[]> => {
   const turns = [before]
   const shown = readyOf(planOn(before, hosts).plan).steps ?? []
@@ -148,7 +153,7 @@ const turnsOf = async (before: Model, hosts: string): Promise<readonly Model[]> 
   }
 }
 
-describe('a running cluster', () => {
+describe('changing the addresses of a running cluster', () => {
   const [APART, BACK, OMITTED] = [
     lines('10.0.0.N peer=10.9.0.N'),
     lines('10.0.0.N peer=10.0.0.N'),
@@ -156,7 +161,7 @@ describe('a running cluster', () => {
   ]
   const before = clusterBefore({ size: [3, 3] })
 
-  it('gets a network for peers and leaves it, and nobody is turned away wherever a run ends', async () => {
+  it('moves peers to another network and back, with valid certificates at every interruption', async () => {
     const there = await turnsOf(await before, APART)
     expect(there.at(-1)!.map(({ member }) => member.peerUrl)).toEqual(
       [1, 2, 3].map((n) => `https://10.9.0.${n}:2380`),
@@ -168,7 +173,7 @@ describe('a running cluster', () => {
       for (const hosts of [OMITTED, BACK]) expect((await turnsOf(model, hosts)).every(isWhole)).toBe(true)
   }, 120_000)
 
-  it('gets a second address for clients with its certificates first', async () => {
+  it('renews certificates before it adds a second client address', async () => {
     const { stages } = readyOf(planOn(await before, lines('10.0.0.N listen=10.0.0.N+10.9.0.N')).plan)
     expect(stages.map(({ kind }) => kind).filter((kind) => /certificates|roll/.test(kind))).toEqual([
       'certificates',
@@ -193,13 +198,13 @@ describe('a running cluster', () => {
     expect(new Set((await refusal(one)).map(({ kind }) => kind))).toEqual(new Set([one[0]])),
   )
 
-  it('is refused in these words', async () =>
+  it('is refused with the expected messages', async () =>
     expectWording(
       'networks',
       (await Promise.all(CASES.map(refusal))).map(([first]) => first!),
     ))
 
-  it('in containers must be described as it runs', async () => {
+  it('is refused for members that run in containers', async () => {
     const { hosts, ...observed } = look(await before, w.desired)
     const kinds = (line: string) =>
       networkFindings(
@@ -238,11 +243,15 @@ describe('a member that joins in another network', () => {
   }
 
   it.each([
-    ['while all move there', ALL, []],
-    ['while all move there, with a name of a load balancer', ALL, ['etcd.example.com']],
-    ['while the others stay', ONLY_NEW, SANS],
-    ['in the place of one that never gets there', EXCHANGE, SANS.slice(0, 1)],
-  ])('%s is added once it would accept the others', async (_, hosts, sans) => {
+    ['while all members move there', ALL, []],
+    [
+      "while all members move there, with a load balancer's name in certificate-sans",
+      ALL,
+      ['etcd.example.com'],
+    ],
+    ['while the other members stay', ONLY_NEW, SANS],
+    ['to replace a member that never moves there', EXCHANGE, SANS.slice(0, 1)],
+  ])('%s is added only after the certificates of the others are renewed', async (_, hosts, sans) => {
     let model = await before
     const kinds: string[] = []
     while (!kinds.includes('join') && kinds.length < 9) {
@@ -256,7 +265,7 @@ describe('a member that joins in another network', () => {
     expect(model.map((host, index) => ipsOf(host).includes(SANS[index]!))).toEqual([true, true])
   })
 
-  it('and is a learner already gets them too', async () => {
+  it("also causes the others' certificates to be renewed if it is already a learner", async () => {
     const row = { id: 'abc', name: '', peerUrls: ['https://10.9.0.3:2380'], clientUrls: [], isLearner: true }
     const change = (seen: Observed) => ({
       ...seen,
@@ -267,7 +276,7 @@ describe('a member that joins in another network', () => {
   })
 
   it.each([
-    ['one that leaves', EXCHANGE, '10.9.0.1'],
+    ['a member that leaves', EXCHANGE, '10.9.0.1'],
     ['itself', '10.9.0.3 name=etcd-10.0.0.3\n10.0.0.1 leave\n10.0.0.2 leave', '10.0.0.3', SANS],
   ])('is refused if no input has the source address of %s', async (_, hosts, address, sans = []) =>
     expect(blockedOf(planFor(await before, hosts, sans).plan).findings).toMatchObject([
@@ -275,7 +284,7 @@ describe('a member that joins in another network', () => {
     ]),
   )
 
-  it('is reported as a later step, because the renewal brings nobody back', async () => {
+  it('is reported as a later step, because the renewal is not a repair', async () => {
     const { first, later, anew } = planJson(planFor(await before, ALL, []).plan)
     expect([first, anew]).toEqual([undefined, true])
     expect(later).not.toHaveLength(0)
@@ -285,7 +294,7 @@ describe('a member that joins in another network', () => {
     ['true', 'ready'],
     ['false', 'blocked'],
   ])(
-    'with peer-skip-client-san-verification=%s and without the source address is %s',
+    'with peer-skip-client-san-verification=%s and no SAN for the source address gives a %s plan',
     async (value, kind) => {
       const usual = inputsFor({ size: [3, 3] })
       const args = [{ name: 'peer-skip-client-san-verification', value }]
@@ -296,7 +305,7 @@ describe('a member that joins in another network', () => {
     },
   )
 
-  it('waits for a change of the CA, and is added after the advised deploy', async () => {
+  it('is refused during a CA rotation, and is added after the advised deploy', async () => {
     const inputs = inputsFor({ size: [3, 3], ca: true })
     const bothCas = w.otherCa.certPem + w.testCa.certPem
     let model: Model = (await before).map((host) => ({ ...host, ca: bothCas }))
@@ -311,7 +320,7 @@ describe('a member that joins in another network', () => {
     expect(membersIn(readyOf(planFor(model, ALL, [], { inputs }).plan).stages, 'join')).toEqual([w.names[2]])
   })
 
-  it("does not get the peer address of a cluster's only member, which has just been renewed for it", async () => {
+  it('does not inherit the new peer address of a single-member cluster as a SAN', async () => {
     const inputs = { ...inputsFor({ size: [3, 3] }), leftOut: KEPT_INPUTS }
     const alone = await clusterBefore({ size: [1, 1] })
     const { plan, target } = planFor(alone, ALL, [], { inputs })
@@ -344,7 +353,7 @@ describe('the addresses that a member must bind', () => {
     ['203.0.113.1', ['10.0.0.1', '203.0.113.0/24']],
     ['db.example.com', ['10.0.0.1']],
     ['FD00:0::1', ['fd00:0:0::1']],
-  ])('are there for %s on a host with %j', (line, addresses) =>
+  ])('are accepted for %s on a host with %j', (line, addresses) =>
     expect(bootstrap(line, addresses)).toEqual([]),
   )
 
@@ -355,7 +364,7 @@ describe('the addresses that a member must bind', () => {
     ).map(({ kind }) => kind)
   const stopped = w.but(w.butService(w.runningHost, { activeState: 'failed' }), { process: undefined })
 
-  it('are checked for a new member, and for a stopped one before a restore, but for none that runs', () => {
+  it('are checked for a new member, and for a stopped one before a restore, but not for a running one', () => {
     const hosts = w.hostsOf(w.runningHost, stopped, w.bareHost)
     expect(kindsAmong(hosts, 'deploy')).toEqual(['address-not-on-host'])
     expect(kindsAmong(hosts, 'restore')).toEqual(['address-not-on-host', 'address-not-on-host'])

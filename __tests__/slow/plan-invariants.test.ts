@@ -16,13 +16,13 @@ const planOf = (observed: Observed) => makePlan(w.desired, observed, { now: w.no
 const holdsUnmarkedData = (host: HostObserved): boolean =>
   host.hasMemberData && host.bootstrapMarker !== w.marker
 
-/** Runs or would run something, and no bootstrap of ours explains it. */
+/** Whether the host runs, or would run, an etcd that is not part of our bootstrap. */
 const hasOtherEtcd = (host: HostObserved): boolean =>
   host.foreignEtcd.length > 0 ||
   (host.process !== undefined && !host.hasMemberData && host.bootstrapMarker === undefined)
 
-describe('safe bootstrap: bootstrap only where nothing is', () => {
-  it('never starts a member where any host holds data without our marker, or another etcd', () => {
+describe('safe bootstrap: only empty hosts are bootstrapped', () => {
+  it('never bootstraps if any host has data without our marker file, or another etcd', () => {
     let bootstraps = 0
     fc.assert(
       fc.property(fc.oneof(anyWorld, nearlyBlankWorld), (observed) => {
@@ -35,11 +35,11 @@ describe('safe bootstrap: bootstrap only where nothing is', () => {
       }),
       { numRuns: IS_LONG_RUN ? 6000 : 600 },
     )
-    // Else the invariant would hold for want of a bootstrap.
+    // Without any bootstrap, the invariant would hold trivially.
     expect(bootstraps).toBeGreaterThan(20)
   })
 
-  it('never starts a member whose unit asks for a log that is gone, nor founds any beside it', () => {
+  it('never starts a member whose required WAL is missing, or bootstraps the others', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {
         const gone = ({ service, hasMemberData, process }: HostObserved): boolean =>
@@ -50,7 +50,7 @@ describe('safe bootstrap: bootstrap only where nothing is', () => {
         fc.pre(lost.length > 0)
         const plan = planOf(observed)
         if (plan.kind === 'blocked') return
-        // Others that answer have it join them, once the member that it was is out of their list.
+        // If the others answer, the member is removed from the member list and joins again.
         const acts = actsOf(plan)
         const of = (kind: string): readonly string[] =>
           acts.filter((act) => act.kind === kind).map(({ member }) => member)
@@ -58,10 +58,10 @@ describe('safe bootstrap: bootstrap only where nothing is', () => {
         expect(of('bootstrap')).toEqual([])
         expect(of('roll').filter((member) => lost.includes(member))).toEqual([])
         expect(of('start').filter((member) => lost.includes(member))).toEqual([])
-        // Those that are stopped with their data come first, and the others once these serve.
+        // Stopped members with data are started first. The others follow once those serve.
         if (of('start').length > 0) return
         expect(of('take-out')).toEqual(expect.arrayContaining(lost))
-        // Only a quorum takes members out: those that are left have to be one.
+        // Removing a member needs a quorum, so the remaining members must form one.
         const voters = observed.cluster?.members.filter(({ isLearner }) => !isLearner).length ?? 0
         expect(voters - lost.length).toBeGreaterThanOrEqual(quorumOf(voters))
       }),
@@ -69,7 +69,7 @@ describe('safe bootstrap: bootstrap only where nothing is', () => {
     )
   })
 
-  it('never starts a member without data beside data, unless every host was marked', () => {
+  it('never bootstraps an empty member while others have data, unless it has the marker file', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {
         const empty = observed.hosts.filter(({ hasMemberData }) => !hasMemberData)
@@ -81,7 +81,7 @@ describe('safe bootstrap: bootstrap only where nothing is', () => {
     )
   })
 
-  it('never gives a majority to empty members once one was ready', () => {
+  it('never bootstraps a majority of empty members once one member has been ready', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 }), fc.boolean(), (survivor, waits) => {
         const marked = w.but(w.readyHost, { bootstrapMarker: w.marker })
@@ -96,8 +96,8 @@ describe('safe bootstrap: bootstrap only where nothing is', () => {
   })
 })
 
-describe('idempotence: nothing to change, nothing planned', () => {
-  it('holds whatever does not matter', () => {
+describe('idempotence: a converged cluster has an empty plan', () => {
+  it('regardless of small clock skew, temporary space, restart counts and PIDs', () => {
     const trivia = fc.record({
       clockSkewMs: fc.integer({ min: -4000, max: 4000 }),
       tempDir: fc.record({ availableBytes: fc.nat(), writable: fc.boolean() }),
@@ -123,10 +123,10 @@ describe('idempotence: nothing to change, nothing planned', () => {
   })
 })
 
-describe('every change of a converged world', () => {
+describe('drift on one host of a converged cluster', () => {
   const mutations: readonly [name: string, mutate: (host: HostObserved) => HostObserved][] = [
-    ['data gone', (host) => ({ ...host, hasMemberData: false })],
-    ['all gone', (host) => w.bareHost(w.members.find(({ name }) => name === host.member)!)],
+    ['missing data', (host) => ({ ...host, hasMemberData: false })],
+    ['a wiped host', (host) => w.bareHost(w.members.find(({ name }) => name === host.member)!)],
     ['another marker', (host) => ({ ...host, bootstrapMarker: w.otherMarker })],
     [
       'version',
@@ -144,7 +144,7 @@ describe('every change of a converged world', () => {
     ['unit', (host) => ({ ...host, service: { ...host.service, unit: undefined } })],
     ['data directory', (host) => ({ ...host, dataDir: { ...host.dataDir, mode: '777' } })],
   ]
-  it('is named with its member, and touches no other', () => {
+  it('is reported for that member, and the plan changes no other member', () => {
     fc.assert(
       fc.property(fc.constantFrom(...mutations), fc.integer({ min: 0, max: 2 }), ([, mutate], index) => {
         const hosts = w.convergedWorld.hosts.map((host, at) => (at === index ? mutate(host) : host))
@@ -154,17 +154,17 @@ describe('every change of a converged world', () => {
         const named = [...findingsOf(plan).map(({ member }) => member), ...touched]
         expect(named).toContain(w.names[index])
         const wrong = actsOf(plan).filter(({ member }) => member !== w.names[index])
-        // The snapshot is of the cluster, wherever it is taken.
+        // The snapshot covers the whole cluster, whichever member takes it.
         expect(wrong.filter(({ kind }) => kind !== 'snapshot')).toEqual([])
       }),
     )
   })
 
-  it('of a flag in the unit is named with the flag', () => {
+  it('in a flag of the unit is reported with the name of the flag', () => {
     const flags = (w.runningHost(w.members[0]!).process?.argv ?? [])
       .slice(1)
       .map((word) => word.split('=')[0]!)
-      // What counts at the bootstrap only.
+      // These only apply to the bootstrap.
       .filter((flag) => !flag.startsWith('--initial-'))
     fc.assert(
       fc.property(fc.constantFrom(...flags), (flag) => {

@@ -7,13 +7,10 @@ import { discardSnapshot } from '../../src/host/snapshot.js'
 import { siteOf } from '../host/site.js'
 import { type Host, hostFor, saved, snapshots, WORKS } from '../host/works.js'
 
-/** A user that every system has and that is not root. */
+/** A non-root user that exists on every system. */
 const SOMEBODY = 1
 
-/**
- * All that is in a directory of root's, itself included: names, kinds, modes, owners, contents' times and
- * sizes.
- */
+/** Lists the tree at `path` with names, types, modes, owners, sizes and modification times. */
 const observe = (path: string): string =>
   execFileSync('find', [path, '-printf', '%P %y %m %u %g %s %T@ %l\n'], { encoding: 'utf8' })
     .split('\n')
@@ -23,14 +20,14 @@ const observe = (path: string): string =>
 const SHELL = ['sh']
 let host: Host
 
-describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may exchange', () => {
+describe.skipIf(process.getuid?.() !== 0)('a directory that a non-root user could replace', () => {
   beforeEach(async ({ task }) => {
     host = await hostFor(SHELL, task.name)
   })
   afterEach(() => host.remove())
 
   test.each(Object.entries(WORKS))(
-    '%s: a link in its place is not followed',
+    '%s: does not follow a symlink planted at its path',
     async (_name, { where, go }) => {
       const path = where(host)
       // The directory is still root's, but now behind a link that another user has planted.
@@ -51,18 +48,15 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
   )
 
   const own = Object.entries(WORKS).filter(([name]) => !/making (?:dataDir|walDir)/.test(name))
-  test.each(own)(
-    '%s: it is not worked in where it belongs to somebody else',
-    async (_name, { where, go }) => {
-      const path = where(host)
-      chownSync(path, SOMEBODY, SOMEBODY)
-      const before = observe(path)
-      await expect(go(host)).rejects.toThrow(`${path} is d`)
-      expect(observe(path)).toBe(before)
-    },
-  )
+  test.each(own)('%s: refuses to work in it if another user owns it', async (_name, { where, go }) => {
+    const path = where(host)
+    chownSync(path, SOMEBODY, SOMEBODY)
+    const before = observe(path)
+    await expect(go(host)).rejects.toThrow(`${path} is d`)
+    expect(observe(path)).toBe(before)
+  })
 
-  test('removing a broken snapshot says nothing, and follows no link', async () => {
+  test('discarding a broken snapshot does not follow a symlink, and does not fail', async () => {
     const real = join(host.folder, 'of-root')
     renameSync(snapshots(host), real)
     symlinkSync(real, snapshots(host))
@@ -72,13 +66,13 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that somebody else may ex
     expect(observe(real)).toBe(before)
   })
 
-  test('a key that is a link is corrected where root has put the key, and the link stays', async () => {
+  test('a key behind a symlink that root owns gets its permissions fixed, and the symlink stays', async () => {
     const key = join(host.layout.caDir, 'etcd-key.pem')
     const real = join(host.folder, 'real-key')
     renameSync(key, real)
     symlinkSync(real, key)
     chmodSync(real, 0o644)
-    // Here is no systemd, which comes last.
+    // The last step fails, because there is no systemd here.
     await correctKeyAndEnableService(siteOf(host.session, host.layout)).catch(() => undefined)
     expect(observe(real)).toMatch(/ f 600 daemon /)
     expect(observe(key)).toMatch(/ l 777 root /)

@@ -12,18 +12,18 @@ import { editConfigText } from '../../src/etcd/settings/config-keys.js'
 import { SAMPLES } from '../etcd/config-keys.fixture.js'
 import { longUnless } from '../long.js'
 
-/** The release whose flags are all asked for every time. It starts etcd once for each flag. */
+/** The release whose flags are checked in every run. The check starts etcd once per flag. */
 const USUAL = '3.7.1'
 const MISSING = "the lab's mirror does not have it"
 
 const archives = archivesHere()
 
-describe('the table of flags', () => {
-  it('was made from the usual release too', () => expect(TABLED_RELEASES).toContain(USUAL))
+describe('the table of etcd flags', () => {
+  it('includes the release that is checked in every run', () => expect(TABLED_RELEASES).toContain(USUAL))
 
   for (const release of TABLED_RELEASES) {
     const options = { ...longUnless(release === USUAL), timeout: 300_000 }
-    it(`says what the binary of ${release} says`, options, ({ skip }) => {
+    it(`matches the flags that the binary of ${release} accepts`, options, ({ skip }) => {
       const archive = archives.get(release)
       if (archive === undefined) return skip(MISSING)
       const told = TABLED_FLAGS.filter((name) => whyNoFlag(release, name) === undefined)
@@ -33,7 +33,7 @@ describe('the table of flags', () => {
 })
 
 it.for([...new Set(TABLED_RELEASES.map(minorOf))])(
-  'etcd %s accepts the types of all keys of a config file, and all translations',
+  'etcd %s accepts the types of all config file keys, and all translated flags',
   (minor, { skip }) => {
     const newest = [...archives].filter(([version]) => minorOf(version) === minor).at(-1)
     if (newest === undefined) return skip(MISSING)

@@ -45,7 +45,7 @@ const withoutGate: Renew = (task, policy, { world, prove, signal }) =>
     judgeCluster: () => PASSED,
   })
 
-/** Goes on with the other members when one was reverted. */
+/** Continues with the other members after a rollback. */
 const withoutStop: Renew = (task, policy, run) =>
   ENGINES.renew(task, policy, run).catch((error: unknown) => {
     if (!(error instanceof RollFailure) || error.result.reverted === undefined) throw error
@@ -54,7 +54,7 @@ const withoutStop: Renew = (task, policy, run) =>
     return withoutStop({ ...task, members }, policy, run)
   })
 
-/** Takes members that are cut off for ordinary ones, which wait for a healthy cluster. */
+/** Treats isolated members like ordinary ones, which wait for a healthy cluster. */
 const withoutRepair: Renew = (task, policy, run) =>
   ENGINES.renew(
     { ...task, members: task.members.map((member) => ({ ...member, cutOff: false })) },
@@ -70,22 +70,26 @@ const confirmingLeftovers: Engines['settle'] = (task, policy, run) =>
 
 it.each<[what: string, engines: Partial<Engines>, invariant: RegExp]>([
   ['restarts members', { renew: withRestart }, /was restarted for a new pair/],
-  ['leaves a refused pair in place', { renew: withoutRevert }, /neither confirmed nor reverted/],
-  ['has two pairs unconfirmed', { renew: withoutConfirmation }, /was armed while \S+ was unconfirmed/],
-  ['leaves a timer armed', { renew: withoutConfirmation }, /is armed after success/],
-  ['overlooks that the timer has fired', { renew: deafToTimer }, /is not as asked after success/],
-  ['proves nothing', { renew: withoutProof }, /the refused pair of \S+ was confirmed/],
-  ['goes on after a cancel', { renew: withoutCancel }, /after the run was cancelled/],
-  ['has no gate', { renew: withoutGate }, /got a new pair while \S+ was unhealthy/],
-  ['goes on after a revert', { renew: withoutStop }, /was touched after \S+ was reverted/],
-  ['waits for the quorum that only it can bring back', { renew: withoutRepair }, /resumability/],
+  ['leaves a rejected certificate in place', { renew: withoutRevert }, /neither confirmed nor reverted/],
   [
-    'confirms what a killed run left',
+    'has unconfirmed certificates on two members at once',
+    { renew: withoutConfirmation },
+    /was armed while \S+ was unconfirmed/,
+  ],
+  ['leaves a rollback timer armed', { renew: withoutConfirmation }, /is armed after success/],
+  ['ignores that the rollback timer has fired', { renew: deafToTimer }, /is not as asked after success/],
+  ['skips verification', { renew: withoutProof }, /the refused pair of \S+ was confirmed/],
+  ['continues after cancellation', { renew: withoutCancel }, /after the run was cancelled/],
+  ['has no health gate', { renew: withoutGate }, /got a new pair while \S+ was unhealthy/],
+  ['continues after a rollback', { renew: withoutStop }, /was touched after \S+ was reverted/],
+  ['waits for the quorum that the renewal itself must restore', { renew: withoutRepair }, /resumability/],
+  [
+    'confirms the unverified change of a killed run',
     { settle: confirmingLeftovers },
     /the refused pair of \S+ was confirmed/,
   ],
 ])(
-  'a renewal that %s is caught',
+  'the simulation detects a renewal that %s',
   async (_, engines, invariant) => {
     const { failed, errorInstance } = await fc.check(
       fc.asyncProperty(renewals, async (renewal) => {
@@ -94,7 +98,7 @@ it.each<[what: string, engines: Partial<Engines>, invariant: RegExp]>([
       }),
       { numRuns: 2_000, seed: SEED, endOnFailure: true },
     )
-    // A simulation that throws by itself has shown nothing.
+    // An error in the simulation itself does not count as detection.
     expect({ failed, errorInstance }).toEqual({ failed: true, errorInstance: new Error('caught') })
   },
   120_000,

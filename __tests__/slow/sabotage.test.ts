@@ -9,7 +9,7 @@ import { nextMember } from '../../src/engine/work.js'
 import { type Scenario, scenarios, unguarded } from '../simulation/scenario.js'
 import { type Engine, simulate } from '../simulation/simulate.js'
 
-/** Every member passes, whatever it is. */
+/** Every member passes, regardless of its health. */
 const withoutGate: Engine = (task, policy, world, signal) =>
   rollEngine(task, policy, world, signal, {
     ...ROLL_RULES,
@@ -28,7 +28,7 @@ const leaderFirst: Engine = (task, policy, world, signal) =>
     },
   })
 
-/** Looks anew only after a restart, and takes what it saw last for how things are until the next one. */
+/** Observes the cluster only after a restart, and reuses that observation until the next restart. */
 const withOldEyes: Engine = (task, policy, world, signal) => {
   let seen: ClusterView | undefined
   const restart = (member: string): Promise<void> => {
@@ -44,7 +44,7 @@ const withOldEyes: Engine = (task, policy, world, signal) => {
   return rollEngine(task, policy, { ...world, restart, disarm, observe }, signal)
 }
 
-/** Goes on with the members that are left when one has failed, as if it were as asked. */
+/** Continues with the remaining members after one fails, as if it had succeeded. */
 const withoutStop: Engine = async (task, policy, world, signal) => {
   try {
     return await rollEngine(task, policy, world, signal)
@@ -60,7 +60,7 @@ const withoutStop: Engine = async (task, policy, world, signal) => {
   }
 }
 
-/** Takes every member for one that has been up in the life of the cluster that answers. */
+/** Assumes that every member belongs to the cluster that answers, even if that was bootstrapped again. */
 const intoAnyLife: Engine = (task, policy, world, signal) =>
   rollEngine(task, policy, world, signal, {
     ...ROLL_RULES,
@@ -70,7 +70,7 @@ const intoAnyLife: Engine = (task, policy, world, signal) =>
     },
   })
 
-/** Checks whether some scenario shows that the engine breaks this invariant. */
+/** Checks whether any scenario shows that the engine violates this invariant. */
 const isCaught = async (
   engine: Engine,
   invariant: RegExp,
@@ -85,24 +85,28 @@ const isCaught = async (
     }),
     { numRuns: WITHIN, endOnFailure: true },
   )
-  // A simulation that throws has shown nothing.
+  // An error in the simulation itself does not count as detection.
   if (failed && !caught) throw errorInstance
   return caught
 }
 
 const WITHIN = 500
 
-describe('the simulation catches an engine that breaks an invariant', () => {
+describe('the simulation detects an engine that violates an invariant', () => {
   it.each([
     {
-      name: 'no gate',
+      name: 'no health gate',
       engine: withoutGate,
       invariant: /durability|one voter at a time|stop on failure|convergence/,
     },
-    { name: 'the leader first', engine: leaderFirst, invariant: /the leader etcd-\d was not rolled last/ },
-    { name: 'no stop on failure', engine: withoutStop, invariant: /stop on failure/ },
     {
-      name: 'old eyes',
+      name: 'restarting the leader first',
+      engine: leaderFirst,
+      invariant: /the leader etcd-\d was not rolled last/,
+    },
+    { name: 'continuing after a failure', engine: withoutStop, invariant: /stop on failure/ },
+    {
+      name: 'stale observations',
       engine: withOldEyes,
       invariant: /one voter at a time: \S+ was restarted without a look/,
     },
@@ -118,16 +122,16 @@ describe('the simulation catches an engine that breaks an invariant', () => {
 const FOUNDED_ANEW = /durability: \S+ leads a cluster founded anew/
 const INTO_ANOTHER = /durability: \S+ was started with its data into a cluster that was founded anew/
 
-describe('where units have no guard and disks are exchanged', () => {
-  it('the simulation catches the writes that go when a quorum founds an empty cluster', async () => {
+describe('with replaced disks and units that do not check for the WAL', () => {
+  it('the simulation detects lost writes when a quorum bootstraps an empty cluster', async () => {
     expect(await isCaught(rollEngine, FOUNDED_ANEW, unguarded)).toBe(true)
   }, 120_000)
 
-  it('it catches an engine that starts the survivor into that cluster', async () => {
+  it('the simulation detects an engine that starts the surviving member in the empty cluster', async () => {
     expect(await isCaught(intoAnyLife, INTO_ANOTHER, unguarded)).toBe(true)
   }, 120_000)
 
-  it('the engine never does', async () => {
+  it('the real engine never starts the surviving member in the empty cluster', async () => {
     expect(await isCaught(rollEngine, INTO_ANOTHER, unguarded)).toBe(false)
   }, 120_000)
 })

@@ -10,7 +10,7 @@ import { type Hosts, isPossible } from '../plan/states/worlds.js'
 
 const PAGE = '../../docs/develop/states.md'
 
-/** What may be done on a host that is as asked for. */
+/** The stages that may run on a host that is already in the desired state. */
 const HARMLESS: readonly StageKind[] = ['fetch', 'snapshot', 'late-save-snapshots', 'prune', 'verify']
 
 const pairs = (others: number): readonly Hosts[] =>
@@ -18,17 +18,13 @@ const pairs = (others: number): readonly Hosts[] =>
     STATE_NAMES.slice(at).map((two) => [...Array<StateName>(others).fill('healthy'), one, two]),
   ).filter(isPossible)
 
-describe('every state of one host, and every pair of them', () => {
-  it(
-    'is answered as docs/develop/states.md has it (script/generate states)',
-    { timeout: 600_000 },
-    async () => {
-      await expect(statesPage()).toMatchFileSnapshot(PAGE)
-    },
-  )
+describe('the plans for every host state and every pair of host states', () => {
+  it('match docs/develop/states.md (script/generate states)', { timeout: 600_000 }, async () => {
+    await expect(statesPage()).toMatchFileSnapshot(PAGE)
+  })
 
   it.each([1, 3])(
-    'leaves the %i others alone, and whoever has data of another cluster',
+    'do not change the %i healthy hosts, or a host with data of another cluster',
     { timeout: 600_000 },
     (others) => {
       const touched = pairs(others).flatMap((states) =>
@@ -46,7 +42,7 @@ describe('every state of one host, and every pair of them', () => {
     },
   )
 
-  it('foresees the steps that follow, unless the plan says that it cannot', { timeout: 600_000 }, () => {
+  it('predict all later steps, unless they are marked as open-ended', { timeout: 600_000 }, () => {
     const workOf = (steps: readonly StepPlan[]) => steps.map(({ stages }) => workFingerprint(stages))
     for (const states of [...pairs(1), ...pairs(3)]) {
       const { plans, blocked } = answerTo(states)
@@ -59,7 +55,7 @@ describe('every state of one host, and every pair of them', () => {
     }
   })
 
-  it('is tried on real hosts where the page says so', () => {
+  it('cite only end-to-end tests that exist', () => {
     for (const name of Object.values(REAL)) {
       expect(existsSync(new URL(`../e2e/${name}.test.ts`, import.meta.url))).toBe(true)
     }

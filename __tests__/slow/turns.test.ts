@@ -15,7 +15,7 @@ const HOOKS = [
   [false, false],
 ] as const
 
-/** Without a hook or a rollback timer, nothing on the host records a soak before it is cut short. */
+/** Without a hook or a rollback timer, nothing on the host records that a soak was interrupted. */
 const losesSoak = ({ operation, kind, hooks: [first] }: Sweep): boolean =>
   operation === 'defragmentation' && !first && kind.startsWith('die')
 
@@ -24,6 +24,6 @@ const SWEEPS = OPERATIONS.flatMap((operation) =>
 ).filter((sweep) => !losesSoak(sweep))
 
 it.each(SWEEPS)(
-  'the next run finishes the turn of a $operation after the fault $kind at any call, with hooks $hooks',
+  'the next run finishes the interrupted member of a $operation after the fault $kind at any call, with hooks $hooks',
   playEveryPoint,
 )

@@ -56,11 +56,13 @@ const writesOf = async (step: Step, context: Context): Promise<readonly string[]
   return github.takeWrites()
 }
 
-describe('the merge step', () => {
+describe('the merge step of the plan workflow', () => {
   const fileWith = (version: string, keep: number): string =>
     `version: ${version}\nsoak: 1s\nsnapshot-keep: ${keep}\n`
 
-  /** Proposes these files on a branch from before main's upgrade. Returns a function that runs the step. */
+  /**
+   * Commits these files to a branch that predates an upgrade on main. Returns a function that runs the step.
+   */
   const propose = (proposed: Context) => {
     const git = gitIn(cwd)
     const commit = (files: Context): string => {
@@ -156,7 +158,7 @@ describe.skipIf(lacks('jq'))('approval by review', () => {
     return runStep(step, {}, { GITHUB_SHA: 'merge', GITHUB_OUTPUT: 'output' })
   }
 
-  it('exports the digest that the plan comment has', async () => {
+  it('exports the digest from the plan comment', async () => {
     await writesOf(stepOf('plan', 'Post'), { 'steps.etcd.outputs.plan-digest': DIGEST })
     const history = reviews(
       { state: 'CHANGES_REQUESTED' },
@@ -196,7 +198,7 @@ describe.skipIf(lacks('jq'))('approval by review', () => {
   })
 })
 
-describe.skipIf(lacks('jq'))('the issue', () => {
+describe.skipIf(lacks('jq'))('the GitHub issue for a failed run', () => {
   const step = stepOf('health', 'Open')
   const UPDATED = ['POST issues/1/comments', 'PATCH issues/1']
   const PASSED = { 'job.status': 'success' }
@@ -208,7 +210,7 @@ describe.skipIf(lacks('jq'))('the issue', () => {
     ),
   })
 
-  it('ignores the messages and order of findings, and is closed on recovery', async () => {
+  it('is not updated if only the messages or order of findings change, and is closed on recovery', async () => {
     expect(await writesOf(step, failed('after 5 s', {}, { member: 'b' }))).toEqual(['POST issues'])
     expect(await writesOf(step, failed('after 6 s', { member: 'b' }, {}, {}))).toEqual([])
     expect(await writesOf(step, PASSED)).toEqual(UPDATED)
@@ -227,7 +229,7 @@ describe.skipIf(lacks('jq'))('the issue', () => {
     },
   )
 
-  it('reports failures without findings, and a missed backup hides no outage', async () => {
+  it('reports failures without findings, and is updated if an outage follows a missed backup', async () => {
     const reached = { 'steps.etcd.outputs.cluster-id': 'abc' }
     expect(await writesOf(step, { ...failed('31h old'), ...reached })).toEqual(['POST issues'])
     expect(await writesOf(step, { ...failed('32h old'), ...reached })).toEqual([])
