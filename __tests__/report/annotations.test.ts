@@ -12,20 +12,20 @@ const shownOf = (messages: readonly string[]): readonly string[] => {
 const numbered = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `warning ${index + 1}`)
 
-describe('annotations', () => {
-  it.each([0, 1, 9, 10])('shows each of %d', (count) => {
+describe('limitedAnnotations', () => {
+  it.each([0, 1, 9, 10])('shows all of %d messages', (count) => {
     expect(shownOf(numbered(count))).toEqual(numbered(count))
   })
 
-  it('folds what there is no room for into the last one', () => {
+  it('merges the messages over the limit into the last annotation', () => {
     const shown = shownOf(numbered(12))
     expect(shown).toHaveLength(10)
     expect(shown.at(-1)).toBe('3 more:\n- warning 10\n- warning 11\n- warning 12')
   })
 
-  it('shows the same text once', () => expect(shownOf(['a', 'a', 'b'])).toEqual(['a', 'b']))
+  it('deduplicates messages', () => expect(shownOf(['a', 'a', 'b'])).toEqual(['a', 'b']))
 
-  it('shows those with room at once, and nothing twice', () => {
+  it('shows messages within the limit immediately, and never twice', () => {
     const shown: string[] = []
     const { add, end, all } = limitedAnnotations((message) => void shown.push(message), 2)
     add('a')
@@ -37,7 +37,7 @@ describe('annotations', () => {
     expect(all).toEqual(['a', 'b'])
   })
 
-  it('never shows more than there is room for, and never loses one', () => {
+  it('never exceeds the limit or loses a message', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 60 }), (count) => {
         const shown = shownOf(numbered(count))
@@ -74,13 +74,17 @@ describe('failureDetails', () => {
   const steering: readonly [name: string, line: string, shown: string][] = [
     ['a workflow command', '::set-output name=x::y', '  | {U+003A}:set-output name=x::y'],
     ['a workflow command after a carriage return', 'a\r::error::b', '  | a{U+000D}::error::b'],
-    ['an old style command', 'x ##[add-mask]e', '  | x ##{U+005B}add-mask]e'],
-    ['an old style command hidden by colours', 'x #\u001b[1m#[add-mask]e', '  | x ##{U+005B}add-mask]e'],
-    ['a cursor that moves', 'a\u001b[2Kb\u009b1A', '  | a{U+001B}[2Kb{U+009B}1A'],
-    ['text that runs backwards', 'a\u202eb', '  | a{U+202E}b'],
+    ['a legacy workflow command', 'x ##[add-mask]e', '  | x ##{U+005B}add-mask]e'],
+    [
+      'a legacy workflow command hidden by color codes',
+      'x #\u001b[1m#[add-mask]e',
+      '  | x ##{U+005B}add-mask]e',
+    ],
+    ['cursor movement codes', 'a\u001b[2Kb\u009b1A', '  | a{U+001B}[2Kb{U+009B}1A'],
+    ['a right-to-left override', 'a\u202eb', '  | a{U+202E}b'],
     ['colours', '\u001b[31mred\u001b[0m', '  | red'],
   ]
-  it.each(steering)('does not let %s steer the runner', (_, line, shown) => {
+  it.each(steering)('neutralizes %s', (_, line, shown) => {
     expect(details(line, '')[1]).toBe(shown)
   })
 })

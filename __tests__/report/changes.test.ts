@@ -37,7 +37,7 @@ it.each<[string, Outcome]>([
   expect(finalSentence(ended).split(' (')[0]).toBe(`${change}; 3 of 3 endpoints healthy`)
 })
 
-it('the last line of a stage has the new version and the remaining members', () => {
+it('the last line of a staged rollout has the new version and the remaining members', () => {
   const stages = [release('a')]
   const upgrade = { from: [], to: '3.7.3', minor: true }
   const rollout = { updated: [], remaining: ['b', 'c'] }

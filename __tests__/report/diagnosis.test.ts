@@ -23,7 +23,7 @@ const printed = (illness: Illness): readonly string[] =>
 
 const ILL = { database: holding(100, 500) }
 
-it('prints the figures, and ends with the findings', () =>
+it('a diagnosis prints the measurements, and ends with the findings', () =>
   expect(printed(ILL).join('\n')).toMatchInlineSnapshot(`
     "
     █ live ░ history         Live  History   Keys  Prefix
@@ -79,7 +79,7 @@ it('prints the figures, and ends with the findings', () =>
     "
   `))
 
-it('keeps members with long names within 80 columns', () => {
+it('a diagnosis with long member names fits into 80 columns', () => {
   const lines = printed({ all: { name: 'etcd-192.168.100.101' } })
   expect(lines.filter(({ length }) => length > 80)).toEqual([])
   expect(lines.filter((line) => line.startsWith('Member '))).toHaveLength(2)
@@ -89,9 +89,11 @@ it.each<[Illness, string]>([
   [{}, 'nothing is wrong'],
   [{ unchecked: ['the speed of c'] }, 'nothing is wrong in what could be checked, 1 check skipped'],
   [{ ...ILL, one: { role: 'down' } }, 'there is no answer from c; 1 more finding'],
-])('sums up %#', (illness, expected) => expect(headline(diagnosed(illness))).toBe(expected))
+])('the headline summarizes diagnosis %#', (illness, expected) =>
+  expect(headline(diagnosed(illness))).toBe(expected),
+)
 
-it('draws a page on which names of keys stay text', () => {
+it('the summary page of a diagnosis escapes key names', () => {
   const page = renderSummary(diagnosed({ database: holding(500, 100, '|<img src=x>[a](http://b)`**\n# /') }))
   expectHarmless(page)
   expect(page).toMatch(/^## ⚠️ etcd diagnose: the keys under /)
@@ -100,7 +102,7 @@ it('draws a page on which names of keys stay text', () => {
   expect(page).toContain('Key names can be sensitive')
 })
 
-it('is in the report and in the output', () => {
+it('a diagnosis appears in the report and in the diagnosis output', () => {
   expect(schemaFaults(reportDocument(diagnosed(ILL)))).toEqual([])
   expect(JSON.parse(renderOutputs(diagnosed(ILL)).diagnosis)).toMatchObject({
     findings: [{ kind: 'no-compaction' }],
@@ -108,7 +110,7 @@ it('is in the report and in the output', () => {
   })
 })
 
-it('sets the output findings, and prints no label for a part that a finding lacks', () => {
+it('a diagnosis sets the findings output, and omits the labels of empty fields', () => {
   const findings = [
     { kind: 'settings', severity: 'warning', members: ['c'], cause: 'c: no TLS', next: '' },
   ] as const

@@ -6,8 +6,8 @@ import { IS_LONG_RUN } from '../long.js'
 import { diagramsIn, parseDiagram } from './mermaid-parser.js'
 import { OUTCOMES, reverted, rolled, spansOf } from './outcomes.js'
 
-describe('diagrams of the summary, read by mermaid', () => {
-  it.each(Object.keys(OUTCOMES))('are good for %s', async (name) => {
+describe('the mermaid diagrams of the summary', () => {
+  it.each(Object.keys(OUTCOMES))('are valid for %s', async (name) => {
     for (const text of diagramsIn(renderSummary(OUTCOMES[name]!))) {
       expect((await parseDiagram(text)).kind).toBe('gantt')
       // mermaid refuses longer texts.
@@ -16,20 +16,20 @@ describe('diagrams of the summary, read by mermaid', () => {
   })
 
   it.each(['a plan', 'health that passed', 'health that failed', 'commit latencies', 'nothing to do'])(
-    'are not there where no member went through anything: %s',
+    'are omitted if no member was changed: %s',
     (name) => expect(diagramsIn(renderSummary(OUTCOMES[name]!))).toEqual([]),
   )
 
-  it('come behind what changed', () => {
+  it('come after the "What changed" section', () => {
     const page = renderSummary(rolled(3))
     expect(page.indexOf('<b>What changed</b>')).toBeGreaterThan(0)
     expect(page.indexOf('<b>What changed</b>')).toBeLessThan(page.indexOf('```mermaid'))
   })
 
-  it('are folded', () =>
+  it('are collapsed', () =>
     expect(renderSummary(rolled(3))).toContain('<summary><b>Timeline</b></summary>\n\n```mermaid'))
 
-  it('show one bar for each turn of a member, as long as it was', async () => {
+  it("show one bar with the duration of each member's change", async () => {
     const [gantt = ''] = diagramsIn(renderSummary({ ...rolled(3), phases: spansOf(['a', 'b', 'a']) }))
     const { tasks } = await parseDiagram(gantt)
     expect([...new Set(tasks.map(({ section }) => section))]).toEqual(['Run', 'Members'])
@@ -40,14 +40,14 @@ describe('diagrams of the summary, read by mermaid', () => {
     ])
   })
 
-  it('show a failure in red, and the revert', async () => {
+  it('show a failure in red, followed by the rollback', async () => {
     const [gantt = ''] = diagramsIn(renderSummary(reverted()))
     expect(gantt).toContain('become healthy (failed) · 3.0 s :crit, ')
     expect(gantt).toContain('roll back · 2.5 s :done, ')
     expect((await parseDiagram(gantt)).tasks.at(-1)?.name).toBe('roll back · 2.5 s')
   })
 
-  it('keep failures among the rows where there are more than a person reads', () => {
+  it('keep failures when rows are omitted to limit the size', () => {
     const spans = Array.from({ length: 300 }, (_, at) => ({
       member: `m${at}`,
       phase: 'soak' as const,
@@ -60,7 +60,7 @@ describe('diagrams of the summary, read by mermaid', () => {
     expect(gantt).toMatch(/m250 .*\n {2}soak \(failed\)/)
   })
 
-  it('are good whatever names and parts are called', async () => {
+  it('are valid with any member name and label', async () => {
     const name = fc.oneof(
       fc.string({ unit: 'binary', minLength: 1, maxLength: 60 }),
       fc.constantFrom(
@@ -104,5 +104,5 @@ describe('mermaidLabel', () => {
     ['<b>', 'b'],
     ['x'.repeat(50), `${'x'.repeat(39)}…`],
   ]
-  it.each(cases)('of %j is %j', (text, plain) => expect(mermaidLabel(text)).toBe(plain))
+  it.each(cases)('converts %j to %j', (text, plain) => expect(mermaidLabel(text)).toBe(plain))
 })

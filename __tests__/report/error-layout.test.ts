@@ -11,7 +11,7 @@ import { expectSameFacts } from '../e2e/support/error-layout.js'
 
 const commandFor: CommandFor = ({ set = {} }) => ['etcd-deploy', ...Object.entries(set).flat()].join(' ')
 
-/** Returns the CLI's layout, after checking that the layout for CI has lost nothing. */
+/** Returns the CLI's layout, after checking that the layout for CI has the same facts. */
 const shown = (error: unknown): string => {
   expectSameFacts(layOutError(error, String), (error as Error).message)
   return `Error: ${layOutError(error, String, commandFor)}`

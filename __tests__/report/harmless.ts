@@ -21,7 +21,7 @@ const walk = (tokens: readonly Token[]): readonly Token[] =>
 
 const HEADINGS = /^(?:Problems|Warnings|Notes|Checks|Commits, ms|Snapshot|Plan|Changes|Space|Members)$/
 
-/** What a page may hold, whatever is in its texts. */
+/** Asserts that a page contains only our own markup, whatever text was inserted into it. */
 export const expectHarmless = (page: string): void => {
   const tokens = walk(marked.lexer(page))
   const html = tokens.filter(({ type }) => type === 'html').map(({ raw }) => raw.trim())
@@ -37,11 +37,11 @@ export const expectHarmless = (page: string): void => {
   const headings = tokens.filter(({ type }) => type === 'heading') as Tokens.Heading[]
   expect(headings[0]?.depth).toBe(2)
   for (const { text } of headings.slice(1)) expect(text).toMatch(HEADINGS)
-  // Every table is read as one.
+  // Every table is parsed as a table.
   const tables = tokens.filter(({ type }) => type === 'table')
   expect(tables.length).toBe(page.match(/^\| (?:--- \| ?)+$/gm)?.length ?? 0)
   expect(tokens.filter(({ type, raw }) => type === 'paragraph' && raw.startsWith('|'))).toEqual([])
-  // Every mermaid block is one of ours.
+  // Every mermaid block is one that we generated.
   const code = tokens.filter(({ type }) => type === 'code') as Tokens.Code[]
   const drawn = code.filter(({ lang }) => lang === 'mermaid')
   expect(drawn.every(({ text }) => /^gantt$/m.test(text))).toBe(true)
@@ -49,13 +49,13 @@ export const expectHarmless = (page: string): void => {
   expect(tokens.filter(({ type }) => type === 'hr' || type === 'blockquote' || type === 'del')).toEqual([])
 }
 
-/** So many lines of one text. */
+/** A line of text that is repeated `many` times. */
 export interface Lines {
   readonly text: string
   readonly many: number
 }
 
-/** Expects a page below 1 MiB, and whole in its form, of a run that has these lines in all of its lists. */
+/** Asserts that the page of a run with these lines in all its lists is well-formed and below 1 MiB. */
 export const expectBounded = (a: Lines, b: Lines, c: Lines): void => {
   const lines = ({ text, many }: Lines) => Array<string>(many).fill(text)
   const base = reverted()

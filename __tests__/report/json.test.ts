@@ -32,7 +32,7 @@ const reportOf = (observed: Observed, desired: Desired = w.desired): string => {
 const SAME = 'The plan is the same as in the report.'
 
 describe('replay', () => {
-  it('makes the plan of the report once more, whatever the world was', () => {
+  it('reproduces the plan in a report, for any observed state', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {
         const { same, lines } = replay(reportOf(observed))
@@ -63,7 +63,7 @@ describe('replay', () => {
     }
   })
 
-  it('makes that of an earlier version once more, whose findings have no kind', () => {
+  it('reproduces a plan from an earlier release whose findings have no kind', () => {
     const observed = changed({
       1: (host) => ({
         ...unit('Restart=always', 'Restart=no')(host),
@@ -78,7 +78,7 @@ describe('replay', () => {
     expect(replay(JSON.stringify(report)).same).toBe(true)
   })
 
-  it('makes that of a way over several minors once more', () => {
+  it('reproduces an upgrade across several minor versions', () => {
     const { same, lines } = replay(reportOf(running('3.4.23', '3.4.23', '3.4.23')))
     expect(lines.join('\n')).toMatch(/then, in the same run: upgrade it from 3\.5\.33 to 3\.6\.14/)
     expect(lines.at(-1)).toBe(SAME)
@@ -129,7 +129,7 @@ describe('replay', () => {
     expect(lines.at(-1)).toMatch(/^The digest of the report is aa, this one is [0-9a-f]{64}\./)
   })
 
-  it('says that values were left out which may be secret', () => {
+  it('warns if the report omits values that may be secret', () => {
     const observed = changed({
       1: (host) => ({
         service: {
@@ -149,7 +149,7 @@ describe('replay', () => {
     expect(replay(report).lines.at(-1)).toMatch(/^The report leaves out values that may be secret/)
   })
 
-  it('takes no hook for such a value', () => {
+  it('does not warn about an omitted hook command', () => {
     const report = reportOf(w.convergedWorld, {
       ...w.desired,
       roll: { ...w.desired.roll, afterMember: 'true' },
@@ -158,16 +158,16 @@ describe('replay', () => {
   })
 
   it.each([
-    ['no JSON', 'etcd', 'this is not a report: it is not JSON'],
+    ['text that is not JSON', 'etcd', 'this is not a report: it is not JSON'],
     ['nothing', 'null', 'this report cannot be replayed: it has no schema field'],
-    ['another schema', '{"schema":99}', 'this report cannot be replayed: its schema is 99'],
+    ['an unknown schema version', '{"schema":99}', 'this report cannot be replayed: its schema is 99'],
     [
       'a run without a plan',
       renderReportJson(outcome()),
       'there is nothing to replay: the run of this report made no plan',
     ],
     [
-      'a record with pieces missing',
+      'incomplete recorded data',
       JSON.stringify({
         schema: REPORT_SCHEMA,
         plan: {},
@@ -180,8 +180,8 @@ describe('replay', () => {
   })
 })
 
-describe('the names in a report', () => {
-  it('stay those of earlier releases, whatever the code calls them', () => {
+describe('the field names and values in a report', () => {
+  it('keep their released spelling after internal renames', () => {
     const { plan } = JSON.parse(reportOf(w.freshWorld))
     expect(plan.stages.map(({ kind }: { kind: string }) => kind)).toContain('found')
 

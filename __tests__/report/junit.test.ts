@@ -12,7 +12,7 @@ interface Element {
   text: string
 }
 
-/** Reads a document strictly: throws where it is not well-formed XML 1.0. */
+/** Parses strictly, and throws if the document is not well-formed XML 1.0. */
 const parse = (xml: string): Element => {
   const root: Element = { name: '', attributes: {}, children: [], text: '' }
   const open = [root]
@@ -31,7 +31,7 @@ const parse = (xml: string): Element => {
   return root.children[0]!
 }
 
-/** `suite name`, with the first line of why it failed. */
+/** Returns each test case as `suite name time`, followed by its failure message. */
 const casesOf = (of: Outcome): readonly string[] =>
   parse(renderJunit(of)).children.flatMap((suite) => {
     const failures = suite.children.filter(({ children }) => children.length > 0).length
@@ -64,7 +64,7 @@ describe('the JUnit report', () => {
     ])
   })
 
-  it('says what failed and why', () => {
+  it('reports what failed and why', () => {
     const endpoints = [...verdict().endpoints.slice(0, 2), sick(3, 'deadline exceeded')]
     const problems = ['one is down', 'no quorum']
     const failure = { what: 'two things', each: ['"a" <b> & c', 'd'] }
@@ -83,11 +83,11 @@ describe('the JUnit report', () => {
     expect(run?.children[0]?.children[0]?.text).toBe('two things:\n- "a" <b> & c\n- d')
   })
 
-  it('has the operation alone where nothing was asked', () => {
+  it('has only the test for the operation if there was no health check', () => {
     expect(casesOf(outcome({ verdict: undefined, timings: [], failure: { what: 'no' } }))).toHaveLength(1)
   })
 
-  it('is a document that every parser takes, whatever hosts say', () => {
+  it('is well-formed XML with any text from hosts', () => {
     const signs = fc.constantFrom(...'<>&"\'[]\r\n\t\0\x08\x1f\x7f\ufffe', ']]>', '\ud800', '\udfff', '😀')
     const any = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: signs }))
     fc.assert(

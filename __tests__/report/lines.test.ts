@@ -23,7 +23,7 @@ describe('verdictLines', () => {
 })
 
 describe('planLines', () => {
-  it('marks what comes, and names a member that is alone', () => {
+  it('marks additions with +, and shows a single member by name', () => {
     expect(planLines(bootstrapPlan)).toEqual([
       'bootstrap 1 member with etcd 3.6.14',
       '  + write unit on etcd-192.168.1.1: there is none',
@@ -32,7 +32,7 @@ describe('planLines', () => {
     ])
   })
 
-  it('names all that blocks', () => {
+  it('lists every reason that blocks a plan', () => {
     expect(planLines(blockedPlan)).toEqual([
       'existing cluster differs from what is asked',
       '  - etcd-192.168.1.1: version: runs 3.5.16, expected 3.6.14',
@@ -43,16 +43,20 @@ describe('planLines', () => {
 
 describe('finalSentence', () => {
   const cases: readonly [name: string, of: Parameters<typeof outcome>[0], expected: string][] = [
-    ['nothing to change', {}, '3 of 3 endpoints healthy, nothing was changed (2.0 s).'],
-    ['changes made', { changed: true }, 'Applied the plan; 3 of 3 endpoints healthy (2.0 s).'],
+    ['reports that nothing was changed', {}, '3 of 3 endpoints healthy, nothing was changed (2.0 s).'],
+    [
+      'reports that the plan was applied',
+      { changed: true },
+      'Applied the plan; 3 of 3 endpoints healthy (2.0 s).',
+    ],
     ['health', { operation: 'health' }, '3 of 3 endpoints healthy (2.0 s).'],
     [
-      'endpoints well, cluster not',
+      'reports healthy endpoints in an unhealthy cluster',
       { operation: 'health', healthy: false },
       '3 of 3 endpoints healthy, but the cluster is not healthy (2.0 s).',
     ],
     [
-      'no verdict',
+      'reports unknown health if there was no check',
       { healthy: false, verdict: undefined },
       'The health of the cluster is unknown, nothing was changed (2.0 s).',
     ],
@@ -63,7 +67,7 @@ describe('finalSentence', () => {
 })
 
 describe('renderReportJson', () => {
-  it('holds the whole outcome, unknown values as null', () => {
+  it('contains the whole outcome, with null for unknown values', () => {
     const report = JSON.parse(renderReportJson(outcome({ plan: bootstrapPlan })))
     expect(report).toMatchObject({
       schema: 3,

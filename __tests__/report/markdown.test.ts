@@ -7,7 +7,7 @@ import { IS_LONG_RUN } from '../long.js'
 import { expectBounded, expectHarmless } from './harmless.js'
 import { OUTCOMES } from './outcomes.js'
 
-/** Every text that may come from hosts or inputs is replaced; what are words of ours, and numbers, stay. */
+/** Replaces every string that may come from hosts or inputs. Keeps our own keywords and numbers. */
 const tainted = (value: unknown, taint: () => string, key = ''): unknown => {
   if (typeof value === 'string') return OURS.has(key) ? value : taint()
   if (Array.isArray(value)) return value.map((item) => tainted(item, taint, key))
@@ -44,8 +44,8 @@ const hostile = fc.oneof(
   ),
 )
 
-describe('the page', () => {
-  it('lets no text of hosts or inputs become markup', () => {
+describe('the summary page', () => {
+  it('never renders text from hosts or inputs as markup', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...Object.values(OUTCOMES)),
@@ -61,7 +61,7 @@ describe('the page', () => {
   })
 
   // slow/large-summaries.test.ts tries larger ones.
-  it('stays below 1 MiB and whole in its form where there is more to say', () => {
+  it('stays below 1 MiB and well-formed if the results are larger', () => {
     const few = { text: '| |', many: 30 }
     expectBounded(few, few, { text: 'x'.repeat(3000), many: 400 })
   })
@@ -73,13 +73,13 @@ describe('layOut', () => {
     Array.from({ length: 10 }, (_, at) => [`row ${at}`]),
   )
 
-  it('leaves a blank line between pieces, and nothing out where there is room', () => {
+  it('separates blocks with a blank line, and omits nothing if everything fits', () => {
     expect(layOut([block('one'), list(['two']), { title: 'more', pieces: [block('three')] }], 10_000)).toBe(
       'one\n\n- two\n\n<details>\n<summary>more</summary>\n\nthree\n\n</details>\n',
     )
   })
 
-  it('cuts between rows, says how many are left out, and closes what is open', () => {
+  it('truncates between rows, reports how many are omitted, and closes open tags', () => {
     const page = layOut([{ title: 'fold', pieces: [ten] }, block('end')], 460)
     expect(page).toMatch(
       /\| row \d \|\n\n… and \d more\.\n\n<\/details>\n\nend\n\n\*Some of this was left out/,
@@ -87,11 +87,11 @@ describe('layOut', () => {
     expect(Buffer.byteLength(page)).toBeLessThanOrEqual(460)
   })
 
-  it('leaves a piece out as a whole that has no room, and goes on with smaller ones', () => {
+  it('omits a block that does not fit, and continues with smaller ones', () => {
     expect(layOut([block('x'.repeat(500)), block('small')], 400)).toMatch(/^small\n\n\*Some/)
   })
 
-  it('never takes more than there is', () => {
+  it('never exceeds the size limit', () => {
     const piece = fc.constantFrom<Piece>(ten, block('ü'.repeat(30)), {
       title: 't',
       pieces: [ten, block('y')],
@@ -122,14 +122,14 @@ describe('table', () => {
   })
 })
 
-describe('escaped', () => {
+describe('escapeMarkdown', () => {
   it('splits mentions and issue numbers, which GitHub finds even in character references', () => {
     expect(escapeMarkdown('@octocat a/b#1 GH-2 root@host')).toBe(
       '&#64;<!-- -->octocat a/b&#35;<!-- -->1 GH-<!-- -->2 root&#64;host',
     )
   })
 
-  it('gives back the same text once references are read', () => {
+  it('returns the original text once character references are decoded', () => {
     fc.assert(
       fc.property(fc.oneof(fc.string(), hostile), (text) => {
         const read = escapeMarkdown(text)

@@ -9,13 +9,16 @@ export interface Task {
 
 export interface Parsed {
   readonly kind: string
-  /** Of a gantt chart. */
+  /** The tasks of a Gantt chart. */
   readonly tasks: readonly Task[]
 }
 
 let loading: Promise<Mermaid> | undefined
 
-/** mermaid itself; while it is loaded it wants a document, for the sanitizer of its labels alone. Others would take this for a browser. */
+/**
+ * Loads mermaid, whose label sanitizer needs a DOM at import time. The globals are removed afterwards,
+ * because other libraries would assume a browser.
+ */
 const load = async (): Promise<Mermaid> => {
   const window = new Window()
   Object.assign(globalThis, { window, document: window.document })
@@ -33,7 +36,7 @@ interface GanttTask {
   readonly endTime: Date
 }
 
-/** What mermaid makes of a diagram; throws where it cannot read it. */
+/** Parses a diagram with mermaid, and throws if it is invalid. */
 export const parseDiagram = async (text: string): Promise<Parsed> => {
   const mermaid = await (loading ??= load())
   await mermaid.parse(text)
@@ -49,6 +52,5 @@ export const parseDiagram = async (text: string): Promise<Parsed> => {
   }
 }
 
-/** The diagrams of a page. */
 export const diagramsIn = (page: string): readonly string[] =>
   [...page.matchAll(/^(`{3,})mermaid\n(.*?)^\1$/gms)].map(([, , text = '']) => text)

@@ -12,7 +12,6 @@ import {
   verdict,
 } from './samples.js'
 
-/** Members 1 to `count`, by name. */
 const namesOf = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `etcd-192.168.1.${index + 1}`)
 
@@ -27,7 +26,7 @@ const GOOD: readonly (readonly [phase: RollPhase, ms: number])[] = [
   ['gate after', 130],
 ]
 
-/** Phases one after the other, from 3 s on. */
+/** Returns consecutive phases, starting at 3 s. */
 export const spansOf = (members: readonly string[], failing?: string): readonly PhaseSpan[] => {
   let at = 3000
   const span = (member: string, phase: RollPhase, ms: number, ok = true): PhaseSpan => {
@@ -62,7 +61,7 @@ const upgradeOf = (names: readonly string[]): ReadyPlan => ({
 const before = (names: readonly string[]) =>
   names.map((member, index) => ({ member, version: '3.5.16', storageVersion: '', isLeader: index === 1 }))
 
-/** A roll of `count` members that went well. */
+/** A successful rolling upgrade of `count` members. */
 export const rolled = (count: number): Outcome => {
   const names = namesOf(count)
   const phases = spansOf(names)
@@ -88,7 +87,7 @@ export const rolled = (count: number): Outcome => {
   })
 }
 
-/** The second of three was reverted. */
+/** A rolling upgrade in which the second of three members was rolled back. */
 export const reverted = (): Outcome => {
   const [first = '', second = '', third = ''] = namesOf(3)
   const next = 'fix this problem and run again: the next run continues from here'
@@ -115,7 +114,7 @@ export const reverted = (): Outcome => {
   }
 }
 
-/** One of every kind of run there is. */
+/** One outcome for each kind of run. */
 export const OUTCOMES: Readonly<Record<string, Outcome>> = {
   'nothing to do': outcome(),
   'health that passed': outcome({ operation: 'health' }),

@@ -15,11 +15,11 @@ describe('renderOutputs', () => {
     [bootstrapPlan, 'bootstrap'],
     [rollPlan, 'change'],
     [blockedPlan, 'blocked'],
-  ])('says in a word what a plan comes to', (plan, kind) => {
+  ])('sets plan-kind for each kind of plan', (plan, kind) => {
     expect(renderOutputs(outcome({ plan }))['plan-kind']).toBe(kind)
   })
 
-  it('says what a healthy run found', () => {
+  it('renders the results of a healthy run', () => {
     const outputs = renderOutputs(
       outcome({
         plan: shownPlan({ ...bootstrapPlan, units: [{ member: 'm', settled: 'a whole unit' }] }),
@@ -47,7 +47,7 @@ describe('renderOutputs', () => {
       'https://192.168.1.3:2379': 3.5,
     })
     const { stages, summary } = bootstrapPlan
-    // Without the texts of its units.
+    // The text of the units is omitted.
     expect(JSON.parse(outputs.plan)).toEqual({
       kind: 'bootstrap',
       stages: stages.map((stage) => (stage.kind === 'bootstrap' ? { ...stage, kind: 'found' } : stage)),
@@ -60,7 +60,7 @@ describe('renderOutputs', () => {
     })
   })
 
-  it('gives an endpoint without an answer the timeout as its latency, and says why it is unhealthy', () => {
+  it('uses the timeout as the latency of an endpoint that does not answer, and reports its error', () => {
     const outputs = renderOutputs(
       outcome({
         healthy: false,
@@ -81,7 +81,7 @@ describe('renderOutputs', () => {
     })
   })
 
-  it('says what a roll measured and where its snapshot is, and nothing where there was none', () => {
+  it('renders the write gap and the snapshot, or empty strings if there are none', () => {
     const outputs = renderOutputs(
       outcome({
         planDigest: 'ab12',
@@ -120,7 +120,7 @@ describe('renderOutputs', () => {
       expect(renderOutputs(outcome({ operation, verdict: undefined, healthy: false })).healthy).toBe('')
   })
 
-  it('says which cluster a plan is for, as nobody has judged its health', () => {
+  it('takes cluster-id from the plan if there was no health check', () => {
     const plan = { ...bootstrapPlan, clusterId: 'cdf818194e3a8c32' }
     const outputs = renderOutputs(outcome({ operation: 'plan', verdict: undefined, plan }))
     expect(outputs['cluster-id']).toBe('cdf818194e3a8c32')
@@ -146,7 +146,7 @@ describe('renderOutputs', () => {
     })
   })
 
-  it('has the same names whatever the run came to, and JSON that parses', () => {
+  it('has the same names and valid JSON for any outcome', () => {
     fc.assert(
       fc.property(
         fc.record({

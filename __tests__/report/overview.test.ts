@@ -23,7 +23,7 @@ const withStages = (...stages: Stage[]): ReadyShown => ({ kind: 'ready', summary
 const item = { member: 'm1', reason: '' }
 const GATES = 'Gates (not in the digest)'
 
-describe('the first screen of a plan', () => {
+describe('the overview of a plan', () => {
   const roll = { ...w.desired.roll, soakMs: 30_000, maxWriteGapMs: 2000, afterMember: 'undrain --token=abc' }
   const upgrade = {
     ...planned(running('3.5.16', '3.5.16', '3.5.16'), { roll }),
@@ -91,7 +91,7 @@ describe('the first screen of a plan', () => {
     expect(answers['On failure']).toMatch(/is rolled back$/)
   })
 
-  it('shows what stop-after leaves, and a way back that is accepted', () => {
+  it('shows the members that stop-after leaves, and undo advice that the planner accepts', () => {
     const old = running('3.5.16', '3.5.16', '3.5.16')
     const answers = answersOf(planned(old, { stopAfter: 'all-but-one' }).plan)
     expect(answers).toMatchObject({
@@ -106,7 +106,7 @@ describe('the first screen of a plan', () => {
     expect(answersOf(back.plan)).toMatchObject({ Version: '3.6.14 -> 3.5.33' })
   })
 
-  it('lists a turn that an earlier run left unfinished, with the hook that finishes it', () => {
+  it('lists a member that an earlier run left unfinished, with the hook that finishes it', () => {
     const plan = withStages({
       kind: 'finish-turns',
       items: [{ member: 'm1', reason: 'after-member failed' }],
@@ -148,10 +148,10 @@ describe('the first screen of a plan', () => {
   })
 })
 
-describe('housekeeping', () => {
+describe('housekeeping in a plan', () => {
   const upgrade = planned(running('3.6.13', '3.6.13', '3.6.13'))
 
-  it('is folded on the summary page, and the digest is not', () => {
+  it('is collapsed on the summary page, but the digest is not', () => {
     const [open, folded, end] = pageOf(upgrade).split(/<\/?details>/)
     expect(open).toMatch(/take snapshot[^]*restart all 3 members/)
     expect(open).not.toMatch(/fetch etcd|stage files|delete older releases/)
@@ -167,7 +167,7 @@ describe('housekeeping', () => {
     )
   })
 
-  it('is not folded if it is the only work', () => {
+  it('is not collapsed if it is the only work', () => {
     const plan = withStages({ kind: 'save-snapshots', items: [item] }, { kind: 'verify', items: [item] })
     expect(planLines(plan)).toContain('  + save a raft snapshot of m1: ')
   })

@@ -17,13 +17,13 @@ const planned = outcome({
 })
 const [one, two, three] = ['etcd-10.0.0.1', 'etcd-10.0.0.2', 'etcd-10.0.0.3']
 
-/** The page as a person reads it: references are letters again. */
+/** Renders the summary page with its character references decoded. */
 const pageOf = (of: Outcome): string =>
   renderSummary(of).replace(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
 const timesIn = (text: string, part: string): number => text.split(part).length - 1
 
-describe('a plan of a change', () => {
-  it('is shown in the log with what restarts, its steps, notes and file differences', () => {
+describe('a plan with changes', () => {
+  it('is logged with its restarts, steps, notes and file differences', () => {
     expect(planLines(rollPlan)).toEqual([
       'change cluster abc: restart 1 of 3 members',
       '  Restarts: m1',
@@ -41,18 +41,18 @@ describe('a plan of a change', () => {
     ])
   })
 
-  it('is a page that passed, though nobody asked how the cluster is', () => {
+  it('is shown as successful on the summary page, although health was not checked', () => {
     const page = pageOf(planned)
     expect(page).toContain(
       '## ✅ etcd plan: change cluster abc: restart 1 of 3 members\n\n- **Restarts:** m1\n',
     )
     expect(page).toContain('| ~ | restart m1 (unit) |')
-    // The fence is longer than what the file holds.
+    // The code fence is longer than any fence in the file.
     expect(page).toContain('````diff\n [Service]\n-Restart=no\n+Restart=always\n ```\n````')
     expect(page).toMatch(/run `deploy` .*`expect-plan`.*\n\n```text\nab12\n```\n/)
   })
 
-  it('ends with what is to be done', () => {
+  it('ends with a sentence that gives the next step', () => {
     expect(finalSentence(planned)).toMatch(
       /^Plan: change cluster abc: restart 1 of 3 members \(.*\)\. Nothing was changed\. Run deploy to do this\.$/,
     )
@@ -60,7 +60,7 @@ describe('a plan of a change', () => {
   })
 })
 
-describe('plans as people read them', () => {
+describe('rendered plans', () => {
   const cases: readonly [name: keyof typeof PLANS, kind: PlanKind, lines: readonly string[]][] = [
     ['none', 'none', []],
     ['bootstrap', 'bootstrap', ['+ create user on all 3 hosts', '+ start all 3 members']],
@@ -89,18 +89,18 @@ describe('plans as people read them', () => {
     ['blocked', 'blocked', [`- ${one}, ${two}, ${three}: /opt/kube/bin`]],
   ]
 
-  it.each(cases)('%s: is of kind %s, and says what restarts and what changes', (name, kind, lines) => {
+  it.each(cases)('%s: has the kind %s, and lists its restarts and changes', (name, kind, lines) => {
     const of = PLANS[name]
     const log = planLines(of.plan!)
     for (const line of lines) expect(log.filter((one) => one.trim().startsWith(line))).toHaveLength(1)
     expect(renderOutputs(of)['plan-kind']).toBe(kind)
   })
 
-  it.each(Object.keys(PLANS) as (keyof typeof PLANS)[])('%s: its page has no chart', (name) => {
+  it.each(Object.keys(PLANS) as (keyof typeof PLANS)[])('%s: has no chart on the summary page', (name) => {
     expect(diagramsIn(renderSummary(PLANS[name]))).toEqual([])
   })
 
-  it('say once what is the same on all hosts, however many there are', () => {
+  it('show a change that applies to all hosts only once', () => {
     const page = pageOf(PLANS.roll)
     expect(timesIn(page, '--snapshot-count: 9 -> 50000')).toBe(1)
     expect(timesIn(page, '+  --snapshot-count=50000')).toBe(1)
@@ -109,7 +109,7 @@ describe('plans as people read them', () => {
       expect(timesIn(refused, part)).toBe(1)
   })
 
-  it('show what refuses them with what to do, and no digest to approve', () => {
+  it('show the problems and advice of a refusal, and no digest to approve', () => {
     const page = pageOf(PLANS.blocked)
     expect(page).toMatch(/^## ❌ etcd plan refused: /)
     expect(page).toContain(
@@ -125,14 +125,14 @@ describe('plans as people read them', () => {
     )
   })
 
-  it('come as Markdown for a comment too, where no more than a plan was asked for', () => {
+  it('are in the plan-markdown output of the plan operation only, within the size limit of a comment', () => {
     expect(renderOutputs(PLANS.roll)['plan-markdown']).toBe(renderSummary(PLANS.roll))
     expect(renderOutputs({ ...PLANS.roll, operation: 'deploy' })['plan-markdown']).toBe('')
     const notes = Array<string>(3000)
       .fill('x'.repeat(100))
       .map((text, at) => `${text} ${at}`)
     const long = { ...PLANS.roll, plan: { ...rollPlan, notes } }
-    // GitHub takes 65,536 characters.
+    // GitHub allows 65,536 characters.
     expect(renderOutputs(long)['plan-markdown'].length).toBeLessThan(61_000)
   })
 })

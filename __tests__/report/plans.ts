@@ -12,7 +12,7 @@ import { digestFor } from '../plan/digest.fixture.js'
 import { outcome } from './samples.js'
 import * as w from '../plan/world.js'
 
-/** What a run in mode `plan` comes to in this world. */
+/** Returns the outcome of a run in `plan` mode for this observed state. */
 export const planned = (observed: Observed, change: Partial<Desired> = {}): Outcome => {
   const asked: Desired = { ...w.desired, ...change, mode: 'plan' }
   const { plan, target: desired } = planRun(asked, observed, { now: w.now })
@@ -48,7 +48,7 @@ const otherUnit = unit('--snapshot-count=50000', '--snapshot-count=9')
 const all = <T>(one: T) => ({ 0: one, 1: one, 2: one })
 const sans = ['etcd.example.com']
 
-/** Plans of each kind, made for members 10.0.0.1 to 10.0.0.3, of which the first one leads. */
+/** One plan of each kind, for the members 10.0.0.1 (the leader) to 10.0.0.3. */
 export const PLANS = {
   blocked: planned({
     ...older,

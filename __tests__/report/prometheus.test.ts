@@ -131,7 +131,7 @@ describe('the metrics output', () => {
   })
 })
 
-it('latencies has the timeout for a stopped member without root', () => {
+it('the latencies output uses the timeout for a stopped member in a check without root', () => {
   const outputs = outputsOf(withoutRoot)
   expect(JSON.parse(outputs.latencies)).toEqual({
     'http://127.0.0.1:2381 on 10.0.0.1': 4,

@@ -10,7 +10,7 @@ import { renderSummary } from '../../src/report/summary.js'
 import { IS_LONG_RUN } from '../long.js'
 import { OUTCOMES } from './outcomes.js'
 
-/** Words that are in keys, markup, numbers and names of every document. */
+/** Words that occur in the keys, markup, numbers and names of every output format. */
 const COMMON =
   'true null etcd name kind roll none deploy plan 2379 https http member members version error endpoint healthy details summary table ' +
   'testcase testsuite failure class time message 192.168 3.6. gantt mermaid title section steps parts unit release ---- **** &#10; ```'
@@ -21,7 +21,7 @@ const hiding = (secrets: readonly string[], outcome: Outcome): Outcome => {
   return redactAll(outcome, keeper)
 }
 
-/** Where what is in data, and of what kind; the text itself left out. */
+/** Returns the structure of the data, with every string replaced by a placeholder. */
 const shapeOf = (data: unknown): unknown => {
   if (typeof data === 'string') return 'text'
   if (Array.isArray(data)) return data.map(shapeOf)
@@ -51,7 +51,7 @@ const tagsOf = (xml: string): readonly string[] => {
   return tags
 }
 
-/** What a page is laid out with: every line with its texts left out. */
+/** Returns the markup of each line of a page, without its text. */
 const layoutOf = (page: string): readonly string[] =>
   page.split('\n').map((line) => line.replace(/[^|<>#`]/g, ''))
 
@@ -80,23 +80,28 @@ const keepsStructure = (secrets: readonly string[], outcome: Outcome): void => {
   expect(page?.length).toBe(full?.length)
 }
 
-describe.each(Object.entries(OUTCOMES))('a secret that is a common word, in %s', (_, outcome) => {
-  it.each(COMMON.split(' '))('%s tears nothing apart', (word) => keepsStructure([word], outcome))
+describe.each(Object.entries(OUTCOMES))(
+  'redaction of a secret that is a common word, in %s',
+  (_, outcome) => {
+    it.each(COMMON.split(' '))('keeps the structure of all outputs if the secret is %s', (word) =>
+      keepsStructure([word], outcome),
+    )
 
-  it('tears nothing apart, whatever it is', () =>
-    fc.assert(
-      fc.property(
-        fc.array(fc.string({ minLength: 4, maxLength: 8 }), { minLength: 1, maxLength: 3 }),
-        (words) => keepsStructure(words, outcome),
-      ),
-      { numRuns: IS_LONG_RUN ? 30 : 12 },
-    ))
-})
+    it('keeps the structure of all outputs for random secrets', () =>
+      fc.assert(
+        fc.property(
+          fc.array(fc.string({ minLength: 4, maxLength: 8 }), { minLength: 1, maxLength: 3 }),
+          (words) => keepsStructure(words, outcome),
+        ),
+        { numRuns: IS_LONG_RUN ? 30 : 12 },
+      ))
+  },
+)
 
-describe('what is hidden', () => {
+describe('redaction of an outcome', () => {
   const outcome = Object.values(OUTCOMES)[0]!
   const secret = 'correct horse battery'
-  it('is a short secret in text, wherever it stands', () => {
+  it('hides a short secret in all messages', () => {
     const hidden = hiding(['hunter2'], {
       ...outcome,
       failure: { what: 'no hunter2' },
@@ -106,7 +111,7 @@ describe('what is hidden', () => {
     expect(renderOutputs(hidden).failure).toBe('no ***.')
     expect(renderSummary(hidden)).not.toContain('hunter2')
   })
-  it('is a long one in names too', () => {
+  it('also hides a long secret in URLs and paths', () => {
     const hidden = hiding([secret], { ...outcome, runUrl: `https://${secret}/x`, reportPath: `/${secret}` })
     expect(renderReportJson(hidden)).not.toContain(secret)
     expect(renderOutputs(hidden).report).toBe('/***')

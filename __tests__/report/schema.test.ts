@@ -17,12 +17,12 @@ const documentOf = (...args: Parameters<typeof outcome>): unknown =>
 describe('docs/report.schema.json', () => {
   it.each([
     ['a deploy', documentOf({ plan: bootstrapPlan, planDigest: 'aa' })],
-    ['one that is blocked', documentOf({ plan: blockedPlan, healthy: false })],
+    ['a blocked deploy', documentOf({ plan: blockedPlan, healthy: false })],
     [
-      'one that failed',
+      'a failed deploy',
       documentOf({ failure: failureFacts(new Failure({ what: 'it broke', each: ['a'] })) }),
     ],
-    ['a run that did not begin', documentOf({ verdict: undefined, timings: [] })],
+    ['a run that did not start', documentOf({ verdict: undefined, timings: [] })],
   ])('describes the report of %s', (_, document) => expect(schemaFaults(document)).toEqual([]))
 
   // The generator writes {}, which accepts anything, for a type that it cannot follow.
@@ -37,7 +37,7 @@ describe('docs/report.schema.json', () => {
     expect(untyped).toEqual([])
   })
 
-  it('describes what was recorded of any world, and the plan for it', () => {
+  it('describes the recorded facts and the plan for any observed state', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {
         const plan = shownPlan(makePlan(w.desired, observed, { now: w.now }))
@@ -50,10 +50,10 @@ describe('docs/report.schema.json', () => {
   })
 
   it.each([
-    ['another schema', { schema: 99 }, '/schema must be equal to constant'],
-    ['no verdict at all', { verdict: undefined }, " must have required property 'verdict'"],
-    ['a word for a truth value', { healthy: 'yes' }, '/healthy must be boolean'],
-  ])('does not describe %s', (_, change, fault) =>
+    ['another schema version', { schema: 99 }, '/schema must be equal to constant'],
+    ['a report without a verdict', { verdict: undefined }, " must have required property 'verdict'"],
+    ['a string instead of a boolean', { healthy: 'yes' }, '/healthy must be boolean'],
+  ])('rejects %s', (_, change, fault) =>
     expect(schemaFaults(JSON.parse(JSON.stringify({ ...(documentOf() as object), ...change })))).toContain(
       fault,
     ),

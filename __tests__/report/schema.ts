@@ -5,7 +5,7 @@ const validate = new Ajv({ allErrors: true, strict: true, allowUnionTypes: true 
   JSON.parse(textOf('docs/report.schema.json')) as object,
 )
 
-/** What of a document is not as `docs/report.schema.json` says, a line each; empty where all is. */
+/** Returns one line for each violation of `docs/report.schema.json`. */
 export const schemaFaults = (document: unknown): readonly string[] =>
   validate(document)
     ? []

@@ -20,7 +20,7 @@ const restored = { snapshot: { ...stored, hasHash: true, minor: '3.6' }, revisio
 const after = (more: Partial<Outcome>): Outcome =>
   outcome({ startedAt: '2026-01-01T03:02:00Z', operation: 'restore', changed: true, ...more })
 
-describe('the result of', () => {
+describe('the results of snapshots, restore and destroy', () => {
   it.each<[string, Partial<Outcome>]>([
     [
       'only 2 of 3 hosts read, 1 snapshot found, the newest is 3 h 2 min old',
@@ -37,9 +37,9 @@ describe('the result of', () => {
       'destroyed cluster c1 and deleted its data',
       { operation: 'destroy', destroy: { confirm: 'c1', gone: [], removeData: true } },
     ],
-  ])('a run: %s', (line, more) => expect(headline(after(more))).toBe(line))
+  ])('have the headline "%s"', (line, more) => expect(headline(after(more))).toBe(line))
 
-  it('a listing shows what is damaged or was not recorded', () => {
+  it('mark damaged snapshots and unknown metadata in a listing', () => {
     expect(snapshotLines([stored, { ...stored, release: '', complete: false }])).toMatchInlineSnapshot(`
       [
         "Name                               Host  Revision  Time",
@@ -52,7 +52,7 @@ describe('the result of', () => {
     `)
   })
 
-  it('a restore is in the outputs and on the page', () => {
+  it('show a restore in the outputs and on the summary page', () => {
     const differences = [{ prefix: '/registry/secrets', onlyInCluster: 3, changed: 12, onlyInSnapshot: 1 }]
     const timings = [{ label: 'all', from: 0, ms: 8200, ok: true }]
     const done = after({ restored: { ...restored, differences }, timings })

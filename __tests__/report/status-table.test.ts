@@ -37,15 +37,15 @@ const checked = (seen: Partial<HealthVerdict>, readings = ON_HOSTS): Outcome =>
     readings,
   })
 
-/** The table as text, which must fit into 80 columns. */
+/** Returns the table as text, and asserts that it fits into 80 columns. */
 const shown = (result: Outcome): string => {
   const lines = statusLines(result).map((pieces) => pieces.map(({ text }) => text).join(''))
   expect(lines.filter((line) => line.length > 80 || line.endsWith(' '))).toEqual([])
   return lines.join('\n')
 }
 
-describe('the table', () => {
-  it('shows a healthy cluster, with the quota of its settings where etcd tells none', () => {
+describe('the status table', () => {
+  it('shows a healthy cluster, with the configured quota if etcd reports none', () => {
     const old = up(3, { version: '3.5.21', dbSizeQuota: undefined })
     expect(shown(checked({ endpoints: [up(1), up(2), old] }))).toMatchInlineSnapshot(`
       "
@@ -60,7 +60,7 @@ describe('the table', () => {
     `)
   })
 
-  it('tells apart members that are down, without a quorum, alarmed, learners, and not in hosts', () => {
+  it('distinguishes members that are down, without a quorum, alarmed, learners, or not in hosts', () => {
     const failing = { healthy: false, down: true, error: 'no leader' }
     const endpoints = [
       up(1, { healthy: false, error: 'Active Alarm(s): NOSPACE', dbSize: 8 * GIB }),
@@ -86,7 +86,7 @@ describe('the table', () => {
     `)
   })
 
-  it('names an endpoint that is down by the member list, and says what endpoints cannot show', () => {
+  it('takes the name of a down endpoint from the member list, and explains what endpoints cannot show', () => {
     const endpoints = [
       up(1, { dbSizeQuota: undefined }),
       up(2, { ...SILENT, name: '' }),
@@ -114,13 +114,13 @@ describe('the table', () => {
     `)
   })
 
-  it('shows the certificate of a member that serves TLS beside the plain HTTP that it advertises', () => {
+  it('shows the certificate of a member that serves TLS but advertises plain HTTP', () => {
     const endpoints = [1, 2].map((number) => up(number, { endpoint: `http://192.168.1.${number}:2379` }))
     const members = ON_HOSTS.members.map((one, at) => ({ ...one, servesTls: at === 0 }))
     expect(shown(checked({ endpoints }, { ...ON_HOSTS, members }))).toMatch(/ 364 d\n.* no TLS\n/)
   })
 
-  it('lists the rules that were skipped for the same reason together', () => {
+  it('groups the rules that were skipped for the same reason', () => {
     const reason = 'no metrics'
     const unchecked = ['disk speed', 'leader changes'].map((subject) => ({
       kind: subject,
@@ -133,7 +133,7 @@ describe('the table', () => {
     )
   })
 
-  it('blames no member that a login without root could not ask', () => {
+  it('shows a member as unknown, not down, if a check without root could not query it', () => {
     const seen: Partial<HealthVerdict> = {
       endpoints: [up(1), up(2, { ...SILENT, error: NO_SESSION })],
       clusterId: '',
@@ -157,7 +157,7 @@ describe('the table', () => {
   it.each([
     ['etcd-192.168.100.101', 1],
     ['etcd-01.eu-central-1.production.example.com', 2],
-  ])('keeps the name %s whole, in a row of %i lines', (name, height) => {
+  ])('does not truncate the name %s, and uses a row of %i lines', (name, height) => {
     const lines = shown(checked({ endpoints: [up(1, { name, dbSize: GIB / 2, isLeader: false })] })).split(
       '\n',
     )
@@ -165,12 +165,12 @@ describe('the table', () => {
     expect(lines[1 + height]?.indexOf('follower')).toBe(lines[1]?.indexOf('ROLE'))
   })
 
-  it('is absent from other operations, and from a check without a verdict', () => {
+  it('is omitted for other operations, and for a check without a result', () => {
     expect(statusLines(outcome())).toEqual([])
     expect(statusLines({ ...checked({}), verdict: undefined })).toEqual([])
   })
 
-  it('has colours only in a log that has them, and shows the control characters of a name', () => {
+  it('uses color only if the log supports it, and escapes control characters in names', () => {
     const row = statusLines(checked({ endpoints: [up(1, { ...SILENT, name: 'a\x1b[2J' })] }))[2]!
     const printed: string[] = []
     const settings = { print: (text: string) => void printed.push(text), redact: String, debugging: false }
@@ -181,7 +181,7 @@ describe('the table', () => {
   })
 })
 
-it('the report holds what the table shows', () => {
+it('the report contains the data of the status table', () => {
   expect(reportDocument(checked({ endpoints: [up(1)] })).status).toEqual({
     from: 'hosts',
     clusterId: 'c1',
@@ -208,4 +208,4 @@ it.each([
   [1023 * 1024, '1 MiB'],
   [1.5 * GIB, '1.5 GiB'],
   [999 * 2 ** 20, '999 MiB'],
-])('%i bytes are %s', (bytes, text) => expect(shortSize(bytes)).toBe(text))
+])('shortSize formats %i bytes as %s', (bytes, text) => expect(shortSize(bytes)).toBe(text))

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { mergeFileChanges, mergeSentences } from '../../src/report/steps.js'
 
 describe('mergeSentences', () => {
-  it('keeps the order, and what is about nobody or alone as it is', () => {
+  it('merges members with the same sentence, and keeps the order and all other sentences', () => {
     expect(
       mergeSentences([
         'etcd-fd00::1: is slow',
@@ -24,14 +24,14 @@ describe('mergeFileChanges', () => {
     diff,
   })
 
-  it('shows a difference once, without the lines around it that differ from host to host', () => {
+  it('shows a shared diff once, without the context lines that differ between hosts', () => {
     const files = ['a', 'b'].map((name) => of(name, '...', ` --name=${name}`, ' same', '-old', '+new'))
     expect(mergeFileChanges(files, ['a', 'b', 'c'])).toEqual([
       { title: '/etc/x of a, b', diff: ['...', ' same', '-old', '+new'] },
     ])
   })
 
-  it('says why a file that is written has no lines, and leaves out one that stays', () => {
+  it('explains why a changed file has no diff, and omits an unchanged file', () => {
     const files = [
       { ...of('a'), after: 'new' },
       { ...of('a'), path: '/etc/same' },
@@ -41,7 +41,7 @@ describe('mergeFileChanges', () => {
     ])
   })
 
-  it('shows each where what changes differs', () => {
+  it('shows a separate diff for each host if the changes differ', () => {
     const files = ['a', 'b'].map((name) => of(name, `+--name=${name}`))
     expect(mergeFileChanges(files, ['a', 'b']).map(({ title }) => title)).toEqual([
       '/etc/x of a',

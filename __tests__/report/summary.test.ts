@@ -3,13 +3,13 @@ import { renderSummary } from '../../src/report/summary.js'
 import { OUTCOMES, reverted, rolled } from './outcomes.js'
 import { blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'
 
-/** The page as a person reads it: references are letters again. */
+/** Decodes the character references in a page. */
 const read = (page: string): string =>
   page.replace(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
 
 const pageOf = (of: Parameters<typeof renderSummary>[0]): string => read(renderSummary(of))
 
-describe('the first line', () => {
+describe('the heading of the summary', () => {
   const first = (page: string): string => page.split('\n')[0] ?? ''
   const cases: readonly [name: string, line: string][] = [
     ['nothing to do', '✅ etcd deploy: 3 of 3 endpoints healthy, nothing was changed'],
@@ -29,18 +29,20 @@ describe('the first line', () => {
       '🛑 etcd deploy was cancelled: etcd-192.168.1.2 was rolled back, 1 member updated, 1 not touched',
     ],
   ]
-  it.each(cases)('of %s', (name, line) => expect(first(pageOf(OUTCOMES[name]!))).toBe(`## ${line}`))
+  it.each(cases)('describes the case "%s"', (name, line) =>
+    expect(first(pageOf(OUTCOMES[name]!))).toBe(`## ${line}`),
+  )
 
   it.each([
     [['3.6.14', '3.6.14'], 'deploy: 3 of 3 endpoints healthy, 3 members restarted'],
     [['3.5.16', '3.5.30', '3.6.14', ''], '3.5.16 and 3.5.30 → 3.6.14, 3 of 3 endpoints healthy'],
     [['3.6.15'], '3.6.15 → 3.6.14 (downgrade), 3 of 3 endpoints healthy'],
-  ])('of a roll from %j', (versions, line) => {
+  ])('describes a rolling change from the versions %j', (versions, line) => {
     const before = versions.map((version) => ({ member: 'm', version, storageVersion: '', isLeader: false }))
     expect(first(pageOf({ ...rolled(3), before }))).toBe(`## ✅ etcd ${line}`)
   })
 
-  it('does not deny restarts outside a roll, such as those that move data', () =>
+  it('does not claim that nothing restarted after a change that is not rolling, such as a data move', () =>
     expect(first(pageOf(outcome({ changed: true })))).toMatch(/applied the plan; 3 of 3 endpoints healthy$/))
 
   it('claims no version change for a cluster that still has several versions', () => {
@@ -55,8 +57,8 @@ describe('the first line', () => {
   })
 })
 
-describe('a failure', () => {
-  it('is told without what to do, which follows by itself', () => {
+describe('a failure in the summary', () => {
+  it('has its next step in a separate paragraph', () => {
     const page = pageOf(reverted())
     expect(page).toContain(
       '**Failed:** etcd-192.168.1.2: it did not become healthy after its restart: etcd exited; it was rolled back.\n\n' +
@@ -64,7 +66,7 @@ describe('a failure', () => {
     )
   })
 
-  it('is followed by what the service of its member says, folded, whatever is in it', () => {
+  it("is followed by the member's service status and journal, collapsed and safely fenced", () => {
     const lines = ['systemctl status etcd on etcd-1:', '  | Active: failed', '  | ```</details>']
     const page = renderSummary(
       outcome({ failure: { what: 'it failed' }, service: { member: 'etcd-1', lines } }),
@@ -75,7 +77,7 @@ describe('a failure', () => {
     expect(pageOf(outcome({ failure: { what: 'it failed' } }))).not.toContain('<summary>Status')
   })
 
-  it('keeps its list a list, after what to do', () => {
+  it('renders its items as a list, before the next step', () => {
     const page = renderSummary(
       outcome({ failure: { what: 'two things failed', next: 'run again', each: ['one *x*', 'two'] } }),
     )
@@ -84,15 +86,15 @@ describe('a failure', () => {
     )
   })
 
-  it('names every problem of a verdict', () => {
+  it('lists every problem of the health check', () => {
     const page = pageOf(OUTCOMES['health that failed']!)
     expect(page).toContain('| etcd-192.168.1.2 | ❌ unhealthy: context deadline exceeded |')
     expect(page).toContain('### Problems\n\n- etcd-192.168.1.2 is unhealthy: context deadline exceeded\n')
   })
 })
 
-describe('members', () => {
-  it('are shown with health, version and role; the rest is folded', () => {
+describe('members in the summary', () => {
+  it('are shown with health, version and role, and their other details are collapsed', () => {
     const [open, folded] = pageOf(outcome()).split('<summary><b>Member details</b>')
     expect(open).toContain('| etcd-192.168.1.1 | ✅ healthy | 3.6.14 | leader | 1.5 ms |\n')
     expect(folded).toContain('| etcd-192.168.1.1 | 8e9e05c521646941 | https://192.168.1.1:2379 | 0.0 MiB |\n')
@@ -105,7 +107,7 @@ describe('members', () => {
     )
   })
 
-  it('are shown as they were before, and with what the run did to them', () => {
+  it('are shown with their previous version and role, and with what the run changed', () => {
     const page = pageOf(rolled(3))
     expect(page).toContain('| Member | Health | Version | Role | Read latency | This run |\n')
     expect(page).toContain(
@@ -116,7 +118,7 @@ describe('members', () => {
     )
   })
 
-  it('are shown as the last look of a roll saw them if there is no verdict', () => {
+  it('are shown as last observed if there is no final health check', () => {
     expect(pageOf(reverted())).toContain(
       [
         '| etcd-192.168.1.1 | ✅ healthy | 3.5.16 → 3.6.14 | follower | updated: release, unit |',
@@ -126,7 +128,7 @@ describe('members', () => {
     )
   })
 
-  it('each have the longest write gap of all their turns', () => {
+  it('each show the longest write gap of all their restarts', () => {
     const turns = [40, 90, 60].map((ms) => ({ name: 'etcd-192.168.1.1', ms }))
     expect(pageOf({ ...rolled(3), writeGap: { longestMs: 90, failed: 0, turns } })).toContain(
       '| 0.0 MiB | 90 ms |\n',
@@ -134,25 +136,29 @@ describe('members', () => {
   })
 })
 
-describe('checks', () => {
+describe('checks in the summary', () => {
   it.each([
-    ['a roll of 3', rolled(3), false],
-    ['health that passed', outcome({ operation: 'health' }), false],
-    ['a member reverted', reverted(), true],
-    ['health that failed', OUTCOMES['health that failed']!, true],
-    ['a bad verdict after a good roll', { ...rolled(3), verdict: verdict({ healthy: false }) }, true],
-  ])('are open only if one failed: %s', (_, run, isOpen) => {
+    ['a rolling change of 3 members', rolled(3), false],
+    ['a health check that passed', outcome({ operation: 'health' }), false],
+    ['a member that was rolled back', reverted(), true],
+    ['a health check that failed', OUTCOMES['health that failed']!, true],
+    [
+      'a failed health check after a successful rolling change',
+      { ...rolled(3), verdict: verdict({ healthy: false }) },
+      true,
+    ],
+  ])('are expanded only if one failed: %s', (_, run, isOpen) => {
     expect(pageOf(run).includes('### Checks')).toBe(isOpen)
     expect(pageOf(run).includes('<summary><b>Checks</b>')).toBe(!isOpen)
   })
 
-  it('are a row for each member', () => {
+  it('have one row for each member', () => {
     expect(pageOf(rolled(3))).toContain(
       '| etcd-192.168.1.1 | ✅ 120 ms | ✅ 2.6 s | ✅ 5.1 s | – | ✅ 130 ms |',
     )
   })
 
-  it('name the condition that did not hold, and those before and after it', () => {
+  it('show the condition that failed, and the checks before and after it', () => {
     const page = pageOf(reverted())
     expect(page).toContain('| etcd-192.168.1.2 | ✅ 120 ms | ❌ 3.7 s: "service runs" failed | – | – | – |')
     expect(page).toContain(
@@ -161,8 +167,8 @@ describe('checks', () => {
   })
 })
 
-describe('the plan', () => {
-  it('is folded away, as what changed after success and as a plan after a failure', () => {
+describe('the plan in the summary', () => {
+  it('is collapsed, with the title "What changed" after success and "Plan" after a failure', () => {
     const done = outcome({ plan: bootstrapPlan, changed: true })
     expect(pageOf(done)).toContain(
       '<details>\n<summary><b>What changed</b>: bootstrap 1 member with etcd 3.6.14</summary>\n\n' +
@@ -172,7 +178,7 @@ describe('the plan', () => {
     expect(pageOf({ ...done, failure: { what: 'x' } })).toContain('<summary><b>Plan</b>: ')
   })
 
-  it('lists differences and findings in the open where it is blocked', () => {
+  it('lists its differences and findings uncollapsed if it is blocked', () => {
     const page = pageOf(outcome({ plan: blockedPlan, failure: { what: 'blocked' } }))
     expect(page).toContain('| etcd-192.168.1.1 | version: runs 3.5.16, expected 3.6.14 |  |')
     expect(page).toContain('| etcd-192.168.1.2 | no systemd | choose another host |')
@@ -180,7 +186,7 @@ describe('the plan', () => {
   })
 })
 
-it('tells how long writes stopped, and where the snapshot is', () => {
+it('the summary shows the longest write gap and the location of the snapshot', () => {
   const page = pageOf(rolled(3))
   expect(page.split('\n')[2]).toBe(
     'Took 25.5 s · **longest write gap 344 ms** (limit 1.0 s) · no failed writes',
@@ -192,7 +198,7 @@ it('tells how long writes stopped, and where the snapshot is', () => {
   expect(pageOf(outcome())).not.toContain('write gap')
 })
 
-it('shows commit latencies, warnings, notes, certificates and the run', () => {
+it('the summary shows commit latencies, warnings, notes, certificate expiry and a link to the run', () => {
   const page = pageOf({
     ...outcome({
       warnings: ['old release'],

@@ -17,7 +17,7 @@ const planOf = (...stages: readonly Stage[]): ReadyPlan => ({
 })
 const guarded: Stage = { kind: 'guard', items: everybody.map(item) }
 
-/** Who is told on the page to be touched, and how. */
+/** Returns the non-empty cells of the "This run" column, with their members. */
 const touchedIn = (plan: ReadyPlan, more: Partial<Outcome> = {}): readonly string[] => {
   const page = layOut(membersTable(outcome({ changed: true, verdict: verdict(), plan, ...more })), 100_000)
   const rows = page.split('\n').map((line) => line.split('|').map((cell) => cell.trim()))
@@ -34,15 +34,15 @@ it('the members table of a backup has no health column', () => {
   expect(page).toContain('| Member | Version | Role |')
 })
 
-describe('the members table calls touched', () => {
+describe('the "This run" column of the members table', () => {
   it.each<readonly [string, ReadyPlan, readonly string[]]>([
     [
-      'whom a stage writes to',
+      'marks the members that a stage writes to',
       planOf({ kind: 'correct', items: [item(two)] }, { kind: 'verify', items: everybody.map(item) }),
       [`${two}: corrected without a restart`],
     ],
     [
-      'nobody for our own notes, for what is fetched, or for releases that are deleted',
+      'marks no member for marker files, downloads or deleted releases',
       planOf(
         { kind: 'fetch', items: everybody.map((member) => ({ ...item(member), version: '3.6.14' })) },
         { kind: 'prune', items: everybody.map((member) => ({ ...item(member), keep: ['3.6.14'] })) },
@@ -51,7 +51,7 @@ describe('the members table calls touched', () => {
       [],
     ],
     [
-      'of a bootstrap whose members run in part those alone that are prepared or started',
+      'marks only the newly prepared or started members of a resumed bootstrap',
       planOf(
         {
           kind: 'prepare',
@@ -70,14 +70,14 @@ describe('the members table calls touched', () => {
   })
 
   it.each(['backup', 'deploy'] as const)(
-    'the source of a snapshot in a %s, without calling it corrected',
+    'shows "snapshot taken" for the source of a snapshot in a %s',
     (operation) => {
       const plan = planOf({ kind: 'snapshot', items: [item(one)] } as Stage)
       expect(touchedIn(plan, { operation })).toEqual([`${one}: snapshot taken`])
     },
   )
 
-  it('begun, not done, where the run failed', () => {
+  it('shows "may be incomplete" if the run failed', () => {
     const plan = planOf({ kind: 'correct', items: [item(one)] })
     expect(touchedIn(plan, { failure: { what: 'it failed' } })).toEqual([`${one}: may be incomplete`])
   })

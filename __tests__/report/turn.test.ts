@@ -6,7 +6,7 @@ const PASSED = { verdict: { ok: true, condition: '', reason: '' } }
 const REFUSED = { verdict: { ok: false, condition: 'answers', reason: 'it does not answer' } }
 type Phase = RollPhase | readonly [RollPhase, Partial<PhaseSpan>]
 
-/** Returns the line of a turn that begins at noon, and whose phases take a second each. */
+/** Returns the log line for a member's change that starts at noon and takes one second per phase. */
 const lineOf = (phases: readonly Phase[], more: Partial<EndedTurn> = {}): string | undefined =>
   turnLine({
     member: 'm1',
@@ -33,13 +33,13 @@ const CASES: readonly (readonly [string, readonly Phase[], Partial<EndedTurn>, s
     'was down, restarted at 12:00:00 UTC, healthy again at 12:00:02 UTC (after 2.0 s)',
   ],
   [
-    'a restart that is reverted',
+    'a restart that is rolled back',
     ['restart', ['join', REFUSED], ['revert', PASSED]],
     {},
     'stopped at 12:00:00 UTC, not seen healthy, rolled back at 12:00:02 UTC, seen healthy at 12:00:03 UTC',
   ],
   [
-    'a revert that does not help',
+    'a rollback that does not help',
     ['restart', 'join', ['soak', REFUSED], ['revert', { ...REFUSED, ok: false }]],
     {},
     'stopped at 12:00:00 UTC, healthy again at 12:00:02 UTC (after 2.0 s), but not for long, rolled back at 12:00:03 UTC, not healthy after that',
@@ -81,7 +81,7 @@ const CASES: readonly (readonly [string, readonly Phase[], Partial<EndedTurn>, s
     'joined as a learner at 12:00:01 UTC, became a voter at 12:00:04 UTC (after 4.0 s)',
   ],
   [
-    'a learner that stays one',
+    'a learner that is not promoted',
     ['add', ['catch up', { ok: false }]],
     {},
     'joined as a learner at 12:00:01 UTC, no vote yet',
@@ -102,6 +102,6 @@ const CASES: readonly (readonly [string, readonly Phase[], Partial<EndedTurn>, s
   ['a member that was not touched', ['before-member', ['gate', { ok: false }]], { gapMs: 30 }, undefined],
 ]
 
-it.each(CASES)('words the turn of %s', (_, phases, more, said) => {
+it.each(CASES)('turnLine describes %s', (_, phases, more, said) => {
   expect(lineOf(phases, more)).toBe(said && `m1: ${said}`)
 })

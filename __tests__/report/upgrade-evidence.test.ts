@@ -17,7 +17,7 @@ const EVIDENCE: readonly MemberEvidence[] = [
   { member: 'etcd-3', version: '3.5.33', history: undefined, findings: [], latencyMs: 0.4 },
 ]
 
-it('logs each member, and says what is unknown', () => {
+it('the upgrade evidence in the log has a line for each member, and marks what is unknown', () => {
   expect(evidenceLines(EVIDENCE)).toMatchInlineSnapshot(`
     [
       "The upgrade so far:",
@@ -28,7 +28,7 @@ it('logs each member, and says what is unknown', () => {
   `)
 })
 
-it('renders a table in the summary, with the text of hosts escaped', () => {
+it('the upgrade evidence in the summary is a table, with text from hosts escaped', () => {
   expect(layOut(evidenceSection({ upgradeEvidence: EVIDENCE }), 10_000)).toMatchInlineSnapshot(`
     "### The upgrade so far
 
