@@ -26,11 +26,11 @@ const leases = (count: number, withoutKeys: number) => ({
 const SLOW_APPLIES = { slowApplies: { window: 40, sinceStart: 240 } }
 
 it.each<[string, Illness, readonly string[]]>([
-  ['nothing', {}, []],
+  ['a healthy cluster', {}, []],
   ['one huge prefix', { database: holding(500, 5) }, ['large-prefix']],
   ['history without compaction', { database: holding(5, 500) }, ['no-compaction']],
   [
-    'history with it',
+    'history with auto-compaction',
     { database: holding(5, 500), all: { autoCompaction: 'periodic 72h' } },
     ['long-history'],
   ],
@@ -41,7 +41,7 @@ it.each<[string, Illness, readonly string[]]>([
   ],
   ['free pages on one member', { one: { dbSize: 400 * MIB } }, ['free-pages c']],
   ['free pages that are too few to matter', { all: { dbSize: 90 * MIB } }, []],
-  ['few rows in a size that is out of date', { all: { dbSize: 900 * MIB, dbSizeInUse: 900 * MIB } }, []],
+  ['few keys and an outdated database size', { all: { dbSize: 900 * MIB, dbSizeInUse: 900 * MIB } }, []],
   [
     'a nearly full database',
     { database: holding(900, 900) },
@@ -50,14 +50,14 @@ it.each<[string, Illness, readonly string[]]>([
   ['no quota', { database: holding(50, 50), all: { quota: 0 } }, []],
   ['alarms', { alarms: ['NOSPACE', 'CORRUPT'] }, ['corrupt', 'database-full']],
   ['leaked leases', { database: leases(5000, 4000) }, ['leaked-leases']],
-  ['many leases that are used', { database: leases(50_000, 4000) }, []],
+  ['many leases that are in use', { database: leases(50_000, 4000) }, []],
   ['a disk that is always slow', { speed: syncs({ samples: 30, medianMs: 64 }) }, ['slow-disk c']],
   ['a disk that stalls', { speed: syncs({}, { overHeartbeat: 12 }) }, ['slow-disk c']],
   ['a few slow syncs', { speed: syncs({ samples: 3, medianMs: 512, overHeartbeat: 3 }, { p99Ms: 64 }) }, []],
   ['a slow link', { speed: far(180) }, ['slow-link c']],
   ['a slow link that only etcd has probed', { speed: far() }, ['slow-link c']],
   ['a link that was slow once', { speed: far(1) }, []],
-  ['a long link with timeouts to suit', { speed: far(180), all: { electionMs: 5000 } }, []],
+  ['a slow link with suitably long timeouts', { speed: far(180), all: { electionMs: 5000 } }, []],
   ['members that only refuse a login', { all: { role: 'running' } }, []],
   ['slow requests', { speed: SLOW_APPLIES }, ['slow-requests c']],
   [
@@ -75,7 +75,7 @@ it.each<[string, Illness, readonly string[]]>([
     { all: { role: 'down' }, one: { role: 'no leader' } },
     ['no-leader c', 'member-down a b'],
   ],
-])('finds for %s', (_, illness, expected) =>
+])('diagnose reports the expected causes for %s', (_, illness, expected) =>
   expect(
     diagnosisOn(examined(illness)).findings.map(({ kind, members }) => [kind, ...members].join(' ')),
   ).toEqual(expected),
@@ -91,11 +91,11 @@ it.each<[Illness, string]>([
     { one: { dbSize: 400 * MIB }, alarms: ['NOSPACE'] },
     'run the defrag operation with recover-space: true, which deletes all history',
   ],
-])('advises a defrag that would do something', (illness, next) =>
+])('diagnose advises defrag with the inputs that it needs to have an effect', (illness, next) =>
   expect(diagnosisOn(examined(illness)).findings.at(-1)?.next).toBe(next),
 )
 
-it('notes a p99 over the recommendation, and a window with few samples', () =>
+it('diagnose adds notes for a p99 above the recommendation, and for too few samples', () =>
   expect(diagnosisOn(examined({ speed: syncs({ samples: 3 }, { p99Ms: 64 }) })).notes).toMatchInlineSnapshot(`
     [
       "on c, syncs of the log have a p99 over the recommended 10 ms, but few outlast a heartbeat",
@@ -109,7 +109,7 @@ const NAMING = {
 const adviceOn = (kind: string, illness: Illness) =>
   diagnosisOn(examined(illness), NAMING).findings.find((one) => one.kind === kind)?.next
 
-it('advises to delete keys first where they fill a full database, and not its history', () => {
+it('diagnose advises deleting keys first if live keys, rather than history, fill the database', () => {
   const full = (live: number, history: number) => ({ database: holding(live, history), alarms: ['NOSPACE'] })
   expect(adviceOn('database-full', full(2000, 0))).toMatch(
     /^delete keys .*recover-space.*quota-backend-bytes/,
@@ -118,14 +118,14 @@ it('advises to delete keys first where they fill a full database, and not its hi
   expect(adviceOn('database-full', full(100, 1900))).toMatch(/^run the defrag operation with recover-space/)
 })
 
-it('names the cluster in its commands', () => {
+it('diagnose includes the cluster name in advised commands', () => {
   expect(adviceOn('no-compaction', { database: holding(5, 500) })).toMatch(
     /etcd-deploy etcdctl production -- compact 9000.* etcd-deploy defrag production --defrag-threshold '10% 1MiB'/,
   )
   expect(adviceOn('leaked-leases', { database: leases(5000, 4000) })).toContain('etcdctl production -- lease')
 })
 
-it('advises to move the leadership from a slow disk first, if another disk is fast', () => {
+it('diagnose advises transferring leadership away from a slow disk, if another disk is fast', () => {
   const speed = syncs({ samples: 30, medianMs: 512 })
   const leads: Illness = { all: { role: 'follower' }, one: { role: 'leader' }, speed }
   expect(adviceOn('slow-disk', leads)).toMatch(
@@ -135,7 +135,7 @@ it('advises to move the leadership from a slow disk first, if another disk is fa
   expect(adviceOn('slow-disk', { ...leads, all: { role: 'down' } })).toContain('--election-timeout')
 })
 
-it('notes a few changes of the leader, and blames none on slowness that may be a hand-over', () => {
+it('diagnose adds a note for a few leader changes, and mentions that they may be leadership transfers', () => {
   const notes = (sinceStart: number) =>
     diagnosisOn(
       examined({
@@ -159,7 +159,7 @@ const found = (kind: HealthKind, cause = `a problem of kind ${kind}`): HealthFin
 })
 
 it.each([...new Set(HEALTH_RULES.map(({ kind }) => kind))])(
-  'lists a health finding of kind %s once, even if its own figures are fine',
+  'diagnose lists a health finding of kind %s once, even if its own measurements are fine',
   (kind) => {
     const diagnosis = findCauses(examined(), [found(kind)])
     const renamed: Record<string, string> = { down: 'member-down', leader: 'no-leader' }
@@ -168,7 +168,7 @@ it.each([...new Set(HEALTH_RULES.map(({ kind }) => kind))])(
   },
 )
 
-it('lists an outage and an alarm once, and adds its own causes to the findings output', () => {
+it('diagnose lists an outage and an alarm once, and adds its own causes to the findings output', () => {
   const health = [found('down'), ...verdictOn({}, withAlarms({ memberId: '', alarm: 'NOSPACE' })).findings]
   const diagnosis = findCauses(
     examined({ one: { role: 'down' }, alarms: ['NOSPACE'], database: holding(2000, 0) }),

@@ -5,7 +5,7 @@ import { startClientPortSurvey } from '../../src/observe/health/client-port.js'
 import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
 import { verdictOn } from './signals.fixture.js'
 
-/** Decides a connection between two hosts, which are numbered from 1. */
+/** Decides the outcome of a connection between two hosts, which are numbered from 1. */
 type Network = (from: number, to: number) => 'open' | 'drop' | OpenFailure
 
 const REJECTED = new OpenFailure('failed', 'No route to host')
@@ -33,7 +33,7 @@ const surveyed = async (network: Network, serving = ['1', '2', '3']) => {
   return { result: rules?.find(({ kind }) => kind === 'client-port')?.result, findings }
 }
 
-it('warns of the one member whose client port is closed', async () => {
+it('warns about the one member whose client port is closed', async () => {
   expect((await surveyed((_, to) => (to === 2 ? REJECTED : 'open'))).findings).toMatchInlineSnapshot(`
     [
       {
@@ -54,14 +54,14 @@ it.each<[string, Network, string]>([
   ['all ports are open', () => 'open', 'passed'],
   ['one host cannot connect anywhere', (from) => (from === 2 ? 'drop' : 'open'), 'passed'],
   ['all ports reject connections', () => REJECTED, 'not checked'],
-  ['no attempt ever ends', () => 'drop', 'not checked'],
+  ['all connection attempts hang', () => 'drop', 'not checked'],
   ['forwarding is disabled', () => new OpenFailure('prohibited', ''), 'not checked'],
   [
     'SELinux denies a connection',
     (_, to) => (to === 2 ? new OpenFailure('failed', 'Permission denied') : 'open'),
     'not checked',
   ],
-])('does not warn if %s', async (_, network, result) => {
+])('does not warn about a closed client port if %s', async (_, network, result) => {
   expect(await surveyed(network)).toEqual({ result, findings: [] })
 })
 

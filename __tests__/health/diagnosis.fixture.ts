@@ -15,7 +15,7 @@ import {
 import { vitalMetrics } from '../etcd/vital-signs.fixture.js'
 import { verdictOn } from './signals.fixture.js'
 
-/** Diagnoses an examination, with the findings that the health rules have for the same figures. */
+/** Diagnoses an examination, including the findings of the health rules for the same measurements. */
 export const diagnosisOn = (examination: Examination, naming: Naming = {}): Diagnosis => {
   const members = examination.members.slice(0, IDS.length)
   const answers = {

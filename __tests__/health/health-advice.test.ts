@@ -44,27 +44,42 @@ const verdict = (kinds: readonly HealthKind[], ...endpoints: readonly EndpointHe
 
 const DOWN = 'context deadline exceeded'
 
-describe('advice on an unhealthy cluster', () => {
+describe('the advice for an unhealthy cluster', () => {
   const hosts = { askedFrom: 'hosts' } as const
   const runner = { askedFrom: 'runner' } as const
   it.each([
-    ['a member that is down', verdict(['down'], well, ill(DOWN)), hosts, 'check systemctl status'],
     [
-      'one down while another has an alarm',
+      'points to systemctl status for a member that is down',
+      verdict(['down'], well, ill(DOWN)),
+      hosts,
+      'check systemctl status',
+    ],
+    [
+      'points to the member that is down, even if another has an alarm',
       verdict(['down'], ill('Active Alarm(s): NOSPACE', ['NOSPACE']), ill(DOWN)),
       hosts,
       'check systemctl status',
     ],
-    ['certificates on the hosts', verdict(['tls'], ill(DOWN)), hosts, 'certificates in ca-dir'],
-    ['certificates of the runner', verdict(['tls'], ill(DOWN)), runner, 'client-cert and client-key'],
     [
-      'a connection that etcd ended',
+      'points to ca-dir for a TLS error on the hosts',
+      verdict(['tls'], ill(DOWN)),
+      hosts,
+      'certificates in ca-dir',
+    ],
+    [
+      'points to client-cert for a TLS error on the runner',
+      verdict(['tls'], ill(DOWN)),
+      runner,
+      'client-cert and client-key',
+    ],
+    [
+      'points to client-cert if etcd closes the connection',
       verdict(['down', 'tls'], ill(DOWN)),
       runner,
       'client-cert and client-key',
     ],
     [
-      'a cluster that wants a password',
+      'points to etcd-user if the cluster requires a password',
       {
         ...verdict([]),
         problems: [{ kind: 'authentication' as const, text: 'etcdserver: user name is empty' }],
@@ -73,26 +88,26 @@ describe('advice on an unhealthy cluster', () => {
       'set etcd-user and etcd-password',
     ],
     [
-      'a full database',
+      'suggests compaction for a full database',
       verdict(['alarm'], ill('Active Alarm(s): NOSPACE', ['NOSPACE'])),
       hosts,
       'compact to the revision',
     ],
     [
-      'differing data',
+      'suggests snapshots first if the data differs',
       verdict(['alarm'], ill('Active Alarm(s): CORRUPT', ['CORRUPT'])),
       hosts,
       'take a snapshot of each of them first',
     ],
     [
-      'a limit',
+      'suggests diagnose if the latency limit is exceeded',
       verdictOn({ expected: { members: undefined, clusterId: '', maxLatencyMs: 0 } }),
       hosts,
       'the diagnose operation',
     ],
   ])('%s', (_, given, context, says) => expect(healthAdvice(given, context)).toContain(says))
 
-  it('sends nobody to the journal of a host that may be off', () => {
+  it('does not point to the journal of a host that may be powered off', () => {
     const adviceOn = (...problems: readonly HealthProblem[]) =>
       healthAdvice({ ...verdict([], ill(DOWN)), problems }, hosts)
     const down = { kind: 'down', text: DOWN } as const
@@ -105,7 +120,7 @@ describe('advice on an unhealthy cluster', () => {
     )
   })
 
-  it('finds the member whose journal may help, which is none that only suffers from an alarm', () => {
+  it('picks the journal of a member that is down, not of one that only has an alarm', () => {
     const alarmed = ill('Active Alarm(s): NOSPACE', ['NOSPACE'])
     expect(firstDownEndpoint(verdict([], alarmed, well))).toBeUndefined()
     expect(firstDownEndpoint(verdict([], alarmed, { ...ill(DOWN), name: 'etcd-3' }))?.name).toBe('etcd-3')
@@ -119,17 +134,17 @@ describe('a cluster that passes the probe and denies everything else', () => {
   }))
   const down = { kind: 'down', text: DOWN } as const
 
-  it('cannot be judged, unless something else is wrong with it', () => {
+  it('has unknown health, unless it also has another problem', () => {
     expect(cannotBeJudged({ ...verdict([], well), problems: denied })).toBe(true)
     expect(cannotBeJudged({ ...verdict([], well, ill(DOWN)), problems: [...denied, down] })).toBe(false)
     expect(cannotBeJudged(verdict([], well))).toBe(false)
   })
 
-  it('has its refusal told once', () =>
+  it('has its authentication error reported only once', () =>
     expect(distinctProblems([...denied, down, down])).toEqual([denied[0], down, down]))
 })
 
-describe('what an answer complains of', () => {
+describe('problemKindOfError', () => {
   it.each([
     ['remote error: tls: unknown certificate authority', 'tls'],
     ['x509: certificate signed by unknown authority', 'tls'],
@@ -138,5 +153,5 @@ describe('what an answer complains of', () => {
     ['etcdserver: permission denied', 'authentication'],
     ['open /etc/kubernetes/ssl/etcd-key.pem: permission denied', 'down'],
     ['context deadline exceeded', 'down'],
-  ] as const)('%s', (said, kind) => expect(problemKindOfError(said, 'down')).toBe(kind))
+  ] as const)('classifies "%s"', (said, kind) => expect(problemKindOfError(said, 'down')).toBe(kind))
 })

@@ -28,7 +28,7 @@ interface HostOutput extends Partial<HostSignalContext> {
   readonly read?: readonly string[]
 }
 
-/** Parses what the script prints on a healthy host, with these differences. */
+/** Parses the script's output for a healthy host, with the given overrides. */
 const hostWith = ({
   unit = '',
   rows = [],
@@ -158,14 +158,14 @@ describe('the host rules', () => {
     ['old restarts', { unit: 'NRestarts=4' }],
     ['a unit that another one pulls in', { unit: 'UnitFileState=disabled RequiredBy=patroni.service' }],
     ['a member that answers after a brief freeze', { rows: ['state|7|T'] }],
-    ['a member that has started since', { unit: STOPPED }],
+    ['a member that has started since its service was read', { unit: STOPPED }],
     ['a slow reply', { gotMs: 1e6 + 14_000 }],
   ])('pass %s', (_, output) => {
     const rules = withSecond(output).rules.filter(({ kind }) => KINDS.includes(kind))
     expect(rules.map(({ result }) => result)).toEqual(KINDS.map(() => 'passed'))
   })
 
-  it('blame a service that is still starting only if the others have a quorum', () => {
+  it('report a service that is still starting only if the other members have a quorum', () => {
     const starting = { unit: 'ActiveState=activating SubState=start' }
     const endpoints = good.endpoints.map((answers) => unhealthy(answers, 'context deadline exceeded'))
     expect(hostFindings(starting, { ...good, endpoints })).toEqual([])
@@ -181,7 +181,7 @@ describe('the host rules', () => {
     ])
   })
 
-  it('give the advice on a crash loop that is read between two crashes', () => {
+  it('give the advice for a crash loop even if the service is running between two crashes', () => {
     const verdict = withSecond({ unit: 'NRestarts=1', rows: ['restarts|1', EXIT] }, DOWN)
     expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('the plan operation')
   })
@@ -206,7 +206,7 @@ describe('the host rules', () => {
   })
 })
 
-describe('the advice of a failed check', () => {
+describe('the advice of a failed health check', () => {
   const adviceOn = (verdict: ReturnType<typeof verdictOn>) => healthAdvice(verdict, { askedFrom: 'hosts' })
 
   it('blames a full disk for a crash, but not for a manual stop', () => {
@@ -216,7 +216,7 @@ describe('the advice of a failed check', () => {
     expect(adviceOn(withSecond({ unit: STOPPED, disk: '500 1 0 0' }, DOWN))).toContain('systemctl start kv')
   })
 
-  it('stops no member that the quorum needs', () => {
+  it('does not suggest stopping a member that the quorum needs', () => {
     const lost = hostWith({ rows: [LOST_WAL] })
     const verdicts = [
       verdictOn({ members: [lost, lost, hostWith()] }),
@@ -226,7 +226,7 @@ describe('the advice of a failed check', () => {
     for (const verdict of verdicts) expect(adviceOn(verdict)).toMatch(/^do not stop.*the restore operation/)
   })
 
-  it('rewrites the database before a backup if no member has the file', () => {
+  it('suggests a defrag before the backup if every member has lost its database file', () => {
     const members = [0, 1, 2].map(() => hostWith({ rows: [LOST_WAL, LOST_DATABASE] }))
     expect(adviceOn(verdictOn({ members })).match(/defrag|backup|restore/g)).toEqual([
       'defrag',
@@ -235,7 +235,7 @@ describe('the advice of a failed check', () => {
     ])
   })
 
-  it('covers each member once', () => {
+  it('has one recommendation for each member', () => {
     const members = [hostWith({ rows: [LOST_DATABASE] }), hostWith({ unit: FAILED, mode: 'ro' }), hostWith()]
     expect(adviceOn(verdictOn({ members }, DOWN)).match(/etcdctl defrag|dmesg|journalctl/g)).toEqual([
       'etcdctl defrag',
@@ -243,7 +243,7 @@ describe('the advice of a failed check', () => {
     ])
   })
 
-  it('starts no member during an unfinished restore', () => {
+  it('does not suggest starting a member during an unfinished restore', () => {
     const unfinishedRestore = { why: 'a restore is unfinished', next: 'run it again' }
     const members = [hostWith(), hostWith({ unit: STOPPED }), hostWith()]
     expect(adviceOn(verdictOn({ members, unfinishedRestore }, DOWN))).toBe('run it again')

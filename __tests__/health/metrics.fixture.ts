@@ -8,7 +8,7 @@ const QUIET = {
   hasLeader: 1,
   leaders: 1,
   peers: IDS as readonly string[],
-  /** Syncs of up to 4 ms, 256 ms and 8 s. */
+  /** The numbers of syncs that took up to 4 ms, 256 ms and 8 s. */
   fast: 20,
   slow: 0,
   stalled: 0,
@@ -24,7 +24,7 @@ const QUIET = {
   quota: 2 ** 31,
   commitIndex: 0,
   puts: 0,
-  /** Further syncs, which all took this long. */
+  /** Additional syncs, which all took this long. */
   delayed: { count: 0, ms: 0 },
 }
 
@@ -32,7 +32,7 @@ const BUCKETS_MS = Array.from({ length: 14 }, (_, power) => 2 ** power)
 
 export type Figures = Partial<typeof QUIET>
 
-/** Returns the metrics of an idle follower, except for these figures. */
+/** Returns the metrics of an idle follower, with the given overrides. */
 export const metricsText = (figures: Figures = {}): string => {
   const all = { ...QUIET, ...figures }
   const { fast, slow, stalled, delayed } = all

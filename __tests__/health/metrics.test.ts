@@ -19,7 +19,7 @@ import { failed, good, IDS, ok, unhealthy, withEndpoint, withStatus } from '../c
 import { type Figures, metricsText, NOW } from './metrics.fixture.js'
 import { verdictOn } from './signals.fixture.js'
 
-/** What happens to the third member. */
+/** The state of the third member. */
 interface Scene {
   readonly first?: Figures
   /** What has changed at the second reading. */
@@ -95,7 +95,7 @@ const MONTH = 30 * 86_400
 it.each<[string, Figures]>([
   ['an idle member', {}],
   ['a few pending proposals', { pending: 3 }],
-  ['watches that clients have left', { failedWatches: 5000 }],
+  ['watches that clients have closed', { failedWatches: 5000 }],
   [
     'an old incident',
     {
@@ -108,14 +108,14 @@ it.each<[string, Figures]>([
       leaders: 20,
     },
   ],
-])('reads once and finds nothing with %s', async (_, first) => {
+])('the metrics are read once and give no finding with %s', async (_, first) => {
   const { found, rereads, verdict } = await check({ first })
   expect([found, rereads, verdict.unchecked]).toEqual([[], 0, undefined])
 })
 
 it.each<[string, Scene, ...string[]]>([
-  ['a stall, and fast syncs now', { first: { stalled: 1 }, later: { fast: 22 } }],
-  ['slow syncs that go on', { first: { slow: 40 }, later: { slow: 42 } }, 'warning slow-disk'],
+  ['an earlier stall, and fast syncs now', { first: { stalled: 1 }, later: { fast: 22 } }],
+  ['continuing slow syncs', { first: { slow: 40 }, later: { slow: 42 } }, 'warning slow-disk'],
   [
     'a backlog on a disk that has become slow',
     { first: { uptimeSeconds: MONTH, fast: 1e7, pending: 40 }, later: { slow: 12 } },
@@ -137,9 +137,17 @@ it.each<[string, Scene, ...string[]]>([
     'warning peer-link',
   ],
   ['79 % of the descriptors', { first: { openFiles: 815 } }],
-  ['many descriptors on a member that serves', { first: { openFiles: 880 } }, 'warning file-descriptors'],
-  ['no descriptors', { answers: DOWN, first: { openFiles: 901 } }, 'error file-descriptors'],
-  ['no descriptors, without root', { from: 'metrics', first: { openFiles: 901 } }, 'error file-descriptors'],
+  [
+    'many open file descriptors on a member that serves',
+    { first: { openFiles: 880 } },
+    'warning file-descriptors',
+  ],
+  ['exhausted file descriptors', { answers: DOWN, first: { openFiles: 901 } }, 'error file-descriptors'],
+  [
+    'exhausted file descriptors, without root',
+    { from: 'metrics', first: { openFiles: 901 } },
+    'error file-descriptors',
+  ],
   ['failures that have ended', { first: { failedProposals: 500, failedReads: 500, slowApplies: 500 } }],
   [
     'failing proposals',
@@ -176,7 +184,11 @@ it.each<[string, Scene, ...string[]]>([
     'warning slow-link',
   ],
   ['a link that is fast again', { first: { slowProbes: 9 }, kernelMs: 1 }],
-  ['a missing link, at endpoints', { from: 'endpoints', first: { peers: [] } }, 'warning peer-link'],
+  [
+    'a missing peer link, checked through endpoints',
+    { from: 'endpoints', first: { peers: [] } },
+    'warning peer-link',
+  ],
   [
     'a quota that only the metrics show',
     { answers: withStatus(2, { dbSizeQuota: undefined }), first: { quota: 21_000 } },
@@ -190,7 +202,9 @@ it.each<[string, Scene, ...string[]]>([
     'a load balancer that switches members',
     { from: 'endpoints', first: { pending: 40 }, later: { id: IDS[0]!, failedReads: 900 } },
   ],
-])('evaluates %s', async (_, scene, ...expected) => expect((await check(scene)).found).toEqual(expected))
+])('the metrics rules give the expected findings for %s', async (_, scene, ...expected) =>
+  expect((await check(scene)).found).toEqual(expected),
+)
 
 it.each<[string, Figures, string]>([
   ['idle', {}, 'not checked'],
@@ -208,7 +222,7 @@ it('does not evaluate long round trips without knowing the election timeout', as
   expect([found, uncheckedItems(verdict)]).toEqual([[], ['network speed (the election timeout is unknown)']])
 })
 
-it('lists what it could not check without metrics', async () => {
+it('lists the rules that it could not check without metrics', async () => {
   const { verdict } = await check({ isUnreadable: true, answers: withStatus(2, { dbSizeQuota: undefined }) })
   expect(verdict.healthy).toBe(true)
   expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([
@@ -224,7 +238,7 @@ it('lists what it could not check without metrics', async () => {
   ])
 })
 
-it("reuses the probe's download", async () => {
+it('reuses the metrics that the probe has downloaded', async () => {
   let downloads = 0
   const source = metricsFromProbe(async () => ({
     kind: 'answered',
@@ -235,7 +249,7 @@ it("reuses the probe's download", async () => {
   expect([await source.first(), downloads]).toMatchObject([ok({ text: metricsText() }), 1])
 })
 
-it("reads an endpoint on one connection, by the member's clock, and rejects other replies", async () => {
+it("reads an endpoint's metrics over one connection, uses the member's clock, and rejects invalid replies", async () => {
   const proxy = gzipSync('etcd_server_has_leader 0')
   const bodies = [gzipSync(metricsText()), proxy, proxy.subarray(0, 15), gzipSync(Buffer.alloc(5e6))]
   const clients = new Set<unknown>()

@@ -16,7 +16,7 @@ import { verdictOn } from './signals.fixture.js'
 
 const TIMEOUT = 'context deadline exceeded'
 
-it('points to the peer port only if every member that is down runs without a leader', () => {
+it('the advice mentions the peer port only if every unhealthy member runs without a leader', () => {
   const answers = withStatus(1, { leader: '' })
   const adviceWithDown = (...down: readonly number[]): string => {
     const endpoints = answers.endpoints.map((one, at) =>
@@ -28,7 +28,7 @@ it('points to the peer port only if every member that is down runs without a lea
   expect(adviceWithDown(1, 2)).toContain('systemctl status')
 })
 
-it('mentions the firewall if the runner gets no answer from an endpoint', () => {
+it('the advice mentions the firewall if the runner gets no answer from an endpoint', () => {
   const verdict = verdictOn(
     { from: 'endpoints' },
     withEndpoint(1, (one) => unhealthy(one, TIMEOUT)),
@@ -61,7 +61,7 @@ it('advises disarming the alarm of a removed member before deleting any history'
   expect(findingFor(IDS[0]!)?.next).toMatch(/^run the defrag operation/)
 })
 
-it('advises a run for the most serious problem, unless the advice warns against changes', () => {
+it('advises an operation for the most serious problem, unless the advice warns against changes', () => {
   const runFor = (verdict: ReturnType<typeof verdictOn>) =>
     healthNextStep(verdict, { askedFrom: 'hosts' }).nextRun
   const alarmed = (alarm: string) => verdictOn({}, withAlarms({ memberId: IDS[0]!, alarm }))

@@ -35,7 +35,7 @@ it('the summary has the result of each rule', () => {
   expect(page(good)).toContain('| The members hold the same data | ✅ |')
 })
 
-it('rules about the cluster do not pass if nobody answers', () => {
+it('cluster-wide rules are "not checked" if no member answers', () => {
   const endpoints = good.endpoints.map((answers) => unhealthy(answers, 'context deadline exceeded'))
   const { rules } = verdictOn(
     { data: { unknown: 'no voter answers' } },
@@ -45,14 +45,14 @@ it('rules about the cluster do not pass if nobody answers', () => {
     expect(rules.find((rule) => rule.kind === kind)?.result, kind).toBe('not checked')
 })
 
-it('rules without their signal share one item for each reason', () => {
+it('rules that were skipped for the same reason are listed as one item', () => {
   const unread = { certificates: failed('no root'), settingRisks: failed('no root') }
   expect(uncheckedItems(verdictOn({ members: [{}, unread] }))).toEqual([
     `when the certificates expire; insecure or risky settings of the members (on ${nameOf(1)}, no root)`,
   ])
 })
 
-it('the output has an entry for each member of a warning, and the cluster stays healthy', () => {
+it('the findings output has an entry for each member of a warning, and the cluster stays healthy', () => {
   const risky = { settingRisks: ok(['a risk']) }
   const verdict = verdictOn({ members: [risky, {}, risky] })
   expect(verdict.healthy).toBe(true)
@@ -66,19 +66,19 @@ it('the output has an entry for each member of a warning, and the cluster stays 
   )
 })
 
-it('the output names a member at `endpoints` by its URL, which is known while it is down', () => {
+it('the findings output identifies a member in `endpoints` by its URL, which is known even if it is down', () => {
   expect(findingsOutput(verdictOn({ from: 'endpoints' }, oneDown))).toMatchObject([
     { kind: 'down', severity: 'error', member: urlOf(1) },
   ])
 })
 
-it('a listed endpoint that is down is not called uncovered', () => {
+it('a listed endpoint that is down is not reported as missing from endpoints', () => {
   expect(
     verdictOn({ from: 'endpoints', expected: { ...expected, members: undefined } }, oneDown).notes,
   ).toBeUndefined()
 })
 
-it('tells elections from one member that keeps losing its leader', () => {
+it('distinguishes frequent elections from one member that keeps losing contact with the leader', () => {
   const causeFor = (...counts: number[]) => {
     const members = counts.map((leaders) => {
       const read = parseVitalMetrics([metricsText({ leaders })], { now: NOW, ...DEFAULT_TIMEOUTS })!
@@ -90,7 +90,7 @@ it('tells elections from one member that keeps losing its leader', () => {
   expect(causeFor(1, 1, 5)).toContain(`${nameOf(2)} keeps losing contact`)
 })
 
-it('a short password does not damage the stable fields of a finding', () => {
+it('redacting a short password does not change the machine-readable fields of a finding', () => {
   const redaction = { redact: makeRedactor(['error', 'etcd']), redactName: (name: string) => name }
   const verdict = redactAll(verdictOn({}, oneDown), redaction)
   expect(findingsOutput(verdict)).toMatchObject([{ severity: 'error', member: nameOf(1) }])

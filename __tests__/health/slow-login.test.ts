@@ -29,13 +29,13 @@ it.each([
 
 it.each([
   ['the read is slow', { health: timedOut(CONNECTED, '5s') }],
-  ['nothing shows a connection', { health: timedOut(''), status: failed(TIMEOUT) }],
+  ['there is no sign of a connection', { health: timedOut(''), status: failed(TIMEOUT) }],
   ['there is no leader', { ...withStatus(0, { leader: '' }).endpoints[0], health: timedOut(CONNECTED) }],
 ])('reports no slow login if %s', (_, changes) => {
   expect(failureWith(changes).why).not.toContain(SLOW_LOGIN)
 })
 
-it('does not call a cluster unhealthy if only the login for a status is slow', () => {
+it('reports an incomplete check, not an unhealthy cluster, if only the login for a status is slow', () => {
   expect(failureWith({ status: failed(TIMEOUT) })).toMatchObject({
     what: 'the health check is incomplete',
     state: '3 of 3 endpoints serve reads',

@@ -39,14 +39,14 @@ const severityOf = ({ findings }: HealthVerdict, kind: string): number =>
   Math.max(0, ...findings.map((one) => (one.kind !== kind ? 0 : one.severity === 'error' ? 2 : 1)))
 
 interface Watch {
-  /** The figures of each member, this long after the first reading. */
+  /** Returns a member's metrics at `ms` after the first reading. */
   readonly figuresAt: (ms: number, isFaulty: boolean) => Figures
-  /** How long the slowest read on the third member, which is the faulty one, had to wait. */
+  /** The wait of the slowest read on the third member, which is the faulty one. */
   readonly waitMs?: number
   readonly electionMs?: number
 }
 
-/** Runs the collector of the metrics on a simulated clock, and then the rules. */
+/** Runs the metrics collector on a simulated clock, and then the rules. */
 const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000 }: Watch) => {
   clock.ms = 0
   const cost = { readings: 0, processes: 0 }
@@ -80,7 +80,7 @@ const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000 }: Watch) => {
   return { verdict: verdictOn(details), ...cost, watchedMs: clock.ms }
 }
 
-/** One sync has been slow before the check. A disk that cannot keep up puts several writes into each sync. */
+/** One sync was slow before the check. A disk that cannot keep up batches several writes into each sync. */
 const slowDisk = (syncMs: number, writeEveryMs: number, more: Partial<Watch> & Figures = {}) =>
   watch({
     figuresAt: (ms, isFaulty) => {
@@ -93,7 +93,7 @@ const slowDisk = (syncMs: number, writeEveryMs: number, more: Partial<Watch> & F
     ...more,
   })
 
-/** From 4 ms to 8 s, with as many cases in each bucket of etcd's histogram. */
+/** From 4 ms to 8 s, evenly spread over the buckets of etcd's histogram. */
 const SYNC_MS = fc.noBias(fc.integer({ min: 20, max: 129 })).map((power) => 2 ** (power / 10))
 
 describe('a slow disk on a member with a month of fast syncs', () => {
@@ -126,13 +126,13 @@ describe('a slow disk on a member with a month of fast syncs', () => {
     ))
 })
 
-describe('a healthy member', () => {
+describe('the metrics of a healthy member', () => {
   const figuresAt = (slow: number) => (ms: number) => ({ uptimeSeconds: MONTH, fast: 1e8 + ms, slow })
 
   it.each([
     ['old slow syncs', { figuresAt: figuresAt(500) }],
     ['a delayed read', { figuresAt: figuresAt(0), waitMs: 60 }],
-  ])('is read once despite %s', async (_, scene) =>
+  ])('are read only once despite %s', async (_, scene) =>
     expect(await watch(scene)).toMatchObject({
       readings: IDS.length,
       watchedMs: 0,
@@ -140,7 +140,7 @@ describe('a healthy member', () => {
     }),
   )
 
-  it('is read twice with both, without a process on its host', async () =>
+  it('are read twice after old slow syncs and a delayed read, without starting a process on the host', async () =>
     expect(await watch({ figuresAt: figuresAt(500), waitMs: 60 })).toMatchObject({
       readings: 2 * IDS.length,
       processes: 0,
@@ -196,7 +196,7 @@ const { certPem } = makeCa({ key: 'P-256' })
 const PEMS = { certificate: certPem, ca: certPem }
 const EXPIRY_MS = certificatesIn(certPem)[0]!.notAfter.getTime()
 
-/** `fault` runs from 0, which is healthy, to 1, which must be reported. `size` varies the rest of the cluster. */
+/** `fault` ranges from 0 (healthy) to 1 (must be reported). `size` varies the rest of the cluster. */
 type Scale = (fault: number, size: number) => HealthVerdict
 
 const upTo = (worst: number, fault: number): number => Math.round(worst * fault)

@@ -31,7 +31,7 @@ const warnedMembers = ({ findings }: HealthVerdict) =>
 
 const SECOND_DOWN = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))
 
-describe('the data rule', () => {
+describe("the rule that compares the members' data", () => {
   const compare = async (answers = good, { error = '', answeredBy = '' } = {}) => {
     const queries: DataQueries = {
       statuses: async (members) => members.map(({ status }) => ok(status)),
@@ -76,14 +76,14 @@ describe('the data rule', () => {
   })
 })
 
-describe('a host without a session', () => {
+describe('a host without an SSH session', () => {
   const run = { inputs: { desired: { members: [{ name: nameOf(1) }], etcd: { args: [] } } } }
   const signals = async () => {
     const { members } = await inspectRunningMembers(run as unknown as Run, [])
     return { members: [{}, members[0]!, {}] }
   }
 
-  it('is one warning for its member, and the cluster stays healthy', async () => {
+  it('causes one warning for its member, and the cluster stays healthy', async () => {
     const verdict = verdictOn(await signals())
     expect(verdict.healthy).toBe(true)
     expect(verdict.findings).toMatchObject([{ kind: 'unchecked', severity: 'warning', members: [nameOf(1)] }])
@@ -92,7 +92,7 @@ describe('a host without a session', () => {
   it('adds no warning if its member is down', async () =>
     expect(warnedMembers(verdictOn(await signals(), SECOND_DOWN))).toEqual([]))
 
-  it('is no warning in a mode that reads no host', () =>
+  it('causes no warning in a mode that does not inspect hosts', () =>
     expect(verdictOn({ members: IDS.map(() => withoutHostSignals('this needs root')) }).findings).toEqual([]))
 })
 
@@ -136,6 +136,6 @@ it.each<[string, string, () => HealthVerdict | Promise<HealthVerdict>]>([
     'a certificate',
     () => verdictOn({ members: [{ certificates: ok({ certificate: '', ca: '' }) }] }),
   ],
-])('the rule %s does not pass without %s', async (kind, _, verdict) =>
+])('the rule %s is "not checked" without %s', async (kind, _, verdict) =>
   expect(resultOf(await verdict(), kind)).toBe('not checked'),
 )

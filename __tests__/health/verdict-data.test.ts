@@ -16,16 +16,16 @@ const SAYS =
   'the members hold different data: etcd-10.0.0.1 is at revision 61 after 76 entries of the log, ' +
   'etcd-10.0.0.2 and etcd-10.0.0.3 are at revision 66 after 76 entries of the log'
 
-describe('a verdict with the comparison of the data', () => {
+describe("a health check that compares the members' data", () => {
   const verdict = judgeClusterHealth(good, expected)
 
-  it('is unhealthy where they differ, however well every endpoint answers', () => {
+  it('is unhealthy if the data differs, even if every endpoint is healthy', () => {
     const diverged = verdictOn({ data: { divergence }, atOdds: [] })
     expect(diverged).toMatchObject({ healthy: false, problems: [{ kind: 'data', text: SAYS }], divergence })
     expect(diverged.endpoints).toEqual(verdict.endpoints)
   })
 
-  it('tells that first, and keeps what else is wrong', () => {
+  it('lists differing data first, followed by the other problems', () => {
     const answers = withAlarms({ memberId: IDS[1]!, alarm: 'CORRUPT' })
     const alarmed = judgeClusterHealth(answers, expected)
     expect(verdictOn({ data: { divergence } }, answers).problems).toEqual([
@@ -35,14 +35,14 @@ describe('a verdict with the comparison of the data', () => {
   })
 
   it.each(['runner', 'hosts'] as const)(
-    'gives no advice that ends a copy, asked from the %s',
+    'warns against restarting or removing members if the data differs, when run from the %s',
     (askedFrom) => {
       const advice = healthAdvice(verdictOn({ data: { divergence }, atOdds: [] }), { askedFrom })
       expect(advice).toMatch(/^do not restart, remove or replace any member: take a snapshot of each/)
     },
   )
 
-  it('lists the data as not checked where etcd denies the hashes', () => {
+  it('lists the data as not checked if etcd denies access to the hashes', () => {
     const told = verdictOn({ data: { unknown: 'etcd-1: etcdserver: permission denied' }, atOdds: [] })
     expect(told).toMatchObject({ healthy: true, unchecked: [{ kind: 'data' }] })
   })

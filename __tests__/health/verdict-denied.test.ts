@@ -22,10 +22,10 @@ const withLast = (last: EndpointAnswers): ClusterAnswers => ({
   endpoints: all.endpoints.with(2, last),
 })
 
-describe('a verdict without the statuses, which etcd denies', () => {
+describe('a health check whose user may not read member statuses', () => {
   const verdict = verdictOn({ expected: ANY, atOdds: [], data: { unknown: 'no voter answers' } }, all)
 
-  it('is healthy, knows who answered, and lists the rest', () => {
+  it('is healthy, identifies the members, and lists the skipped checks', () => {
     expect(verdict).toMatchObject({ healthy: true, clusterId: CLUSTER, leader: '', version: '' })
     expect(verdict.endpoints.map(({ name }) => name)).toEqual([0, 1, 2].map(nameOf))
     expect(verdictLines(verdict).slice(3)).toEqual([
@@ -36,7 +36,7 @@ describe('a verdict without the statuses, which etcd denies', () => {
     ])
   })
 
-  it('shows them on the page as left out, not as passed or failed', () => {
+  it('shows the skipped checks as "not checked" in the summary, not as passed or failed', () => {
     const ended = { ...outcome(), operation: 'health', healthy: true, verdict } as const
     expect(headline(ended)).toBe('3 of 3 endpoints healthy, 4 checks skipped')
     const page = renderSummary(ended)
@@ -51,13 +51,13 @@ describe('a verdict without the statuses, which etcd denies', () => {
     ['an alarm', { ...all, alarms: ok([{ memberId: IDS[0]!, alarm: 'NOSPACE' }]) }, ANY, 'alarm'],
     ['alarms that cannot be read', { ...all, alarms: failed('context deadline exceeded') }, ANY, 'unread'],
     [
-      'an endpoint that does not tell who it is',
+      'an endpoint that does not report its identity',
       withLast({ ...denied(2), identity: failed('EOF') }),
       ANY,
       'status',
     ],
     [
-      'a denial where the status is needed',
+      'a denied status without a fallback identity',
       withLast({ ...endpoint(2), status: DENIED }),
       ANY,
       'authentication',

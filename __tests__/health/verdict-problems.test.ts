@@ -24,7 +24,7 @@ interface Case {
 
 const CASES: readonly Case[] = [
   {
-    title: 'an endpoint that answers unhealthy',
+    title: 'an endpoint that reports itself unhealthy',
     answers: withEndpoint(1, (answers) =>
       unhealthy(answers, 'context deadline exceeded', 'dial tcp 10.0.0.2:2379: connect: connection refused'),
     ),
@@ -33,7 +33,7 @@ const CASES: readonly Case[] = [
     ],
   },
   {
-    title: 'an endpoint that could not be asked',
+    title: 'an endpoint that could not be queried',
     answers: withEndpoint(2, (answers) => ({
       ...answers,
       health: failed('etcdctl: exit code 128'),
@@ -73,18 +73,18 @@ const CASES: readonly Case[] = [
     problems: [`this is cluster ${CLUSTER}, expected cluster abc`],
   },
   {
-    title: 'a leader nobody knows',
+    title: 'a leader that is not in the member list',
     answers: withMembers([member(1), member(2)]),
     expectations: { members: undefined },
     problems: [`the leader ${IDS[0]} is not in the member list`],
   },
   {
-    title: 'a member missing',
+    title: 'a missing member',
     answers: withMembers([member(0), member(1)]),
     problems: ['member etcd-10.0.0.3 (https://10.0.0.3:2380) is not in the member list'],
   },
   {
-    title: 'a member that is not expected',
+    title: 'an unexpected member',
     answers: withMembers([
       member(0),
       member(1),
@@ -107,7 +107,7 @@ const CASES: readonly Case[] = [
     ],
   },
   {
-    title: 'a member that etcd 3.5.1 to 3.5.19 left without a name, and that serves',
+    title: 'a serving member that etcd 3.5.1 to 3.5.19 left without a name',
     answers: withMembers([member(0), member(1), { ...member(2), name: '', clientUrls: [] }]),
     problems: [
       /^the member fd422379fda50e48 at https:\/\/10\.0\.0\.3:2380 serves, .* run the deploy operation/,
@@ -124,7 +124,7 @@ const CASES: readonly Case[] = [
     problems: ['member etcd-10.0.0.3 (fd422379fda50e48) advertises no client URL'],
   },
   {
-    title: 'a member under another name',
+    title: 'a member with another name',
     answers: withMembers([member(0), member(1), { ...member(2), name: 'old' }]),
     problems: ['the member at https://10.0.0.3:2380 is named old, expected etcd-10.0.0.3'],
   },
@@ -139,14 +139,14 @@ const CASES: readonly Case[] = [
     problems: ['etcd-10.0.0.3 (https://10.0.0.3:2379) is answered by member etcd-10.0.0.2 (18e1b1602639adb)'],
   },
   {
-    title: 'an alarm that 3.4 does not look at',
+    title: 'an alarm that endpoint health of etcd 3.4 does not report',
     answers: withAlarms({ memberId: IDS[1] ?? '', alarm: 'NOSPACE' }),
     problems: [
       'member etcd-10.0.0.2 has raised the alarm NOSPACE: its database has reached the quota and the cluster accepts no writes',
     ],
   },
   {
-    title: 'an alarm that endpoint health reports too (3.5 and later): said once',
+    title: 'an alarm only once if endpoint health reports it too (3.5 and later)',
     answers: {
       ...withAlarms({ memberId: IDS[1] ?? '', alarm: 'CORRUPT' }),
       endpoints: good.endpoints.map((answers) => ({
@@ -159,7 +159,7 @@ const CASES: readonly Case[] = [
     ],
   },
   {
-    title: 'an alarm of no member, though every endpoint calls itself healthy',
+    title: 'an alarm without a member, although every endpoint is healthy',
     answers: withAlarms({ memberId: '', alarm: 'CORRUPT' }),
     problems: [
       'the cluster has raised the alarm CORRUPT: the data of its members differs, and etcd does not know which copy is right',
@@ -179,7 +179,7 @@ const CASES: readonly Case[] = [
     ),
   },
   {
-    title: 'nobody answering: no more said than that',
+    title: 'only the unhealthy endpoints if no member answers',
     answers: {
       endpoints: good.endpoints.map((answers) => unhealthy(answers, 'context deadline exceeded')),
       members: failed('context deadline exceeded'),
@@ -188,14 +188,14 @@ const CASES: readonly Case[] = [
     problems: [/10\.0\.0\.1 /, /10\.0\.0\.2 /, /10\.0\.0\.3 /],
   },
   {
-    title: 'no endpoint at all',
+    title: 'an empty list of endpoints',
     answers: { ...good, endpoints: [] },
     problems: ['there is no endpoint to check'],
   },
 ]
 
-describe('a cluster with something wrong', () => {
-  it.each(CASES)('$title', ({ answers, problems, expectations }) => {
+describe('the health check of an unhealthy cluster', () => {
+  it.each(CASES)('reports $title', ({ answers, problems, expectations }) => {
     const verdict = judgeClusterHealth(answers, { ...expected, ...expectations })
     expect(verdict.healthy).toBe(false)
     expect(verdict.problems.map(({ text }) => text)).toEqual(

@@ -20,7 +20,7 @@ const RIGHT = { voters: [A, B, C], learners: [] }
 const OLD = { voters: [A, B, 'f1'], learners: [] }
 const asOld = (name: string) => findRaftMismatch(name, { now: OLD }, LISTED)!
 
-describe('how the members that a member works with differ from the list', () => {
+describe('findRaftMismatch', () => {
   it.each([
     [{ voters: [A, B, 'f1'] }, `it leaves out ${nameOf(2)}, and it still counts f1, which was removed`],
     [
@@ -28,18 +28,18 @@ describe('how the members that a member works with differ from the list', () => 
       /leaves out .*\.2 and .*\.3, and it still counts f1 and f2, which were removed$/,
     ],
     [{ voters: [A, B], learners: [C] }, `it gives ${nameOf(2)} no vote`],
-  ])('%o', (now, says) => {
+  ])('describes how the raft membership %o differs from the member list', (now, says) => {
     const mismatch = findRaftMismatch(nameOf(0), { now: { learners: [], ...now } }, LISTED)
     expect(mismatch).toMatchObject({ member: nameOf(0), works: 'no' })
     expect(mismatch?.says.replace('uses an outdated member list: ', '')).toMatch(says)
   })
 
-  it('names a learner that has a vote', () => {
+  it('reports a learner that raft counts as a voter', () => {
     const listed = LISTED.map((row) => ({ ...row, isLearner: row.id === C }))
     expect(findRaftMismatch('a', { now: RIGHT }, listed)?.says).toContain(`it gives ${nameOf(2)} a vote`)
   })
 
-  it('is mismatch of a member that is right until its next restart, and of no other', () => {
+  it('reports a stale raft snapshot that takes effect at the next restart, and nothing for a correct member', () => {
     const snapshot = { raft: OLD, listed: RIGHT }
     expect(findRaftMismatch('a', { now: RIGHT, snapshot }, LISTED)).toMatchObject({ works: 'until-restart' })
     expect(findRaftMismatch('a', { now: RIGHT }, LISTED)).toBeUndefined()
@@ -47,8 +47,8 @@ describe('how the members that a member works with differ from the list', () => 
   })
 })
 
-describe('a verdict with the members that each member works with', () => {
-  it('is unhealthy if one works with old ones, however well every endpoint answers', () => {
+describe("a health check with each member's raft membership", () => {
+  it('is unhealthy if a member has stale membership, even if every endpoint is healthy', () => {
     const verdict = verdictOn({ atOdds: [asOld(nameOf(1))] }, good)
     expect(verdict.healthy).toBe(false)
     expect(verdict.problems).toEqual([
@@ -62,14 +62,14 @@ describe('a verdict with the members that each member works with', () => {
     )
   })
 
-  it('names that member before the one that suffers from it', () => {
+  it('reports the member with stale membership before the one that is down as a result', () => {
     const down = withEndpoint(2, (answers) => ({ ...answers, health: failed('x'), status: failed('x') }))
     const verdict = verdictOn({ atOdds: [asOld(nameOf(1))] }, down)
     expect(verdict.problems.map(({ kind }) => kind)).toEqual(['raft', 'down'])
     expect(memberToBlame(verdict)).toBe(nameOf(1))
   })
 
-  it('stays healthy if one is right until its next restart', () => {
+  it('stays healthy if the membership only becomes stale at the next restart', () => {
     const atOdds = [{ member: nameOf(1), works: 'until-restart', says: 'x' }] as const
     expect(verdictOn({ atOdds }, good)).toMatchObject({
       healthy: true,
@@ -78,13 +78,13 @@ describe('a verdict with the members that each member works with', () => {
     })
   })
 
-  it('tells of a cluster version below a release', () => {
+  it('reports a cluster version below the release of a member', () => {
     const heldAt = (storageVersion: string) =>
       judgeClusterHealth(withStatus(0, { version: '3.6.15', storageVersion }), expected).heldAt
     expect(['3.5.0', '3.6.0', ''].map(heldAt)).toEqual(['3.5', undefined, undefined])
   })
 
-  it('tells of a downgrade that was left enabled', () => {
+  it('reports a downgrade that was left enabled', () => {
     expect(judgeClusterHealth(withStatus(0, { downgradeTo: '3.5.0' }), expected)).toMatchObject({
       healthy: true,
       downgradeTo: '3.5.0',

@@ -23,10 +23,10 @@ it('reports members on different patch releases in a note, and passes', () => {
   expect(verdict.notes).toEqual([expect.stringContaining(`staged or unfinished (${nameOf(0)} runs 3.6.99;`)])
 })
 
-describe('a cluster with nothing wrong', () => {
+describe('the health check of a healthy cluster', () => {
   const verdict = judgeClusterHealth(good, { ...expected, clusterId: CLUSTER, maxLatencyMs: 3 })
 
-  it('is healthy, with its ids and version', () =>
+  it('passes, and reports the IDs and the version', () =>
     expect(verdict).toMatchObject({
       healthy: true,
       problems: [],
@@ -36,7 +36,7 @@ describe('a cluster with nothing wrong', () => {
       members: [{ name: nameOf(0) }, { name: nameOf(1) }, { name: nameOf(2) }],
     }))
 
-  it('tells each endpoint in order, and which one leads', () =>
+  it('lists the endpoints in order, and marks the leader', () =>
     expect(verdict.endpoints.map(({ name, memberId, isLeader }) => ({ name, memberId, isLeader }))).toEqual([
       { name: nameOf(0), memberId: IDS[0], isLeader: true },
       { name: nameOf(1), memberId: IDS[1], isLeader: false },
@@ -48,7 +48,7 @@ describe('a cluster with nothing wrong', () => {
       [0, 1, 2].map((i) => `${urlOf(i)} is healthy: successfully committed proposal: took = 2.210885ms`),
     ))
 
-  it('is recognised with host names and IPv6 addresses spelt differently', () => {
+  it('matches IPv6 peer URLs that are spelled differently', () => {
     const spelt = withMembers(
       [0, 1, 2].map((i) => ({ ...member(i), peerUrls: [`https://[2001:DB8:0::${i + 1}]:2380`] })),
     )
@@ -57,17 +57,17 @@ describe('a cluster with nothing wrong', () => {
   })
 })
 
-describe('a cluster with something wrong', () => {
-  it('names no leader and no cluster where there is no agreement', () => {
+describe('the health check of an inconsistent or unhealthy cluster', () => {
+  it('reports no leader or cluster ID if the members disagree', () => {
     expect(judgeClusterHealth(withStatus(2, { leader: IDS[2] }), expected).leader).toBe('')
     expect(judgeClusterHealth(withStatus(2, { leader: '' }), expected).leader).toBe('')
     expect(judgeClusterHealth(withStatus(2, { clusterId: 'abc' }), expected).clusterId).toBe('')
   })
 
-  it('gives the lowest version that is served', () =>
+  it('reports the lowest running version', () =>
     expect(judgeClusterHealth(withStatus(1, { version: '3.5.9' }), expected).version).toBe('3.5.9'))
 
-  it('prints the lines of etcdctl endpoint health, the unhealthy ones too', () => {
+  it('prints the lines of etcdctl endpoint health, including unhealthy ones', () => {
     const answers = withEndpoint(1, (from) =>
       unhealthy(from, 'context deadline exceeded', 'dial tcp: refused'),
     )
@@ -78,7 +78,7 @@ describe('a cluster with something wrong', () => {
     ])
   })
 
-  it('an alarm makes every line unhealthy, whatever the version of etcdctl', () =>
+  it('prints every endpoint as unhealthy if there is an alarm, with any etcdctl version', () =>
     expect(
       healthLines(judgeClusterHealth(withAlarms({ memberId: IDS[0] ?? '', alarm: 'NOSPACE' }), expected)),
     ).toEqual(
@@ -86,7 +86,7 @@ describe('a cluster with something wrong', () => {
     ))
 })
 
-describe('endpoints mode, where nobody says who the members are', () => {
+describe('a health check through endpoints, without expected members', () => {
   const anyone: Expectations = { ...expected, members: undefined }
   const one: ClusterAnswers = {
     ...good,
@@ -99,15 +99,16 @@ describe('endpoints mode, where nobody says who the members are', () => {
       endpoints: [{ name: nameOf(0) }],
     }))
 
-  it('notes the voters it did not see', () =>
+  it('adds a note for each voter that was not checked', () =>
     expect(judgeClusterHealth(one, anyone).notes).toEqual([
       'member etcd-10.0.0.2 (18e1b1602639adb) is not covered by any of the checked endpoints',
       'member etcd-10.0.0.3 (fd422379fda50e48) is not covered by any of the checked endpoints',
     ]))
 
-  it('has no notes where all were seen', () => expect(judgeClusterHealth(good, anyone).notes).toBeUndefined())
+  it('has no notes if all members were checked', () =>
+    expect(judgeClusterHealth(good, anyone).notes).toBeUndefined())
 
-  it('still refuses members that never started', () =>
+  it('still fails for a member that never started', () =>
     expect(
       judgeClusterHealth(withMembers([member(0), member(1), { ...member(2), name: '' }]), anyone).problems,
     ).toHaveLength(1))

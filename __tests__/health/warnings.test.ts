@@ -21,7 +21,7 @@ it.each([
   { size: 90, configured: 0 },
   { size: 90 },
 ])(
-  'a database of $size MiB, quota $configured configured and $reported reported',
+  'the quota warning for a database of $size MiB, with quota $configured configured and $reported reported',
   ({ size, configured, reported, warning }) => {
     const answers = withStatus(0, { dbSize: size * MIB, dbSizeQuota: reported && reported * MIB })
     expect(warnings({ members: [{ quota: configured && configured * MIB }] }, answers)).toEqual(
@@ -46,7 +46,7 @@ it.each([
   ])
 })
 
-it('gives the advice on an alarm once, and not at all if the run ends with it', () => {
+it("gives the advice for an alarm once, and omits it if the run's error already has it", () => {
   const seen = verdictOn({}, withAlarms(...IDS.slice(1).map((memberId) => ({ memberId, alarm: 'NOSPACE' }))))
   const advised = (lastAdvice: string) =>
     alarmWarnings(seen, lastAdvice).map((text) => text.includes(alarmAdvice('NOSPACE')))
@@ -60,14 +60,14 @@ it('an old release gets one advisory, which is not a finding', () => {
   expect(warnings({}, withStatus(0, { version: '3.4.23', storageVersion: '' }))).toEqual([])
 })
 
-it('names a member that serves clients without TLS', () => {
+it('warns about a member that serves clients without TLS', () => {
   const plain = { ...member(0), clientUrls: ['https://10.0.0.1:2379', 'http://10.0.0.1:2378'] }
   expect(warnings({}, withMembers([plain, member(1), member(2)]))).toEqual([
     expect.stringContaining('etcd-10.0.0.1 serves clients without TLS at http://10.0.0.1:2378: '),
   ])
 })
 
-it('names a cluster version below the releases, unless the run may just have changed them', () => {
+it("warns about a cluster version below the members' release, unless the run may just have upgraded them", () => {
   const held = withStatus(0, { storageVersion: '3.5.0' })
   expect(warnings({}, held)).toEqual([
     'the cluster version is still 3.5, but a newer release runs on etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3: deploy the version that all members should run; etcd raises the cluster version once all members are up and run the same minor release',
@@ -75,7 +75,7 @@ it('names a cluster version below the releases, unless the run may just have cha
   expect(warnings({ changesRelease: true }, held)).toEqual([])
 })
 
-it('names a member whose next restart brings old members back, and a downgrade that was left enabled', () => {
+it('warns about a stale raft snapshot, and about a downgrade that was left enabled', () => {
   const atOdds = [
     { member: 'etcd-1', works: 'until-restart', says: 'would come back with old members' },
     { member: 'etcd-2', works: 'no', says: 'uses an outdated member list' },

@@ -27,7 +27,7 @@ it.each([
   ['SIGINT', true, false],
   ['SIGTERM', true, true],
   ['SIGINT', false, true],
-])('%s, at a terminal: %s, has a deadline: %s', async (name, isAtTerminal, hasDeadline) => {
+])('cancellation by %s (at a terminal: %s) has a deadline: %s', async (name, isAtTerminal, hasDeadline) => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const { events, signal, send } = watch(isAtTerminal)
@@ -54,12 +54,12 @@ it.each([
   expect(failure.result).toMatchObject({ ...result, untouched: ['etcd-1', 'etcd-3'] })
 })
 
-it('passes the terminal on to the runs of --all, but never in CI', () => {
+it('the runs started by --all inherit terminal mode, but never in CI', () => {
   expect(isStartedAtTerminal({ [AT_TERMINAL]: 'true' })).toBe(true)
   expect(isStartedAtTerminal({ [AT_TERMINAL]: 'true', CI: 'true' })).toBe(false)
 })
 
-it('lists the state of each member, if anything was changed', () => {
+it('a cancelled run lists the state of each member, if anything was changed', () => {
   const names = ['a', 'b', 'c', 'd', 'e']
   const before = names.map((member) => ({ member, version: '3.5.16' }) as never)
   const up = { ready: true, state: 'active/running', isLeader: false }

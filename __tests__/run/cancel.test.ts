@@ -27,7 +27,7 @@ const watched = (windUpMs = 60_000) => {
 
 describe('watchSignals', () => {
   it.each(['SIGINT', 'SIGTERM'] as const)(
-    'the first %s aborts, with a reason, and says what happens',
+    'the first %s aborts the run with a reason, and prints what happens next',
     (name) => {
       const { send, signal, said, exits, stop } = watched()
       expect(signal.aborted).toBe(false)
@@ -43,7 +43,7 @@ describe('watchSignals', () => {
     },
   )
 
-  it('the second one ends the process at once and says what that leaves', () => {
+  it('a second signal exits immediately, and prints what is left behind', () => {
     const { send, said, exits, stop } = watched()
     send('SIGINT')
     send('SIGTERM')
@@ -52,7 +52,7 @@ describe('watchSignals', () => {
     stop()
   })
 
-  it('what does not end in time is given up', async () => {
+  it('gives up on work that does not stop in time', async () => {
     const { send, overdue, stop } = watched(10)
     send('SIGINT')
     await expect(overdue).rejects.toThrow(
@@ -61,7 +61,7 @@ describe('watchSignals', () => {
     stop()
   })
 
-  it('listens no more once it is stopped', () => {
+  it('removes its listeners when it is stopped', () => {
     const { source, stop } = watched()
     stop()
     expect(source.listenerCount('SIGINT') + source.listenerCount('SIGTERM')).toBe(0)
@@ -91,13 +91,13 @@ describe('abortedRunFailure', () => {
       `the run was cancelled: by SIGINT, after "Plan"; nothing was changed on any host; ${again}.`,
     ],
     [
-      'in the middle, with the state that the step tells',
+      'during a step that reports its state',
       reason.withState('no member was started by this run'),
       part,
       `the run was cancelled: by SIGINT, during "Bootstrap the cluster"; no member was started by this run; ${again}.`,
     ],
     [
-      'as an abort of a library',
+      'with an AbortError from a library',
       Object.assign(new Error('The operation was aborted'), { name: 'AbortError' }),
       part,
       `the run was cancelled: by SIGINT, during "Bootstrap the cluster"; ${again}.`,
@@ -115,22 +115,22 @@ describe('abortedRunFailure', () => {
       `the run was cancelled: by SIGINT, during "Bootstrap the cluster"; no member was started; ${again}:\n- a.\n- b.`,
     ],
     [
-      'with something unexpected',
+      'with an unexpected error',
       'broken',
       part,
       `the run was cancelled: by SIGINT, during "Bootstrap the cluster"; ${again}:\n- broken`,
     ],
-  ])('says where it stopped: %s', (_, error, progress, sentence) => {
+  ])('reports where the run stopped: %s', (_, error, progress, sentence) => {
     expect(abortedRunFailure(signal, error, progress).message).toBe(sentence)
   })
 
-  it('keeps the kinds of a failure, and the ways on from an unfinished restore', () => {
+  it('keeps the failure kinds and the advice of an unfinished restore', () => {
     const facts = { kinds: ['restore-unfinished'], next: 'cancel or finish it' }
     expect(abortedRunFailure(signal, reason.withFacts(facts), part).facts).toMatchObject(facts)
   })
 })
 
-describe('a run that ends itself', () => {
+describe('a run that aborts itself', () => {
   const lost = new Failure({
     what: 'the lock of etcd was lost',
     where: 'etcd-2 (10.0.0.2:22)',
@@ -138,7 +138,7 @@ describe('a run that ends itself', () => {
     next: 'see that no other run works there',
   })
 
-  it('is aborted for its own reason, once, and says so', () => {
+  it('keeps its first reason, and prints it once', () => {
     const { abort, signal, said, exits, send, stop } = watched()
     abort(lost)
     abort(new Failure({ what: 'another reason' }))
@@ -146,7 +146,7 @@ describe('a run that ends itself', () => {
     expect(said).toHaveLength(1)
     expect(said[0]).toContain(lost.message)
     expect(isCancelled(signal)).toBe(false)
-    // The first signal of a user is the first one still.
+    // The user's first signal still does not exit immediately.
     send('SIGINT')
     expect(exits).toEqual([])
     send('SIGTERM')
@@ -154,7 +154,7 @@ describe('a run that ends itself', () => {
     stop()
   })
 
-  it('fails with that reason, where it stopped, and what its work came to', () => {
+  it('fails with its reason, the interrupted step and the state of the work', () => {
     const signal = AbortSignal.abort(lost)
     const part = { at: 'during "Roll 3 members"', changed: true }
     const error = new Failure({ what: 'stopped before etcd-3', state: 'updated and confirmed: etcd-1' })
@@ -168,8 +168,8 @@ describe('a run that ends itself', () => {
   })
 })
 
-describe('listeners of the signal', () => {
-  it('are bounded, and gone when the commands are that they were for', async () => {
+describe('listeners on the abort signal', () => {
+  it('are limited in number, and are removed when their commands end', async () => {
     const { signal, stop } = watched()
     expect(getMaxListeners(signal)).toBe(100)
     const command = { label: 'x', script: 'true', timeoutMs: 1000 }

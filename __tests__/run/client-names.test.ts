@@ -11,7 +11,7 @@ const pem = w.runningHost(w.members[0]!).files.serverCertificate!.text
 const name = commonNameOf(pem)
 const coded = (text: string): string => Buffer.from(text).toString('base64')
 
-/** Judges one client of a member that runs with `flag`. */
+/** Checks one client certificate against a member that runs with `flag`. */
 const judge = (client: Omit<ClientAsked, 'folder'>, flag = '--name=a', more: Partial<Desired> = {}) => {
   const stdout = `certificate\t${coded(pem)}\nprocess\t${coded(`etcd\0${flag}\0`)}\n`
   const run = (() => Promise.resolve({ code: 0, stdout, stderr: '' })) as unknown as HostSession['run']
@@ -19,14 +19,14 @@ const judge = (client: Omit<ClientAsked, 'folder'>, flag = '--name=a', more: Par
   return judgeClientNames({ ...w.desired, certificates, ...more }, [siteOf({ run })])
 }
 
-it("a client gets the members' name with a warning, unless the peer port is limited to it", async () => {
+it("a client certificate with the members' CN causes a warning, or an error if the peer port allows only that CN", async () => {
   const limit = `--peer-cert-allowed-cn=${name}`
   expect(await judge({ name })).toEqual([mentioning('cannot tell that client from a member')])
   await expect(judge({ name }, limit)).rejects.toThrow('would impersonate a member')
   expect(await judge({ name: 'app' }, limit)).toEqual([])
 })
 
-it('a certificate without a name comes with a warning, unless the action has a password', async () => {
+it('a client certificate without a CN causes a warning, unless the action logs in with a password', async () => {
   const client = { name: 'app', usesPassword: true } as const
   expect(await judge(client)).toEqual([mentioning("can act under the members' name")])
   expect(await judge(client, undefined, { etcdUser: 'root' })).toEqual([])

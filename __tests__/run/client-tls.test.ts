@@ -15,16 +15,16 @@ describe('the client certificate of a run', () => {
   const young = { 'ca-cert': otherCa.certPem, 'ca-key': otherCa.keyPem }
   const both = otherCa.certPem + ca.certPem
 
-  it('is made from the CA, and trusts nobody else', async () => {
+  it('is issued by the CA, and only that CA is trusted', async () => {
     expect(await tlsOf({}, [ca.certPem, ca.certPem])).toEqual({ trusts: ca.certPem, issuer: 'test-ca' })
     expect(await tlsOf({}, [])).toEqual({ trusts: ca.certPem, issuer: 'test-ca' })
   })
 
-  it('trusts the old CA too while members may show certificates of it', async () => {
+  it('also trusts the old CA while members may still have certificates from it', async () => {
     expect(await tlsOf(young, [both, both, ''])).toEqual({ trusts: both, issuer: 'other' })
   })
 
-  it('is the one that was given while some member does not trust the new CA yet, and else none', async () => {
+  it('is the given client-cert, if any, while a member does not trust the new CA yet', async () => {
     expect(await tlsOf({ ...young, ...given }, [both, ca.certPem])).toEqual({
       trusts: both,
       issuer: 'test-ca',

@@ -23,7 +23,7 @@ const setUp = (gaps: readonly number[] = []) => {
 }
 
 describe('rollListener', () => {
-  it('says what a member is going through and what it waits for, and no longer when that is over', () => {
+  it("shows the member's current phase and what it waits for, and clears that afterwards", () => {
     const { listener, live } = setUp()
     listener.began?.('etcd-2', 'join')
     listener.waiting?.('it sees no leader')
@@ -41,7 +41,7 @@ describe('rollListener', () => {
     ])
   })
 
-  it('verified success: warns of a check that was left out, and keeps it for the verdict', () => {
+  it('verified success: warns about a skipped check, and lists it in the result', () => {
     const warnings: string[] = []
     const run = {
       progress: {},
@@ -53,7 +53,7 @@ describe('rollListener', () => {
     expect(verdict).toEqual({ healthy: true, unchecked: [{ kind: 'during-run', text: 'no comparison' }] })
   })
 
-  it('keeps phases in whole milliseconds, and members as they were seen last', () => {
+  it('records phases in whole milliseconds, and the last observed state of the members', () => {
     const { listener, progress } = setUp()
     listener.ended?.({ member: 'etcd-2', phase: 'soak', from: 1.4, to: 5000.6, ok: true })
     expect(progress.phases).toEqual([{ member: 'etcd-2', phase: 'soak', from: 1, to: 5001, ok: true }])
@@ -65,7 +65,7 @@ describe('rollListener', () => {
     ])
   })
 
-  it('asks the canary for the gap of each turn, leaving out what lies between', () => {
+  it("measures the write gap of each member's change, excluding the time between members", () => {
     const { listener, turns } = setUp([1, 20, 3, 40])
     listener.began?.('etcd-2', 'gate')
     listener.began?.('etcd-2', 'restart')
@@ -77,7 +77,7 @@ describe('rollListener', () => {
     ])
   })
 
-  it("logs a member's turn once, when it is over, with its own gap", () => {
+  it("logs each member's change once, when it ends, with its write gap", () => {
     const { listener, turns, lines } = setUp([1, 20, 3, 40])
     for (const member of ['etcd-2', 'etcd-3']) {
       for (const phase of ['restart', 'join', 'soak'] as const) {
@@ -94,7 +94,7 @@ describe('rollListener', () => {
     ])
   })
 
-  it('passes decisions on as notices', () => {
+  it('logs decisions as notices', () => {
     const { listener, notices } = setUp()
     listener.decided?.('leadership transferred from a to b')
     expect(notices).toEqual([expect.stringMatching(/^leadership transferred from a to b at [\d:]{8} UTC$/)])

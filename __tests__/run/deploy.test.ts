@@ -41,8 +41,8 @@ const digestOf = (observed: Observed, change: Partial<Desired> = {}): string => 
   return run.progress.planDigest ?? ''
 }
 
-describe('decide', () => {
-  it('keeps and prints the plan with its digest', () => {
+describe('decideNextStep', () => {
+  it('records and prints the plan with its digest', () => {
     const { run, lines } = runOf({ mode: 'plan' })
     expect(planKind(decideNextStep(run, w.freshWorld).plan)).toBe('bootstrap')
     expect(planKind(run.progress.plan!)).toBe('bootstrap')
@@ -54,17 +54,17 @@ describe('decide', () => {
     expect(digestOf(w.freshWorld, { mode: 'plan' })).toBe(digestOf(w.freshWorld))
   })
 
-  it('lets a deploy through whose plan is the expected one', () => {
+  it('allows a deploy whose plan matches expect-plan', () => {
     const expectPlan = digestOf(w.freshWorld)
     expect(digestOf(w.freshWorld, { expectPlan })).toBe(expectPlan)
   })
 
-  it('lets what an earlier run left unconfirmed be settled, whatever plan is expected afterwards', () => {
+  it('resolves the unconfirmed changes of an earlier run before it checks expect-plan', () => {
     const hosts = w.convergedWorld.hosts.map((host) => ({ ...host, unconfirmed: true }))
     const { run, lines } = runOf({ expectPlan: 'ab' })
     const { plan } = decideNextStep(run, { ...w.convergedWorld, hosts })
     expect(plan.stages.map(({ kind }) => kind)).toEqual(['revert-leftovers', 'verify'])
-    // What is planned for files that may go back is not the plan of this run.
+    // The files may still be rolled back, so this is not yet the plan of the run.
     expect(run.progress).toMatchObject({ plan: undefined, planDigest: undefined })
     expect(lines).toEqual([
       `confirm or roll back ${hosts.map(({ member }) => member).join(', ')}: an earlier run left its change unconfirmed`,
@@ -73,7 +73,7 @@ describe('decide', () => {
     expect(() => decideNextStep(run, w.convergedWorld)).toThrow('expect-plan')
   })
 
-  it('refuses a deploy whose plan is another one, with both digests', () => {
+  it('refuses a deploy whose plan does not match expect-plan, and prints both digests', () => {
     const expectPlan = digestOf(w.freshWorld)
     const { run } = runOf({ expectPlan })
     expect(() => decideNextStep(run, w.convergedWorld)).toThrow(
@@ -86,7 +86,7 @@ describe('decide', () => {
     expect(run.progress.planDigest).not.toBe(expectPlan)
   })
 
-  it('fails where nothing may be done', () => {
+  it('throws if the plan is blocked', () => {
     const { run } = runOf()
     const broken = w.world(w.hostsOf(w.runningHost, w.bareHost, w.bareHost))
     expect(() => decideNextStep(run, broken)).toThrow()
@@ -94,7 +94,7 @@ describe('decide', () => {
   })
 })
 
-describe('decide, on a way over several minors', () => {
+describe('decideNextStep in an upgrade across several minor versions', () => {
   const all = (version: string): Observed => running(version, version, version)
   const expectPlan = digestOf(all('3.4.23'))
   const first = () => {
@@ -102,7 +102,7 @@ describe('decide, on a way over several minors', () => {
     return { run, lines, done: decideNextStep(run, all('3.4.23')) }
   }
 
-  it('takes the next leg for approved with the whole, which stays the plan of the run', () => {
+  it('treats the next step as approved, and keeps the whole plan as the plan of the run', () => {
     const { run, lines, done } = first()
     const shown = { ...run.progress }
     const { plan, target } = decideNextStep(run, all('3.5.33'), done)
@@ -112,7 +112,7 @@ describe('decide, on a way over several minors', () => {
     expect(lines.join('\n')).toMatch(/from 3\.5\.33 to 3\.6\.14/)
   })
 
-  it('refuses what was not announced, and says how far it came', () => {
+  it('refuses work that was not in the approved plan, and reports the progress so far', () => {
     const { run, done } = first()
     const disabled = all('3.5.33').hosts.map((host) => ({
       ...host,
@@ -123,23 +123,23 @@ describe('decide, on a way over several minors', () => {
     )
   })
 
-  it('says where it is blocked between the legs', () => {
+  it('reports the progress so far if a later step is blocked', () => {
     const { run, done } = first()
     const v2 = [{ member: 'etcd-1', kind: 'found', reason: 'detected custom content in v2store' }] as const
     expect(() => decideNextStep(run, { ...all('3.5.33'), upgrade: { v2 } }, done)).toThrow(
       /the earlier steps are done, and every member runs etcd 3\.5\.33; nothing was changed since/,
     )
-    // What the plan was made from is what a replay needs.
+    // A replay needs the plan that was blocked.
     expect(run.progress.plan?.kind).toBe('blocked')
   })
 
-  it('refuses the digest of the whole for the rest of it in another run, and says why that may be', () => {
+  it('refuses the original digest when a later run resumes the upgrade, and gives the likely reason', () => {
     const { run } = runOf({ expectPlan })
     expect(() => decideNextStep(run, all('3.5.33'))).toThrow(/an earlier run did some or all of the work/)
   })
 })
 
-describe('decide, where version and cluster-token are left out', () => {
+describe('decideNextStep without version and cluster-token', () => {
   const unitOfBefore = w.world(
     w.hostsOf(w.bareHost, w.bareHost, w.bareHost).map((host, index) => ({
       ...host,
@@ -148,8 +148,8 @@ describe('decide, where version and cluster-token are left out', () => {
   )
   it.each([
     ['on bare hosts', w.freshWorld],
-    ['beside units of a bootstrap that was given up', unitOfBefore],
-  ])('gives each bootstrap a token of its own, and every plan of it the same digest: %s', (_, observed) => {
+    ['with the units of an abandoned bootstrap', unitOfBefore],
+  ])('generates a new token for each bootstrap, without changing the digest: %s', (_, observed) => {
     const decided = [1, 2].map(() => {
       const { run } = runOf(LEFT_OUT)
       const { target, plan } = decideNextStep(run, observed)
@@ -158,7 +158,7 @@ describe('decide, where version and cluster-token are left out', () => {
     for (const { token, units, of, lines } of decided) {
       expect(token).toMatch(/^[0-9a-f]{32}$/)
       expect(lines.join('\n')).not.toContain(token)
-      // It is in the units that are written, and nowhere that people look.
+      // The token is in the units, but not in logs or reports.
       expect(JSON.stringify(of)).not.toContain(token)
       expect(JSON.stringify(units)).toContain(token)
     }
@@ -167,7 +167,7 @@ describe('decide, where version and cluster-token are left out', () => {
     expect(digestOf(observed, { ...LEFT_OUT, expectPlan: decided[0]?.of.planDigest ?? '' })).not.toBe('')
   })
 
-  it('keeps the digest of a bootstrap of which nothing was done yet but its notes', () => {
+  it('keeps the digest of a bootstrap that has only written its marker files', () => {
     const release = { ...w.desired.release, version: RECOMMENDED }
     const note = (clusterToken: string) => bootstrapMarker(withToken({ ...w.desired, release }, clusterToken))
     const noted = w.but(w.bareHost, { bootstrapMarker: note('begun') })
@@ -178,12 +178,12 @@ describe('decide, where version and cluster-token are left out', () => {
     expect(run.progress.planDigest).toBe(digestOf(w.freshWorld, LEFT_OUT))
   })
 
-  it('tells a digest of one release from that of another', () => {
+  it('gives different releases different digests', () => {
     const asked = { ...LEFT_OUT, release: { ...w.desired.release, version: '3.5.33' } }
     expect(digestOf(w.freshWorld, asked)).not.toBe(digestOf(w.freshWorld, LEFT_OUT))
   })
 
-  it('says which release it is, and what that one lacks, as the inputs do of one that is given', () => {
+  it('prints the release that it keeps, and warns about its missing fixes', () => {
     const old = runOf(LEFT_OUT)
     const { plan, target } = decideNextStep(old.run, running('3.5.30', '3.5.30', '3.5.30'))
     expect(planKind(plan)).toBe('none')
@@ -202,7 +202,7 @@ const unsettled: Observed = {
   hosts: settled.hosts.map((host, index) => ({ ...host, unconfirmed: index === 1 })),
 }
 
-/** Looks that are blocked until the one with this number, counted from 1. */
+/** Simulates observations that are blocked until number `passesAt`, counted from 1. */
 const look = async (first: Observed, passesAt: number, later = first) => {
   let looks = 1
   const seen = await retryWhileBlocked(
@@ -216,17 +216,17 @@ const look = async (first: Observed, passesAt: number, later = first) => {
   return { seen, looks }
 }
 
-describe('repeatLookWhileBlocked', () => {
+describe('retryWhileBlocked', () => {
   it.each([
-    ['once where nothing stands in the way', unsettled, 1, 1],
-    ['once where something does, and no earlier run is the cause', settled, 99, 1],
-    ['again until nothing stands in the way', unsettled, 3, 3],
-    ['a few times only', unsettled, 99, 4],
-  ])('looks %s', async (_, first, passesAt, looks) => {
+    ['once if the plan is not blocked', unsettled, 1, 1],
+    ['once if the plan is blocked and no change is unconfirmed', settled, 99, 1],
+    ['again until the plan is no longer blocked', unsettled, 3, 3],
+    ['at most four times', unsettled, 99, 4],
+  ])('observes %s', async (_, first, passesAt, looks) => {
     expect(await look(first, passesAt)).toEqual({ seen: first, looks })
   })
 
-  it('takes what it sees once the host has put the change back by itself', async () => {
+  it('returns the new observation once the host has rolled the change back', async () => {
     expect(await look(unsettled, 99, settled)).toEqual({ seen: settled, looks: 2 })
   })
 })
@@ -235,7 +235,7 @@ const renewal = (member: string, reason: string): readonly Stage[] => [
   { kind: 'certificates', items: [{ member, reason }] },
 ]
 
-it('lets legs follow each other, and stops where one comes again and again, whatever its reason and what was done between', () => {
+it('progressGuard allows different steps, and fails if the same step keeps repeating, even with other reasons', () => {
   const mustProgress = progressGuard()
   mustProgress(renewal('etcd-1', 'it expires in 2 days'))
   mustProgress(renewal('etcd-2', 'it expires in 2 days'))

@@ -8,7 +8,7 @@ it.each([
   [CLUSTER, [`whether this is cluster ${CLUSTER}: no member reports its cluster ID`]],
   ['', []],
 ])(
-  'continues if no cluster ID is readable and expect-cluster-id is "%s"',
+  'diagnose continues if no cluster ID is readable and expect-cluster-id is "%s"',
   async (expectClusterId, unchecked) => {
     const members = [0, 1].map((index) => ({ name: nameOf(index), clientUrl: urlOf(index) }))
     const run = { inputs: { desired: { members, health: { expectClusterId } } } } as unknown as Run

@@ -14,10 +14,10 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-/** A folder is what not even root can write a line into. */
+/** Not even root can write to a directory as if it were a file. */
 const UNWRITABLE = import.meta.dirname
 
-describe("a run says how it ended where the runner's files cannot be written", () => {
+describe('a run whose output and summary files cannot be written', () => {
   const logOf = async (ended: Outcome): Promise<string> => {
     let log = ''
     vi.spyOn(process.stdout, 'write').mockImplementation((text) => ((log += String(text)), true))
@@ -30,9 +30,9 @@ describe("a run says how it ended where the runner's files cannot be written", (
   }
 
   it.each([
-    ['neither outputs nor summary', UNWRITABLE],
-    ['no outputs, as their file is in a folder that is gone', join(UNWRITABLE, 'gone', 'output')],
-  ])('%s', async (_, output) => {
+    ['both paths are directories', UNWRITABLE],
+    ['the directory of the output file is missing', join(UNWRITABLE, 'gone', 'output')],
+  ])('warns and still succeeds if %s', async (_, output) => {
     vi.stubEnv('GITHUB_OUTPUT', output)
     vi.stubEnv('GITHUB_STEP_SUMMARY', UNWRITABLE)
     const log = await logOf(outcome())
@@ -41,7 +41,7 @@ describe("a run says how it ended where the runner's files cannot be written", (
     expect(process.exitCode).toBeUndefined()
   })
 
-  it('and fails where it has failed, with its own sentence', async () => {
+  it('still fails with its own error if it has failed', async () => {
     vi.stubEnv('GITHUB_OUTPUT', UNWRITABLE)
     vi.stubEnv('GITHUB_STEP_SUMMARY', UNWRITABLE)
     const log = await logOf(outcome({ healthy: false, failure: { what: 'etcd-1 did not start' } }))
@@ -52,7 +52,7 @@ describe("a run says how it ended where the runner's files cannot be written", (
 
 const PARTIAL = '.partial-0b0a9e3c-6f0e-4c3e-9a57-0d6f3b1c2d4e-'
 
-describe('leftovers', () => {
+describe('cleanup of temporary files on the runner', () => {
   let folder: string
   let said: string[]
   let warned: string[]
@@ -80,7 +80,7 @@ describe('leftovers', () => {
   })
   afterEach(() => rm(folder, { recursive: true }))
 
-  it('removes what this run left, and nothing of others', async () => {
+  it('removes the files of this run, but not those of other runs', async () => {
     await cleanUpAfterMainStep(ci, place(), { at: 'after "Plan"', partial: PARTIAL, finished: true })
     expect((await readdir(place().cacheDir)).sort()).toEqual(['.partial-of-another-run', 'digest'])
     expect(await readdir(place().tempDir)).toEqual(['report.json'])
@@ -89,14 +89,14 @@ describe('leftovers', () => {
   })
 
   it.each(['', '.', '.partial-', '../', '.partial-0b0a9e3c'])(
-    'takes no other start of a name: "%s"',
+    'deletes no downloads for the invalid prefix "%s"',
     async (partial) => {
       await cleanUpAfterMainStep(ci, place(), { at: '', partial, finished: true })
       expect(await readdir(place().cacheDir)).toHaveLength(4)
     },
   )
 
-  it('tells where a run that was killed had come to, and what to do', async () => {
+  it('reports where a killed run stopped, and what to do', async () => {
     await cleanUpAfterMainStep(ci, place(), {
       at: 'during "Bootstrap the cluster"',
       partial: PARTIAL,
@@ -105,14 +105,14 @@ describe('leftovers', () => {
     expect(warned[0]).toMatch(/^The run was killed during "Bootstrap the cluster", before .* run again/)
   })
 
-  it('is content with folders that are not there', async () => {
+  it('tolerates missing directories', async () => {
     await rm(folder, { recursive: true })
     await cleanUpAfterMainStep(ci, place(), { at: '', partial: PARTIAL, finished: true })
     expect(said).toEqual(['Nothing was left on this machine.'])
     await mkdir(folder)
   })
 
-  it('elsewhere waits until nobody can be using it any more', async () => {
+  it('without a post step, removes only old temporary files', async () => {
     const { cacheDir, tempDir } = place()
     const dayAgo = new Date(Date.now() - 24 * 3_600_000)
     const old = [
@@ -128,7 +128,7 @@ describe('leftovers', () => {
     expect(await readdir(tempDir)).toEqual(['report.json'])
   })
 
-  it('elsewhere is content with folders that are not there', async () => {
+  it('without a post step, tolerates missing directories', async () => {
     await expect(
       removeStaleRunnerFiles({ cacheDir: '/nothing', tempDir: '/nothing' }, new Date()),
     ).resolves.toBeUndefined()

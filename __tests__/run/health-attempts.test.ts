@@ -33,8 +33,8 @@ const check = async (probes: ClusterAnswers[], texts: Texts = {}, more: Partial<
   return { verdict, waits }
 }
 
-describe('a check with several attempts', () => {
-  it('warns of every member that failed before it passed', async () => {
+describe('a health check with several attempts', () => {
+  it('warns about every member that failed before the check passed', async () => {
     const { verdict } = await check([downAt(2), downAt(1), good])
     expect(verdict.healthy).toBe(true)
     expect(found(verdict)).toEqual([`recovered ${nameOf(1)} ${nameOf(2)}`])
@@ -96,7 +96,7 @@ describe('max-latency', () => {
   })
 
   it.each([0, 1, 2])(
-    'reports the same members if only the first reads of member %i meet a stall',
+    'reports the same members if only the first reads of member %i hit a stall',
     async (unlucky) => {
       const timeReads: Collector['timeReads'] = async (_, measured) =>
         readsOf(...[0, 1, 2].map((index) => (measured || index === unlucky ? 700 : 3)))

@@ -1,4 +1,4 @@
-/** Runs `health` without root against SSH servers on loopback. One HTTP server stands for all metrics ports. */
+/** Runs `health` without root against SSH servers on loopback. One HTTP server acts as all metrics ports. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -38,14 +38,14 @@ const inputsFor = (servers: readonly TestServer[], metricsUrl: string): Texts =>
 const found = ({ progress }: Run): string[] | undefined =>
   progress.verdict?.findings.map(({ kind, members }) => [kind, ...members].join(' '))
 
-/** Returns a listener for the log that starts a closed server again once the check waits. */
+/** Returns a log listener that restarts a closed server once the check starts waiting. */
 const restartsWhenWaiting = ({ port, hostKeys }: TestServer): ((line: string) => void) => {
   let restarted: Promise<unknown> | undefined
   return (line) =>
     void (restarted ??= line.startsWith('waiting up to') ? sshServer({ port, hostKeys }) : undefined)
 }
 
-it('waits for the only host if it refuses SSH at first', async () => {
+it('health waits for the only host if it refuses SSH at first', async () => {
   const server = await sshServer()
   await server.close()
   const run = healthRun(inputsFor([server], await metricsPort(() => [])), restartsWhenWaiting(server))
@@ -54,7 +54,7 @@ it('waits for the only host if it refuses SSH at first', async () => {
   expect(run.progress.verdict?.findings[0]?.evidence).toContain('cannot connect over SSH')
 })
 
-it('logs in again after it has lost the connection', async () => {
+it('health logs in again after it loses the connection', async () => {
   const server = await sshServer()
   let requests = 0
   const run = healthRun(
@@ -70,12 +70,12 @@ it('logs in again after it has lost the connection', async () => {
   expect(found(run)).toEqual(['recovered etcd-10.0.0.1'])
 })
 
-it('logs in to a host whose sshd comes back while another host answers', async () => {
+it('health logs in to a host whose sshd comes back while another host answers', async () => {
   const [up, away] = [await sshServer(), await sshServer()]
   await away.close()
   const inputs = { ...inputsFor([up, away], await metricsPort(() => ['b'])), 'health-timeout': '3s' }
   const run = healthRun(inputs, restartsWhenWaiting(away))
-  // Both hosts lead to one member, which fails the check.
+  // Both hosts forward to the same member, which fails the check.
   await expect(health(run)).rejects.toThrow('are the same member')
   expect(run.progress.verdict?.endpoints.map(({ healthy }) => healthy)).toEqual([true, true])
 })
@@ -91,7 +91,7 @@ it.each([
   expect(found(run)).toEqual([`${kind} etcd-10.0.0.2`])
 })
 
-it('does not repeat a login that was rejected', async () => {
+it('health does not retry a rejected login', async () => {
   const [up, rejecting] = [await sshServer(), await sshServer({ users: {} })]
   const lines: string[] = []
   for (const servers of [[up, rejecting], [rejecting]]) {

@@ -10,7 +10,12 @@ const observed = changed({ 0: runs('3.6.15') })
 
 it.each<[string, NonNullable<RollTask['act']>, { version: string; roll: boolean }, string]>([
   ['the target of this step in an upgrade', 'roll', { version: '3.7.0', roll: true }, '3.7.0'],
-  ['the running version for the turn of an earlier run', 'roll', { version: '3.7.0', roll: false }, '3.6.14'],
+  [
+    'the running version when finishing a member from an earlier run',
+    'roll',
+    { version: '3.7.0', roll: false },
+    '3.6.14',
+  ],
   ['the installed version in a restart', 'restart', { version: '', roll: true }, '3.6.15'],
   ['the running version in a defragmentation', 'defragment', { version: '', roll: true }, '3.6.14'],
   ['empty for a member that is removed', 'remove', { version: '3.6.14', roll: true }, ''],
@@ -20,8 +25,8 @@ it.each<[string, NonNullable<RollTask['act']>, { version: string; roll: boolean 
 })
 
 it.each([
-  ['the earlier step when only the hook is left', false, 'reboot'],
-  ['the present step when the turn is repeated', true, 'defrag'],
+  ["the earlier run's step if only the hook is left", false, 'reboot'],
+  ['the current step if the member is processed again', true, 'defrag'],
 ])('ETCD_DEPLOY_STEP is %s', (_, roll, step) => {
   const members = [{ name, votes: true, version: '', roll }]
   const task: RollTask = { act: 'defragment', members, clusterId: '', minorUpgrade: false }

@@ -21,7 +21,7 @@ const folderWith = (name: string, ...files: string[]): string => {
 const [bin, pki] = [folderWith('bin', 'etcdctl'), folderWith('pki', 'etcd.pem')]
 const own = folderWith('own', 'etcdctl', 'etcd.pem')
 
-/** The unit that a deploy with other directories has written. */
+/** The unit that a deploy with non-default directories has written. */
 const unit = wantedUnit(
   { ...w.desired, layout: { ...w.desired.layout, binDir: bin, caDir: pki } },
   w.members[0]!,
@@ -29,7 +29,10 @@ const unit = wantedUnit(
 const unitFile = join(folder, 'etcd.service')
 beforeEach(() => writeFileSync(unitFile, unit))
 
-/** Returns the directories for these inputs, and the round trips. Rejects instead of searching this machine. */
+/**
+ * Returns the directories found for these inputs, and the number of round trips. Rejects instead of searching
+ * this machine.
+ */
 const found = async (givenPlaces: Partial<Layout>, defaults: Partial<Layout> = {}) => {
   const desired = { ...w.desired, layout: { ...w.desired.layout, ...defaults, ...givenPlaces } }
   const part = (title: string) => Promise.reject(new Error(title))
@@ -48,27 +51,27 @@ const found = async (givenPlaces: Partial<Layout>, defaults: Partial<Layout> = {
   return { binDir, caDir, trips }
 }
 
-describe('an operation that leaves members as they are', () => {
-  it('takes the directories that the members have, where the inputs leave them out', async () => {
+describe('locating bin-dir and ca-dir for a read-only operation', () => {
+  it("reads omitted directories from the members' units", async () => {
     expect(await found({})).toEqual({ binDir: bin, caDir: pki, trips: 2 })
   })
 
-  it('does not use the programs that an earlier bin-dir has left at the default place', async () => {
+  it('ignores old binaries in the default directory', async () => {
     expect(await found({}, { binDir: own, caDir: pki })).toEqual({ binDir: bin, caDir: pki, trips: 2 })
     expect(await found({}, { binDir: bin, caDir: pki })).toEqual({ binDir: bin, caDir: pki, trips: 1 })
   })
 
-  it('uses those at the default place if there is no etcdctl beside etcd', async () => {
+  it('uses the default directory if there is no etcdctl next to etcd', async () => {
     writeFileSync(unitFile, unit.replaceAll(bin, '/no/such'))
     expect(await found({}, { binDir: own })).toMatchObject({ binDir: own, caDir: pki })
   })
 
-  it('goes by the inputs where they have what it takes', async () => {
+  it('uses the given directories if they contain the required files', async () => {
     expect(await found({ binDir: own, caDir: own })).toEqual({ binDir: own, caDir: own, trips: 1 })
     expect(await found({ binDir: own })).toEqual({ binDir: own, caDir: pki, trips: 2 })
   })
 
-  it('says at once which input is wrong', async () => {
+  it('reports which input is wrong, without a search', async () => {
     await expect(found({ binDir: '/no/such' })).rejects.toThrow(
       `no host has /no/such/etcdctl; nothing was changed on any host; set bin-dir to ${bin}, to match the members' units`,
     )
@@ -77,7 +80,7 @@ describe('an operation that leaves members as they are', () => {
     )
   })
 
-  it('searches the hosts if the unit is not like ours, unless the inputs lead to the files', async () => {
+  it('searches the hosts if the unit is not ours, unless the inputs point to the files', async () => {
     for (const text of ['[Service]\n', unit.replaceAll('etcd-key.pem', 'server.key')]) {
       writeFileSync(unitFile, text)
       await expect(found({})).rejects.toThrow('Find the members')

@@ -41,8 +41,8 @@ const runOf = () => {
 
 const settle = () => new Promise((resolve) => setImmediate(resolve))
 
-describe('locks', () => {
-  it('outlast a reboot, and count again once they are taken again', async () => {
+describe('the host locks of a run', () => {
+  it('may be lost during a reboot, and are watched again once they are reacquired', async () => {
     const host = hostOf('etcd-1')
     const { run, reasons } = runOf()
     await withLocks(run, [{ session: host.session, serviceName: 'etcd' }], async () => {
@@ -58,7 +58,7 @@ describe('locks', () => {
     expect([reasons.length, run.locks.size]).toEqual([1, 0])
   })
 
-  it('end the run, naming the host, where one is lost', async () => {
+  it('abort the run if one is lost, and report its host', async () => {
     const hosts = ['etcd-1', 'etcd-2', 'etcd-3'].map(hostOf)
     const { run, reasons } = runOf()
     const locks = hosts.map(({ session }) => ({ session, serviceName: 'etcd' }))
@@ -74,7 +74,7 @@ describe('locks', () => {
     ])
   })
 
-  it('are no reason to end it once they are released', async () => {
+  it('do not abort the run when they are released', async () => {
     const hosts = ['etcd-1', 'etcd-2'].map(hostOf)
     const { run, reasons } = runOf()
     const locks = hosts.map(({ session }) => ({ session, serviceName: 'etcd' }))

@@ -8,7 +8,7 @@ it.each([
     'refuses the login',
     'the cluster denies access to this action',
   ],
-])('words a member that says %s', (reason, verb, last) =>
+])('clusterLines describes a member that fails with "%s"', (reason, verb, last) =>
   expect(clusterLines({ cluster: undefined, silent: [{ member: 'a', reason }] })).toEqual([
     `a: its etcd ${verb}: ${reason}`,
     last,

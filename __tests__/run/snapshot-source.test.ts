@@ -22,7 +22,7 @@ const encrypt = async (bytes: Uint8Array, identity: string): Promise<Uint8Array>
 const [KEY, HYBRID_KEY] = [await generateIdentity(), await generateHybridIdentity()]
 const SEALED = await encrypt(SNAPSHOT, KEY)
 const DATABASE = SNAPSHOT.subarray(0, -32)
-/** More than any buffer between the file and a host holds. */
+/** Larger than any buffer between the file and a host. */
 const PADDED = Buffer.concat([DATABASE, Buffer.alloc(6 << 20)])
 const BIG = Buffer.concat([PADDED, digest(PADDED)])
 const nameOf = (day: number, cluster = 'c1'): string => `etcd-${cluster}-2026010${day}T000000Z-rev2.db`
@@ -63,18 +63,22 @@ const prepare = (from: string, more: Texts = {}) => {
 
 const BAD_FILES: readonly (readonly [string, Uint8Array | string, string])[] = [
   ['empty', '', 'it is empty'],
-  ['cut in a page', SNAPSHOT.subarray(0, 9000), `it is cut off after 9000 of ${SNAPSHOT.length} bytes`],
-  ['cut between pages', SNAPSHOT.subarray(0, 8192), 'it is cut off'],
-  ['cut in its digest', SNAPSHOT.subarray(0, -1), 'it is cut off'],
+  [
+    'truncated within a page',
+    SNAPSHOT.subarray(0, 9000),
+    `it is cut off after 9000 of ${SNAPSHOT.length} bytes`,
+  ],
+  ['truncated between pages', SNAPSHOT.subarray(0, 8192), 'it is cut off'],
+  ['truncated within its digest', SNAPSHOT.subarray(0, -1), 'it is cut off'],
   ['altered', altered(SNAPSHOT, 9000), 'it was altered or damaged'],
-  ['followed by a line end', Buffer.concat([SNAPSHOT, Buffer.from('\n')]), 'it was altered or damaged'],
+  ['followed by a line break', Buffer.concat([SNAPSHOT, Buffer.from('\n')]), 'it was altered or damaged'],
   ['text', 'Snapshot saved at a.db', 'it is not an etcd snapshot'],
   ['base64', SNAPSHOT.toString('base64'), 'it is encoded as base64'],
-  ['packed with bzip2', 'BZh9', 'it is compressed with bzip2'],
+  ['compressed with bzip2', 'BZh9', 'it is compressed with bzip2'],
   ['an error page', '<?xml version="1.0"?><Error/>', 'probably an error page'],
 ]
 
-describe('a file on the runner', async () => {
+describe('a snapshot file on the runner', async () => {
   const keys = { 'snapshot-identity': `# created: today\r\n${HYBRID_KEY}\r\n${KEY}\r\n` }
 
   it.each([
@@ -84,7 +88,7 @@ describe('a file on the runner', async () => {
     ['compressed', gzipSync(SNAPSHOT)],
     ['compressed, then encrypted', await encrypt(gzipSync(SNAPSHOT), KEY)],
     ['encrypted, then compressed', gzipSync(SEALED)],
-  ])('may be %s, whatever its name says', async (_, bytes) => {
+  ])('may be %s, regardless of its file name', async (_, bytes) => {
     const path = store(`${nameOf(1)}.age`, bytes)
     const { snapshot } = await (await prepare(folder, keys))([], { clusterId: '' })
     const sha256 = digest(SNAPSHOT).toString('hex')
@@ -100,11 +104,19 @@ describe('a file on the runner', async () => {
 
   it.each([
     ...BAD_FILES,
-    ['for another key', await encrypt(SNAPSHOT, await generateIdentity()), 'encrypted for another key'],
-    ['encrypted and cut', SEALED.subarray(0, -100), 'cannot be decrypted, because it is cut off or altered'],
+    [
+      'encrypted for another key',
+      await encrypt(SNAPSHOT, await generateIdentity()),
+      'encrypted for another key',
+    ],
+    [
+      'encrypted, then truncated',
+      SEALED.subarray(0, -100),
+      'cannot be decrypted, because it is cut off or altered',
+    ],
     ['encrypted and altered', altered(SEALED, 9000), 'cannot be decrypted'],
-    ['cut, then encrypted', await encrypt(SNAPSHOT.subarray(0, 9000), KEY), 'it is cut off'],
-    ['compressed and cut', gzipSync(SNAPSHOT).subarray(0, -20), 'cannot be unpacked as gzip'],
+    ['truncated, then encrypted', await encrypt(SNAPSHOT.subarray(0, 9000), KEY), 'it is cut off'],
+    ['compressed, then truncated', gzipSync(SNAPSHOT).subarray(0, -20), 'cannot be unpacked as gzip'],
   ] as const)('is refused if it is %s, even if no digest is required', async (_, bytes, why) => {
     const preparing = prepare(store('a.db', bytes), { ...keys, 'allow-unhashed-snapshot': 'true' })
     await expect(preparing).rejects.toThrow(why)
@@ -121,7 +133,7 @@ describe('a file on the runner', async () => {
     await expect(on(other)).rejects.toThrow(`-endian host, and etcd on ${other} cannot read that byte order`)
   })
 
-  it('names the input that is missing', async () => {
+  it('is refused with advice if it needs another input or is a directory', async () => {
     await expect(prepare(store('a.db', SEALED))).rejects.toThrow('set snapshot-identity')
     await expect(prepare(store('db', DATABASE))).rejects.toThrow('set allow-unhashed-snapshot: true')
     await expect(prepare(folder)).rejects.toThrow('it is a directory with 2 entries')
@@ -134,7 +146,7 @@ describe('a file on the runner', async () => {
   })
 })
 
-describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
+describe.each(SHELLS)('a snapshot source on hosts, using $name', ({ argv }) => {
   const sessions = ['a', 'b', 'c'].map((member) => ({ ...localSession(argv), member }))
   const open = async (from: string, context: SourceContext = { clusterId: 'c1' }, more: Texts = {}) =>
     (await prepare(from, more))(sessions.slice(0, 1), context)
@@ -143,13 +155,16 @@ describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
     return sessions.map((session) => ({ session, path: join(folder, 'to', session.member) }))
   }
 
-  it.each(BAD_FILES)('the latest is refused, and not skipped, if it is %s', async (_, bytes, why) => {
-    store(nameOf(1), SNAPSHOT)
-    store(nameOf(2), bytes)
-    await expect(open('latest')).rejects.toThrow(why)
-  })
+  it.each(BAD_FILES)(
+    'refuses the latest snapshot instead of skipping it if it is %s',
+    async (_, bytes, why) => {
+      store(nameOf(1), SNAPSHOT)
+      store(nameOf(2), bytes)
+      await expect(open('latest')).rejects.toThrow(why)
+    },
+  )
 
-  it('refuses a whole snapshot that was put in the place of another', async () => {
+  it('refuses an intact snapshot that has replaced another file of the same name', async () => {
     store(nameOf(1), SNAPSHOT)
     const pinned = { name: nameOf(1), sha256: 'a'.repeat(64), member: '', path: '' }
     await expect(open('latest', { clusterId: 'c1', pinned })).rejects.toThrow('it has changed since')
@@ -157,7 +172,7 @@ describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
     await expect(open('latest')).rejects.toThrow('it is not the file that was saved under this name')
   })
 
-  it('chooses the same again after the restore has made a new cluster with newer snapshots', async () => {
+  it('chooses the same snapshot again after the restored cluster has made newer ones', async () => {
     store(nameOf(1), SNAPSHOT)
     const { snapshot } = await open('latest')
     expect(snapshot.minor).toBe('3.5')
@@ -167,12 +182,12 @@ describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
     expect((await open('latest', { clusterId: 'c2', pinned: snapshot })).snapshot).toEqual(snapshot)
   })
 
-  it('counts a path that nobody has as an invalid input', async () => {
+  it('treats a path that exists nowhere as an invalid input', async () => {
     await expect(open(join(folder, 'no', 'such.db'))).rejects.toThrow('no such file on this machine, nor on')
     expect(run.progress.hasInvalidInput).toBe(true)
   })
 
-  it('points out hosts that may have newer snapshots, unless one is named', async () => {
+  it('warns that gone hosts may have newer snapshots, unless a snapshot is given by name', async () => {
     store(nameOf(1), SNAPSHOT)
     const gone = { 'gone-members': 'etcd-lost' }
     await open(nameOf(1), undefined, gone)
@@ -181,7 +196,7 @@ describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
     expect(logged.join()).toMatch(/newer snapshots may be on .*etcd-lost/)
   })
 
-  it('points out the distance from a time, and another cluster', async () => {
+  it('reports how long before the requested time a snapshot was taken, and if it is from another cluster', async () => {
     store(nameOf(1), SNAPSHOT)
     await open('2026-01-01T02:05Z')
     expect(logged).toContain(`${nameOf(1)} was taken 2 h 5 min before 2026-01-01T02:05:00Z`)
@@ -190,7 +205,7 @@ describe.each(SHELLS)('with hosts under $name', ({ argv }) => {
   })
 
   it.each(['the runner', 'a host'])(
-    'copies from %s, and again only where the copy is wrong',
+    'copies from %s, and repeats only the copies that are wrong',
     async (origin) => {
       const path = store(nameOf(1), BIG)
       const source = await open(origin === 'a host' ? 'latest' : path)

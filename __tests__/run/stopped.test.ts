@@ -7,7 +7,7 @@ it.each([
   ['was stopped', true, 'ActiveState=inactive UnitFileState=enabled InactiveEnterTimestamp=today'],
   ['is disabled', true, 'ActiveState=inactive UnitFileState=disabled'],
   [
-    'lacks its log',
+    'lacks its WAL',
     true,
     'ActiveState=inactive UnitFileState=enabled AssertResult=no AssertTimestampMonotonic=1',
   ],

@@ -31,7 +31,7 @@ const ended = (status: string, said: string): Host => ({
   ].join('\n'),
 })
 
-/** What a host answers to the commands that explain a failure. */
+/** Fakes a host's replies to the commands that explain a failure. */
 const siteOf = (member: string, { show, journal = '', log = 'there' }: Host): Site =>
   ({
     member,
@@ -50,7 +50,7 @@ const siteOf = (member: string, { show, journal = '', log = 'there' }: Host): Si
     },
   }) as unknown as Site
 
-/** Three members, as their hosts are; gives the failure and the page's part. */
+/** Explains a failure on three hosts. Returns the error and the service details for the summary. */
 const explain = async (hosts: readonly Host[], failure: Failure, seen?: HealthVerdict, place = {}) => {
   const progress: { service?: Run['progress']['service']; verdict?: HealthVerdict | undefined } = {
     verdict: seen,
@@ -87,8 +87,8 @@ const unhealthy = (index: number): Failure =>
     member: w.names[index],
   })
 
-describe('a failed health check', () => {
-  it('says of a stopped member since when, and that a deploy starts it', async () => {
+describe('the explanation of a failed health check', () => {
+  it('reports when a member was stopped, and that a deploy starts it', async () => {
     const { error, service } = await explain([RUNS, STOPPED, RUNS], unhealthy(1), verdictOf(1))
     expect(error.message).toBe(
       'the cluster is not healthy: context deadline exceeded; etcd.service on etcd-10.0.0.2 is stopped (since Thu 2026-11-26 06:02:30 UTC); the deploy operation starts it (or systemctl start etcd on etcd-10.0.0.2).',
@@ -104,7 +104,7 @@ describe('a failed health check', () => {
     expect(await shownFor(ended('1/FAILURE', 'no space left'))).toBe('etcd-10.0.0.2')
   })
 
-  it('tells nobody to start a host that is no member', async () => {
+  it('does not advise starting a host that is not a member', async () => {
     const { error } = await explain([RUNS, STOPPED, RUNS], unhealthy(1), {
       ...verdictOf(1),
       members: w.cluster.members.toSpliced(1, 1),
@@ -112,8 +112,8 @@ describe('a failed health check', () => {
     expect(error.facts.next).not.toContain('systemctl')
   })
 
-  it('promises no deploy where it would start nothing', async () => {
-    // Without a quorum that depends on their data, which the health check has looked at.
+  it('does not advise a deploy that would not start the member', async () => {
+    // Without a quorum, the advice depends on the members' data, which the health check has inspected.
     const next = 'the deploy operation starts etcd-10.0.0.1 with the data that is there'
     const two = await explain([STOPPED, STOPPED, RUNS], unhealthy(0).withFacts({ next }), verdictOf(0, 1, 2))
     expect(two.error.facts.next).toBe(next)
@@ -124,7 +124,7 @@ describe('a failed health check', () => {
     expect(alarm.error.message).not.toContain('the deploy operation starts it')
   })
 
-  it('shows the member that is down, and not the one that waits for it', async () => {
+  it('shows the member that is down, not the one that waits for it', async () => {
     const { error, service } = await explain(
       [RUNS, ended('1/FAILURE', 'bind: address already in use'), STOPPED],
       unhealthy(0),
@@ -138,7 +138,7 @@ describe('a failed health check', () => {
     expect(error.message).not.toContain('the deploy operation starts')
   })
 
-  it('names a log that is gone, and what systemd refuses for it', async () => {
+  it('reports that systemd refuses to start a member whose WAL is missing', async () => {
     const refused = {
       show: [...STOPPED.show, 'AssertResult=no', 'AssertTimestampMonotonic=7'],
       log: 'gone' as const,
@@ -151,7 +151,7 @@ describe('a failed health check', () => {
   })
 })
 
-describe('a failed bootstrap', () => {
+describe('the explanation of a failed bootstrap', () => {
   const failure = new Failure({
     what: 'etcd did not start',
     where: 'etcd-10.0.0.2',
@@ -166,13 +166,13 @@ describe('a failed bootstrap', () => {
     ['217/USER', '(217/USER: its user could not be set'],
     ['226/NAMESPACE', '(226/NAMESPACE: its sandbox could not be set up'],
     ['250/OTHER', 'could not be started by systemd (250/OTHER)'],
-  ])('has words for %s', async (status, words) => {
+  ])('describes the systemd exit status %s', async (status, words) => {
     const { error } = await explain([RUNS, ended(status, ''), RUNS], failure)
     expect(error.message).toContain(words)
     expect(error.facts.next).toBe('see')
   })
 
-  it('says why each member ended', async () => {
+  it('reports why each member exited', async () => {
     const { error } = await explain(
       [RUNS, ended('1/FAILURE', 'no space'), ended('2/INVALIDARGUMENT', 'flag')],
       failure,
@@ -181,7 +181,7 @@ describe('a failed bootstrap', () => {
     expect(error.message).toContain('etcd on etcd-10.0.0.3 exited with status 2 (flag)')
   })
 
-  it('is left as it is where no member is to blame', async () => {
+  it('leaves a failure unchanged if it concerns no member', async () => {
     const other = new Failure({ what: 'no archive' })
     expect((await explain([STOPPED, RUNS, RUNS], other)).error).toBe(other)
   })
