@@ -29,7 +29,7 @@ const argumentsAfterTyping = (setting: string, keys: string): readonly string[] 
     .split('\n')
 
 // Plain bash breaks words at @. The bash-completion package disables that.
-describe.each(['shopt -s hostcomplete', 'shopt -u hostcomplete'])('Tab in bash after %s', (setting) => {
+describe.each(['shopt -s hostcomplete', 'shopt -u hostcomplete'])('bash completion after %s', (setting) => {
   it.each([
     ['i\t', ['init']],
     ['hea\ts\t--ho\t', ['health', 'staging', '--hosts']],
@@ -50,5 +50,5 @@ describe.each(['shopt -s hostcomplete', 'shopt -u hostcomplete'])('Tab in bash a
     ['deploy --soak rep\t', ['deploy', '--soak', 'rep']],
     ['backup --snapshot-verify re\t', ['backup', '--snapshot-verify', 'restore']],
     ['backup --snapshot-verify=d\t', ['backup', '--snapshot-verify=digest']],
-  ])('%j', (keys, expected) => expect(argumentsAfterTyping(setting, keys)).toEqual(expected))
+  ])('completes %j', (keys, expected) => expect(argumentsAfterTyping(setting, keys)).toEqual(expected))
 })

@@ -8,7 +8,10 @@ import { BY_VARIABLE } from '../../src/inputs/table.js'
 import { ca, knownHost } from '../inputs/setting.js'
 import { now } from '../pki/now.js'
 
-/** What people type first, in a folder with ca.pem and ca-key.pem, where ssh knows the hosts and an agent has the key. */
+/**
+ * Commands that new users try first. The directory has ca.pem and ca-key.pem, the hosts are in known_hosts,
+ * and an agent has the key.
+ */
 const TRIES = [
   '',
   'help',
@@ -52,7 +55,7 @@ const TRIES = [
   'completion',
 ] as const
 
-/** Enough of a long text to know it again. */
+/** Enough lines to recognize a long text. */
 const SHOWN_LINES = 4
 
 const ENV = { HOME: '~', SSH_AUTH_SOCK: 'agent' }
@@ -69,8 +72,8 @@ const readFile = (path: string): string => {
 }
 
 /**
- * Returns the help or the refusal that a try gets, or nothing if its inputs are accepted. It only reads
- * inputs, as src/main.ts does, so no try can connect to anything.
+ * Returns the help or the error for a command, or an empty string if its inputs are valid. It only reads
+ * inputs, as src/main.ts does, so it never connects to anything.
  */
 const answerTo = (typed: string): string => {
   const commandLine = parseProgramArguments(typed.split(' ').filter((word) => word !== ''))
@@ -92,27 +95,27 @@ const answerTo = (typed: string): string => {
   }
 }
 
-/** Returns a try with the first lines of its answer. */
+/** Returns a command with the first lines of its output. */
 const transcriptOf = (typed: string): string => {
   const lines = answerTo(typed).trim().split('\n')
   const shown = [...lines.slice(0, SHOWN_LINES), ...(lines.length > SHOWN_LINES ? ['…'] : [])]
   return `${[`$ etcd-deploy ${typed}`.trim(), ...shown].join('\n')}\n`
 }
 
-describe('the first tries of somebody at a terminal', () => {
-  it.each(TRIES)('etcd-deploy %s gets help or a refusal', (typed) => {
+describe("a new user's first commands", () => {
+  it.each(TRIES)('print help or an error: etcd-deploy %s', (typed) => {
     expect(answerTo(typed)).not.toBe('')
   })
 
   it.each(['id_ed25519', '~/.ssh/id_ed25519', '/home/me/.ssh/id_ed25519', './key.pem'])(
-    'get one error for the path %s without its @',
+    'report one error for the path %s without @',
     (path) =>
       expect(answerTo(`health --hosts 192.168.1.1 --ssh-private-key ${path}`).split('\n').slice(1)).toEqual([
         '- --ssh-private-key needs the contents of a file, not its path: put @ in front of the path (example: --ssh-private-key @FILE).',
       ]),
   )
 
-  // Like the wording files of the planner, the file is written by `vitest --update`.
-  it('get the answers in first-tries.txt', () =>
+  // `vitest --update` rewrites the file.
+  it('print the output in first-tries.txt', () =>
     expect(TRIES.map(transcriptOf).join('\n')).toMatchFileSnapshot('first-tries.txt'))
 })

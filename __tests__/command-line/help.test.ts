@@ -14,7 +14,7 @@ describe('the help text', () => {
   const help = tell(['help', 'inputs']).text
   const flow = help.replace(/\s+/g, ' ')
 
-  it('has every input in the words, the groups and the order of action.yml', () => {
+  it('lists every input with the description, group and order from action.yml', () => {
     const { inputs } = readAction(ACTION_YML)
     const titles = Object.entries(readGroups(ACTION_YML, 'inputs')).flatMap(([title, names]) => [
       `${title}:`,
@@ -33,16 +33,16 @@ describe('the help text', () => {
     expect(flow).toContain('--[no-]canary (default: true)')
   })
 
-  it('has every output', () => {
+  it('lists every output', () => {
     const { outputs } = readAction(ACTION_YML)
     for (const name of Object.keys(outputs)) expect(tell(['help', 'outputs']).text).toContain(`\n  ${name}\n`)
   })
 
-  it('never tells to put a secret on the command line', () => {
+  it('shows secrets only in the @FILE form', () => {
     for (const name of HIDDEN_INPUTS) expect(help).toContain(`  --${name} @FILE\n`)
   })
 
-  it('fits on a screen of 24 lines with the prompt, and names every operation', () => {
+  it('fits on a 24-line screen with the prompt, and lists every operation', () => {
     const { text } = tell(['--help'])
     expect(text.split('\n').length).toBeLessThanOrEqual(24)
     for (const word of ['init', ...OPERATION_WORDS.filter((name) => !name.startsWith('plan-'))])
@@ -50,7 +50,7 @@ describe('the help text', () => {
   })
 
   it.each([...COMMANDS, 'inputs', 'outputs'])(
-    'of %s fits 80 columns, but for what cannot be broken',
+    'of %s fits into 80 columns, except for unbreakable words',
     (word) => {
       const { text, code } = tell(['help', word])
       expect(code).toBe(0)
@@ -92,15 +92,15 @@ describe('the help text', () => {
   })
 })
 
-describe('what is told without a run', () => {
-  it('is how to go on, in a few lines, where there is not a word, and the exit status says that nothing was done', () => {
+describe('answerWithoutRun', () => {
+  it('prints the usage and exits with 2 if there are no arguments', () => {
     const { text, code } = tell([])
     expect(code).toBe(2)
     expect(text).toBe(tell(['--help']).text)
   })
 
   it.each([[{ ETCD_DEPLOY_HOSTS: 'a' }], [{ INPUT_HOSTS: 'a' }]])(
-    'is nothing where inputs come by %j',
+    'prints nothing if inputs are set by %j',
     (env) => {
       expect(tell([], env)).toEqual({ text: '', code: 0 })
     },
@@ -114,7 +114,7 @@ describe('what is told without a run', () => {
     [['--operation=deploy'], { ETCD_DEPLOY_HOSTS: 'a' }, 0],
     [[], { ETCD_DEPLOY_HOSTS: 'a', ETCD_DEPLOY_OPERATION: 'health' }, 0],
     [['init'], {}, 0],
-  ])('is the usage at a terminal, unless an operation is named: %j %j', (words, env, code) => {
+  ])('prints the usage at a terminal unless an operation is given: %j %j', (words, env, code) => {
     const told = answerWithoutRun(parseProgramArguments(words), {
       bare: words.length === 0,
       atTerminal: true,
@@ -125,11 +125,11 @@ describe('what is told without a run', () => {
     expect(tell(words, env)).toEqual({ code: 0, text: '' })
   })
 
-  it('is nothing where a CI system has started us', () => {
+  it('prints nothing in CI', () => {
     expect(tell([], {}, false)).toEqual({ text: '', code: 0 })
   })
 
-  it.each(OPERATION_WORDS)('is what %s is about, with an example that its own reader takes', (operation) => {
+  it.each(OPERATION_WORDS)('prints the help of %s, with examples that the parser accepts', (operation) => {
     const { text, code } = tell([operation, '--help'])
     expect(code).toBe(0)
     const calls = [...text.matchAll(/^ {2}etcd-deploy (.*)$/gm)]
@@ -152,24 +152,24 @@ describe('what is told without a run', () => {
     [['hunter22', '--hosts', 'a'], 'Unknown subcommand', 'For a list, run: etcd-deploy --help'],
     [['completion'], 'Missing or unsupported shell', 'Run: etcd-deploy completion bash|zsh|fish'],
     [['completion', 'csh'], 'Missing or unsupported shell', 'Run: etcd-deploy completion bash|zsh|fish'],
-  ])('%j is wrong', (words, what, next) => {
+  ])('reports an error for %j', (words, what, next) => {
     expect(tell(words)).toEqual({ text: `Error: ${what}.\n  Next:  ${next}\n`, code: 2 })
   })
 
-  it('is the help of init, with each of its flags', () => {
+  it('prints the help of init, with all its flags', () => {
     const { text, code } = tell(['init', '--help'])
     expect(code).toBe(0)
     for (const name of Object.keys(INIT_FLAGS)) expect(text).toContain(`  --${name} `)
     expect(tell(['help', 'init']).text).toBe(text)
   })
 
-  it('is our version', () => {
+  it('prints the version of etcd-deploy', () => {
     expect(tell(['--version'])).toEqual({ text: '1.2.3\n', code: 0 })
   })
 })
 
-describe.each(['zsh', 'fish'])('the completion of %s', (shell) => {
-  it('has every input, and no quote that ends before its text', () => {
+describe.each(['zsh', 'fish'])('the completion script for %s', (shell) => {
+  it('contains the flags, and has balanced quotes on every line', () => {
     const { text, code } = tell(['completion', shell])
     expect(code).toBe(0)
     for (const line of text.split('\n')) expect(line.split("'").length % 2, line).toBe(1)

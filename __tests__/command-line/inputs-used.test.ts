@@ -6,7 +6,7 @@ import { deploy, problemsIn, readWith, type Texts } from '../inputs/setting.js'
 
 const usedBy = (word: OperationWord): readonly InputName[] => Object.values(inputsUsedBy(word)).flat()
 
-/** A value of each input that the reader of inputs takes for some operations only. */
+/** A value for each input that only some operations accept. */
 const VALUES: Partial<Record<InputName, string>> = {
   'client-certificates': 'app=/nowhere/app',
   layout: 'own',
@@ -22,7 +22,7 @@ const VALUES: Partial<Record<InputName, string>> = {
   'force-new-cluster': 'etcd-192.168.1.1',
 }
 
-/** Returns inputs that are enough for an operation. */
+/** Returns the minimal inputs of an operation. */
 const enoughFor = (operation: OperationWord): Texts => ({
   ...deploy,
   operation,
@@ -31,7 +31,7 @@ const enoughFor = (operation: OperationWord): Texts => ({
   ...(operation.includes('restore-keys') && { 'restore-keys': '/a/' }),
 })
 
-/** Checks whether the reader of inputs refuses an input, or says that it does nothing. */
+/** Checks whether input validation rejects an input, or warns that it has no effect. */
 const isTurnedDown = (texts: Texts, name: InputName): boolean => {
   const problems = problemsIn(texts)
   return (problems.length > 0 ? problems : readWith(texts).warnings).some((line) =>
@@ -40,20 +40,20 @@ const isTurnedDown = (texts: Texts, name: InputName): boolean => {
 }
 
 describe('the table of the inputs that each operation uses', () => {
-  it('has every input', () =>
+  it('covers every input', () =>
     expect(INPUT_NAMES.filter((name) => !OPERATION_WORDS.flatMap(usedBy).includes(name))).toEqual([
       'operation',
-      // Only `overview` uses it.
+      // Only `overview` uses `reports`.
       'reports',
     ]))
 
-  it.each(OPERATION_WORDS)('agrees with the reader of inputs on %s', (word) => {
+  it.each(OPERATION_WORDS)('agrees with input validation for %s', (word) => {
     const names = Object.keys(VALUES) as InputName[]
     const taken = names.filter((name) => !isTurnedDown({ ...enoughFor(word), [name]: VALUES[name]! }, name))
     expect(names.filter((name) => usedBy(word).includes(name))).toEqual(taken)
   })
 
-  it.each(OPERATION_WORDS)('has every input that %s asks for', (word) => {
+  it.each(OPERATION_WORDS)('includes every input that %s requires', (word) => {
     const asked = problemsIn({ ...deploy, operation: word, hosts: '', 'ca-cert': '', 'ca-key': '' })
     expect(usedBy(word)).toEqual(expect.arrayContaining(asked.map((line) => line.split(' ')[0])))
   })

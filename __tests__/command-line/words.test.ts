@@ -6,52 +6,56 @@ const flagsOf = (...words: string[]) => Object.fromEntries(parseProgramArguments
 const faultsOf = (...words: string[]) =>
   parseProgramArguments(words).faults.map(({ word, rule }) => `${word} ${rule}`.trim())
 
-describe('flags', () => {
+describe('flag parsing', () => {
   const cases: readonly [name: string, words: string[], flags: Record<string, string[]>][] = [
     ['a value after =', ['--ssh-port=22'], { 'ssh-port': ['22'] }],
-    ['a value in the next word', ['--ssh-port', '22'], { 'ssh-port': ['22'] }],
-    ['= and line ends in a value', ['--etcd-args=--a=1\n--b=2'], { 'etcd-args': ['--a=1\n--b=2'] }],
+    ['a value in the next argument', ['--ssh-port', '22'], { 'ssh-port': ['22'] }],
+    ['= and line breaks in a value', ['--etcd-args=--a=1\n--b=2'], { 'etcd-args': ['--a=1\n--b=2'] }],
     ['an empty value', ['--wal-dir=', '--hosts', 'a'], { 'wal-dir': [''], hosts: ['a'] }],
     ['a value that begins with one dash', ['--hosts', '-1'], { hosts: ['-1'] }],
-    ['every value of a flag in order', ['--hosts', 'a', '--hosts=b'], { hosts: ['a', 'b'] }],
-    ['a switch alone', ['--canary'], { canary: ['true'] }],
-    ['a switch turned off', ['--no-canary', '--hosts', 'a'], { canary: ['false'], hosts: ['a'] }],
-    ['a switch with a value', ['--canary=false'], { canary: ['false'] }],
-    ['a switch with a value in the next word', ['--canary', 'false'], { canary: ['false'] }],
-    ['a switch with a value that is none', ['--canary=yes'], { canary: ['yes'] }],
-    ['the operation first', ['health', '--hosts', 'a'], { operation: ['health'], hosts: ['a'] }],
-    ['the operation twice, the same', ['plan', '--operation', 'plan'], { operation: ['plan'] }],
+    ['all values of a repeated flag, in order', ['--hosts', 'a', '--hosts=b'], { hosts: ['a', 'b'] }],
+    ['a boolean flag without a value', ['--canary'], { canary: ['true'] }],
+    ['a boolean flag with --no-', ['--no-canary', '--hosts', 'a'], { canary: ['false'], hosts: ['a'] }],
+    ['a boolean flag with a value', ['--canary=false'], { canary: ['false'] }],
+    ['a boolean flag with a value in the next argument', ['--canary', 'false'], { canary: ['false'] }],
+    ['a boolean flag with an invalid value', ['--canary=yes'], { canary: ['yes'] }],
     [
-      'the version of etcd',
+      'the operation as the first argument',
+      ['health', '--hosts', 'a'],
+      { operation: ['health'], hosts: ['a'] },
+    ],
+    ['the same operation given twice', ['plan', '--operation', 'plan'], { operation: ['plan'] }],
+    [
+      '--version with a value as the etcd version',
       ['deploy', '--version', '3.6.14'],
       { operation: ['deploy'], version: ['3.6.14'] },
     ],
     [
-      "flags of etcd's",
+      'several etcd flags as values',
       ['--etcd-args', '--heartbeat-interval=150', '--etcd-args', '--pre-vote'],
       { 'etcd-args': ['--heartbeat-interval=150', '--pre-vote'] },
     ],
-    ["a flag of etcd's", ['--etcd-args', '--pre-vote=false'], { 'etcd-args': ['--pre-vote=false'] }],
+    ['an etcd flag as a value', ['--etcd-args', '--pre-vote=false'], { 'etcd-args': ['--pre-vote=false'] }],
     [
-      'switches without a default',
+      'boolean flags without a default',
       ['--no-local-http-listener', '--hardening'],
       { 'local-http-listener': ['false'], hardening: ['true'] },
     ],
-    ['a flag that is no input, with what may be its value', ['--host', 'a'], { host: ['a'] }],
-    ['names that every object has', ['--constructor', 'a'], { constructor: ['a'] }],
+    ['an unknown flag with its likely value', ['--host', 'a'], { host: ['a'] }],
+    ['a flag named like an Object property', ['--constructor', 'a'], { constructor: ['a'] }],
   ]
-  it.each(cases)('%s', (_, words, flags) => {
+  it.each(cases)('reads %s', (_, words, flags) => {
     expect(flagsOf(...words)).toEqual(flags)
     expect(faultsOf(...words)).toEqual([])
   })
 
-  it('are never taken for the value of another one', () => {
+  it('does not treat a flag as the value of the previous one', () => {
     const words = ['--soak', '--hosts', 'a', '--version']
     expect(flagsOf(...words)).toEqual({ hosts: ['a'] })
     expect(faultsOf(...words)).toEqual(['--soak has no value', '--version has no value'])
   })
 
-  it('may each be given by = whatever the value is', () => {
+  it('accepts any value after =', () => {
     const valued = INPUT_FLAGS.filter((name) => !SWITCHES.has(name) && name !== 'operation')
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.constantFrom(...valued), fc.string({ unit: 'binary' }))), (given) => {
@@ -67,7 +71,7 @@ describe('flags', () => {
     )
   })
 
-  it('of whatever words never throw, and show no word that may be a secret', () => {
+  it('never throws, and never prints an argument that may be a secret', () => {
     fc.assert(
       fc.property(
         fc.array(fc.oneof(fc.string(), fc.constantFrom('--hosts', '--canary', '--', '-h'))),
@@ -80,7 +84,7 @@ describe('flags', () => {
   })
 })
 
-describe('what is wrong', () => {
+describe('command-line errors', () => {
   const STRAY = 'has an unexpected argument'
   it.each([
     [['status', '-d', 'staging'], '-d is not an option; use --help to list the options'],
@@ -110,12 +114,12 @@ describe('what is wrong', () => {
     ],
     [['plan', '--operation=deploy'], '--operation is not plan, the operation in the first argument'],
     [['--no-canary=true'], '--no-canary takes no value: it means that canary is false'],
-  ])('%j', (words, fault) => {
+  ])('reports %j', (words, fault) => {
     expect(faultsOf(...words)).toEqual([fault])
   })
 })
 
-describe('what is asked for', () => {
+describe('the requested subcommand and CLI options', () => {
   it.each([
     [['--help'], 'help', ''],
     [['--hosts', 'a', '-h'], 'help', ''],
@@ -139,7 +143,7 @@ describe('what is asked for', () => {
     [['plann', '--hosts', 'a'], 'unknown', 'plan'],
     [['hunter22'], 'unknown', ''],
     [[''], 'unknown', ''],
-  ])('of %j is %s %s', (words, asksFor, about) => {
+  ])('for %j are %s %s', (words, asksFor, about) => {
     expect(parseProgramArguments(words)).toMatchObject({ asksFor, about })
   })
 
@@ -148,13 +152,13 @@ describe('what is asked for', () => {
     [['deploy', '--yes'], { yes: true }],
     [['plan', '--json', '--exit-code', '--results-dir=/r'], { json: true, exitCode: true, resultsDir: '/r' }],
     [['plan', '--json=false'], { json: false }],
-  ])('%j', (words, asked) => {
+  ])('are read from %j', (words, asked) => {
     expect(parseProgramArguments(words)).toMatchObject(asked)
     expect([...parseProgramArguments(words).flags.keys()]).toEqual(['operation'])
   })
 })
 
-it.each(['false', '@file', ''])('a switch takes the next argument %j as its value', (value) =>
+it.each(['false', '@file', ''])('a boolean flag takes the next argument %j as its value', (value) =>
   expect(parseProgramArguments(['--authentication', value])).toMatchObject({
     flags: new Map([['authentication', [value]]]),
     faults: [],
@@ -162,7 +166,7 @@ it.each(['false', '@file', ''])('a switch takes the next argument %j as its valu
 )
 
 it.each(['authentication', 'hardening', 'local-http-listener'])(
-  '%s is a switch, although action.yml has no default',
+  '%s is a boolean flag, although action.yml has no default',
   (name) => {
     expect(parseProgramArguments([`--${name}`, `--no-${name}`])).toMatchObject({
       flags: new Map([[name, ['true', 'false']]]),
@@ -176,12 +180,12 @@ it.each([
   [['--exit-code=True'], { exitCode: true, faults: [] }],
   [['--json=False'], { json: false, faults: [] }],
   [['--json=yes'], { faults: [{ word: '--json' }] }],
-])('the value of a switch of the command is used or refused: %j', (words, read) =>
+])('the value of a boolean CLI option is used or rejected: %j', (words, read) =>
   expect(parseProgramArguments(['plan', ...words])).toMatchObject(read),
 )
 
-describe('etcdctl', () => {
-  it('takes a cluster and flags as status does, and leaves what follows -- alone', () => {
+describe('the etcdctl subcommand', () => {
+  it('takes a cluster and flags like status, and passes on everything after -- unchanged', () => {
     const line = parseProgramArguments('etcdctl production --ssh-port 2 -- get --help -- --json'.split(' '))
     expect(line).toMatchObject({ asksFor: 'etcdctl', faults: [], json: false })
     expect(line.passedOn).toEqual(['get', '--help', '--', '--json'])
@@ -192,7 +196,7 @@ describe('etcdctl', () => {
     })
   })
 
-  it('has a help of its own, and refuses flags that would do nothing', () => {
+  it('has its own help, and rejects flags that would have no effect', () => {
     expect(parseProgramArguments(['etcdctl', '--help'])).toMatchObject({ asksFor: 'help', about: 'etcdctl' })
     expect(parseProgramArguments(['etcdctl', '--json', '--', 'version']).faults).toMatchObject([
       { word: '--json' },
@@ -200,11 +204,11 @@ describe('etcdctl', () => {
   })
 })
 
-describe('words about many clusters', () => {
-  it('are operations, with a cluster as the second word', () =>
+describe('arguments for several clusters', () => {
+  it('include overview, with a cluster as the second argument', () =>
     expect(flagsOf('overview', 'eu')).toEqual({ operation: ['overview'], cluster: ['eu'] }))
 
-  it('take a number of clusters at a time', () => {
+  it('include --all, and --parallel from 1 to 64', () => {
     expect(parseProgramArguments(['status', '--all'])).toMatchObject({ all: true, parallel: 10, faults: [] })
     expect(parseProgramArguments(['status', '--parallel', '2', '--all'])).toMatchObject({ parallel: 2 })
     for (const value of ['0', '65', '1.5', 'x', ''])

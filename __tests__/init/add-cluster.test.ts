@@ -4,7 +4,7 @@ import { addCluster } from '../../src/init/add-cluster.js'
 const add = (text: string, name = 'b', values = { hosts: '10.0.0.2' }): string =>
   addCluster({ path: 'f.yml', text }, name, values).text
 
-/** Files as people keep them. `^` marks the place of the new cluster, which is all that may change. */
+/** Existing files in various styles. `^` marks where the new cluster is inserted. Nothing else may change. */
 const FILES: readonly (readonly [what: string, file: string, inserted: string])[] = [
   ['nothing', '^', 'clusters:\n  b:\n    hosts:\n      - 10.0.0.2\n'],
   ['only defaults', 'defaults:\n  soak: 1s\n^', 'clusters:\n  b:\n    hosts:\n      - 10.0.0.2\n'],
@@ -15,18 +15,22 @@ const FILES: readonly (readonly [what: string, file: string, inserted: string])[
     '  b:\n    hosts:\n      - 10.0.0.2\n',
   ],
   [
-    'a block of text at the end',
+    'a block scalar at the end',
     'clusters:\n  a:\n    hosts: |\n      10.0.0.1\n\n      # gone\n^\n',
     '  b:\n    hosts:\n      - 10.0.0.2\n',
   ],
   [
-    'four blanks',
+    'an indentation of four spaces',
     'clusters:\n    a:\n        soak: 1s\n^',
     '    b:\n        hosts:\n            - 10.0.0.2\n',
   ],
-  ['a margin', '  clusters:\n    a: { soak: 1s }\n^', '    b:\n      hosts:\n        - 10.0.0.2\n'],
-  ['marks of a document', '---\nclusters:\n  a: {}\n^...\n', '  b:\n    hosts:\n      - 10.0.0.2\n'],
-  ['no last line end', 'clusters:\n  a: {}^', '\n  b:\n    hosts:\n      - 10.0.0.2\n'],
+  [
+    'an indented top level',
+    '  clusters:\n    a: { soak: 1s }\n^',
+    '    b:\n      hosts:\n        - 10.0.0.2\n',
+  ],
+  ['document markers', '---\nclusters:\n  a: {}\n^...\n', '  b:\n    hosts:\n      - 10.0.0.2\n'],
+  ['no final line break', 'clusters:\n  a: {}^', '\n  b:\n    hosts:\n      - 10.0.0.2\n'],
   ['braces', 'clusters: { a: { soak: 1s }^, } # all\n', ', "b":{"hosts":["10.0.0.2"]}'],
   ['empty braces', 'clusters: {^}\n', '"b":{"hosts":["10.0.0.2"]}'],
   ['JSON', '{\n  "clusters": {\n    "a": {}^\n  }\n}\n', ', "b":{"hosts":["10.0.0.2"]}'],
@@ -34,24 +38,30 @@ const FILES: readonly (readonly [what: string, file: string, inserted: string])[
 ]
 
 describe.each([
-  ['as it is', (text: string) => text],
+  ['as plain UTF-8', (text: string) => text],
   ['with a byte order mark', (text: string) => `\uFEFF${text}`],
   ['with CRLF', (text: string) => (text.includes('^clusters') ? text : text.replaceAll('\n', '\r\n'))],
-])('addCluster, for a file %s', (_, saved) => {
-  it.each(FILES)('with %s, only inserts', (_what, file, inserted) => {
-    const text = saved(file)
-    const lines = text.includes('\r') ? inserted.replaceAll('\n', '\r\n') : inserted
-    expect(add(text.replace('^', ''))).toBe(text.replace('^', lines))
-  })
+])('addCluster on a file saved %s', (_, saved) => {
+  it.each(FILES)(
+    'inserts the cluster and changes nothing else in a file with %s',
+    (_what, file, inserted) => {
+      const text = saved(file)
+      const lines = text.includes('\r') ? inserted.replaceAll('\n', '\r\n') : inserted
+      expect(add(text.replace('^', ''))).toBe(text.replace('^', lines))
+    },
+  )
 })
 
 describe('addCluster', () => {
-  it.each(['123', '1e3', 'null', 'true', '0x1f', '3.10'])('keeps %s a text, as name and as value', (word) => {
-    const { cluster } = addCluster({ path: 'f.yml', text: '' }, word, { 'expect-cluster-id': word })
-    expect([cluster.name, cluster.values.get('expect-cluster-id')?.text]).toEqual([word, word])
-  })
+  it.each(['123', '1e3', 'null', 'true', '0x1f', '3.10'])(
+    'keeps %s a string, both as a name and as a value',
+    (word) => {
+      const { cluster } = addCluster({ path: 'f.yml', text: '' }, word, { 'expect-cluster-id': word })
+      expect([cluster.name, cluster.values.get('expect-cluster-id')?.text]).toEqual([word, word])
+    },
+  )
 
-  it('keeps texts that mean something in YAML', () => {
+  it('preserves values that contain YAML syntax', () => {
     const values = {
       hosts: '::1 ssh=[::1]:22\nfd00::2',
       'etcd-args': "--a=b: c #d\n--e='*f'",
@@ -63,9 +73,9 @@ describe('addCluster', () => {
   })
 
   it.each([
-    ['a name that is there', 'clusters:\n  b: {}\n', 'cannot add b'],
-    ['clusters that are an alias', 'x-a: &a { a: {} }\nclusters: *a\n', 'cannot add b'],
-    ['a problem, by its line', 'clusters:\n  a:\n    host: x\n', 'f.yml:3: host'],
+    ['a name that already exists', 'clusters:\n  b: {}\n', 'cannot add b'],
+    ['a file whose clusters key is an alias', 'x-a: &a { a: {} }\nclusters: *a\n', 'cannot add b'],
+    ['an invalid file, with the line number', 'clusters:\n  a:\n    host: x\n', 'f.yml:3: host'],
     ['broken YAML', 'clusters: [\n', 'f.yml:'],
   ])('refuses %s', (_, text, message) => {
     expect(() => add(text)).toThrow(message)

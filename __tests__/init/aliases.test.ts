@@ -29,11 +29,15 @@ const linesFor = async (hosts: string) => {
 it.each([
   ['stage1 ssh=root@192.0.2.1:22', '192.0.2.1 name=stage1'],
   ['stage1 ssh=bob@192.0.2.1:22 name=one', '192.0.2.1 name=one ssh=bob@192.0.2.1:22'],
-])('writes %s as %s', async (hosts, written) => expect(await linesFor(hosts)).toBe(written))
+])('init resolves the SSH alias in %s to %s', async (hosts, written) =>
+  expect(await linesFor(hosts)).toBe(written),
+)
 
 it.each([
   ['a DNS name', 'db1.test ssh=root@192.0.2.1:22'],
   ['an IP address', '10.0.0.1 ssh=root@192.0.2.1:22'],
   ['an alias for a local port', 'vagrant ssh=root@127.0.0.1:2222'],
   ['aliases for ports of one gateway', 'stage1 ssh=root@192.0.2.1:2201\nstage2 ssh=root@192.0.2.1:2202'],
-])('keeps %s', async (_, hosts) => expect(await linesFor(hosts)).toBe(hosts))
+])('init does not replace %s with the SSH host', async (_, hosts) =>
+  expect(await linesFor(hosts)).toBe(hosts),
+)

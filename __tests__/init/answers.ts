@@ -1,6 +1,9 @@
 import type { Dialog } from '../../src/init/dialog.js'
 
-/** Returns a dialog that gives these answers in turn and records its output. No list: no terminal. */
+/**
+ * Returns a dialog that gives these answers in order and records its output. Without answers, there is no
+ * terminal.
+ */
 export const answering = (answers?: string[]): Dialog & { readonly shown: readonly string[] } => {
   const shown: string[] = []
   const prompt = (question: string): Promise<string> => {

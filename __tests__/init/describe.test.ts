@@ -24,7 +24,7 @@ const desiredFor = (texts: InputTexts) =>
     {},
   ).desired
 
-/** Describes hosts that have the units and certificates of these inputs. `edit` changes the units. */
+/** Derives inputs from hosts that have the units and certificates for `texts`. `edit` changes the units. */
 const describeDeployed = async (
   texts: InputTexts,
   edit: (unit: string, index: number) => string = (unit) => unit,
@@ -57,7 +57,7 @@ const describeDeployed = async (
   })
   const seen = await Promise.all(hosts)
   const look = (known: InputTexts) => inputsForMembers(desiredFor(known), seen, { user: 'root', port: 22 })
-  // As in init, the second look knows the addresses that the first one has found.
+  // As in init, the second observation uses the addresses that the first one found.
   return look({ hosts: look({}).inputs.hosts! })
 }
 
@@ -67,7 +67,7 @@ it.each<InputTexts>([
   { 'keep-proxy': 'false', 'etcd-args': '' },
   { 'etcd-args': '--quota-backend-bytes=4294967296\n--log-level=warn' },
   { 'certificate-days': '3', 'renew-before': '24h' },
-])('finds %j again', async (inputs) => {
+])('init recovers the inputs %j from a deployed cluster', async (inputs) => {
   expect(await describeDeployed(inputs)).toMatchObject({ inputs, gaps: [] })
 })
 
@@ -75,13 +75,13 @@ it.each([
   ['--config-file=/etc/etcd.yml', 'does not accept --config-file'],
   ['--force-new-cluster=true', 'does not accept'],
   ['--discovery-password=hunter22', 'may contain a secret'],
-])('says that no input describes %s', async (flag, gap) => {
+])('init reports that no input can express %s', async (flag, gap) => {
   const found = await describeDeployed({}, (unit) => unit.replace('\nRestart=', () => ` ${flag}\nRestart=`))
   expect(found.gaps.join()).toContain(gap)
   expect(JSON.stringify(found)).not.toContain('hunter22')
 })
 
-it('follows the majority, and names the member that differs', async () => {
+it('init follows the majority of the members, and reports the one that differs', async () => {
   const found = await describeDeployed({}, (unit, index) =>
     index === 0 ? unit.replace(/UnsetEnvironment.*/, '') : unit,
   )
@@ -89,7 +89,7 @@ it('follows the majority, and names the member that differs', async () => {
   expect(found.gaps).toEqual(['etcd-10.0.0.1: keep-proxy differs from that of the other members'])
 })
 
-it('counts as a service only an etcd that systemd has started itself', () => {
+it('init counts an etcd as a service only if systemd started it directly', () => {
   const foreignEtcd = [
     { unit: 'kv.service' },
     { unit: 'ssh.service', byHand: true },

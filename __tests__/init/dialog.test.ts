@@ -5,7 +5,7 @@ import { Cancelled, terminalPrompt } from '../../src/init/dialog.js'
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
 afterEach(() => void vi.useRealTimers())
 
-/** Asks one question, and types each piece a second after the one before. */
+/** Asks one question, and types the pieces one second apart. */
 const typed = async (pieces: readonly string[], kind?: 'secret') => {
   const [input, output] = [new PassThrough(), new PassThrough()]
   const answer = terminalPrompt(input, output)('Hosts: ', kind).catch((error: unknown) => error)
@@ -21,12 +21,12 @@ it.each([
   ['one line', ['a, ', 'b\r'], 'a, b'],
   ['pasted lines', ['a\rb\rc\r'], 'a\nb\nc'],
   ['pasted lines from Windows', ['a\r\nb\r\nc\r\n'], 'a\nb\nc'],
-  ['pasted lines whose last one waits for Enter', ['a\nb\nc', '\r'], 'a\nb\nc'],
-])('the answer is all of %s', async (_, pieces, answer) =>
+  ['pasted lines without a final line break, then Enter', ['a\nb\nc', '\r'], 'a\nb\nc'],
+])('the prompt reads the whole answer from %s', async (_, pieces, answer) =>
   expect(await typed(pieces)).toMatchObject({ answer }),
 )
 
 it('a secret is not echoed', async () =>
   expect(await typed(['hunter22\r'], 'secret')).toEqual({ answer: 'hunter22', shown: 'Hosts: \n' }))
 
-it('Ctrl-D cancels', async () => expect((await typed(['\x04'])).answer).toBeInstanceOf(Cancelled))
+it('Ctrl-D cancels the prompt', async () => expect((await typed(['\x04'])).answer).toBeInstanceOf(Cancelled))

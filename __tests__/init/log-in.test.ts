@@ -26,7 +26,7 @@ const knownAfterLogin = async (dialog: Dialog, more: InputTexts = {}): Promise<s
   return knownHosts.trim()
 }
 
-it('has the key of a jump host confirmed, then that of the host; Enter is not a yes', async () => {
+it("init asks to confirm the jump host's key, then the host's, and does not treat Enter as yes", async () => {
   const dialog = answering(['', 'yes', 'yes'])
   const known = await knownAfterLogin(dialog, { 'ssh-jump': `127.0.0.1:${jump.port}` })
   expect(known.split('\n')).toEqual([jump.knownHosts.trim(), host.knownHosts.trim()])
@@ -37,17 +37,17 @@ it('has the key of a jump host confirmed, then that of the host; Enter is not a 
 it.each([
   ['the answer is no', ['no'], 'not confirmed'],
   ['there is no terminal', undefined, '--ssh-known-hosts @FILE'],
-])('tries no login if %s', async (_, answers, message) => {
+])('init does not log in to an unknown host if %s', async (_, answers, message) => {
   await expect(knownAfterLogin(answering(answers))).rejects.toThrow(message)
   expect(host.attempts).toEqual([])
 })
 
-it('does not offer to confirm a key that has changed', async () => {
+it('init does not offer to confirm a host key that has changed', async () => {
   const known = lineFor(`[127.0.0.1]:${host.port}`, openSshKey('ed25519'))
   await expect(knownAfterLogin(answering([]), { 'ssh-known-hosts': known })).rejects.toThrow('has changed')
 })
 
-it('passes on neither the keys of other hosts nor revoked ones', () => {
+it('knownHostsFor omits the keys of other hosts and revoked keys', () => {
   const [good, revoked] = [userKey, openSshKey('ed25519')]
   const known = [
     lineFor('a,b', good),

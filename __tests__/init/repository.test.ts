@@ -7,7 +7,7 @@ import { FOR_BLANK_HOSTS, newRepository } from './setting.js'
 
 const FILE = 'etcd-clusters.yml'
 
-it('writes what reads back as the same inputs, without secrets and built-in defaults', async () => {
+it('init writes a cluster file that reads back as the same inputs, without secrets or built-in defaults', async () => {
   const { root, init, read } = newRepository()
   const more = {
     'expect-cluster-id': '1234e567',
@@ -30,7 +30,7 @@ it.each([
   ['a/b/node24@v1', 'https://raw.githubusercontent.com/a/b/v1/docs/clusters.schema.json'],
   ['https://git.example.org/a/b@v1', 'https://git.example.org/a/b/raw/v1/docs/clusters.schema.json'],
   ['./tools/etcd', 'tools/etcd/docs/clusters.schema.json'],
-])('names the schema of %s', async (uses, address) => {
+])('init links to the schema of %s in the cluster file', async (uses, address) => {
   const { init, read } = newRepository()
   await init([`--uses=${uses}`])
   expect(read(FILE).split('\n')[0]).toBe(`# yaml-language-server: $schema=${address}`)
@@ -40,13 +40,13 @@ it.each([
   ['a/b/node24@v1', true],
   ['a/b@v1.0.0', false],
   ['./tools/etcd', false],
-])('says how to pin %s: %s', async (uses, isSaid) => {
+])('the workflows explain how to pin %s: %s', async (uses, isSaid) => {
   const workflows = await newRepository().init([`--uses=${uses}`])
   const saying = workflows.filter(({ text }) => String(text).includes('replace v1 with its commit SHA'))
   expect(saying).toHaveLength(isSaid ? 4 : 0)
 })
 
-it('repeats nothing of defaults, and overrides what differs', async () => {
+it('init does not repeat values from defaults, and overrides those that differ', async () => {
   const defaults = "defaults:\n  version: 3.6.15\n  ssh-user: ops\n  ca-cert: '@ca.pem'\n  data-dir: /srv\n"
   const { root, init, read, request } = newRepository({ [FILE]: defaults, 'ca.pem': ca.certPem })
   expect(await request()).toMatchObject({ given: { 'ssh-user': 'ops' }, inherited: { version: '3.6.15' } })
@@ -56,13 +56,13 @@ it('repeats nothing of defaults, and overrides what differs', async () => {
   expect(existsSync(join(root, 'main/ca.pem'))).toBe(false)
 })
 
-it('gives a path on the runner from the folder of the file', async () => {
+it('init writes local paths relative to the cluster file', async () => {
   const { root, init } = newRepository()
   await init(['--config=etcd/all.yml'], { archive: 'vendor/etcd.tar.gz' })
   expect(describedInputs(join(root, 'etcd/all.yml'))['archive']).toBe('../vendor/etcd.tar.gz')
 })
 
-it('keeps UTF-16, and a symbolic link', async () => {
+it('init preserves UTF-16 encoding and a symlinked cluster file', async () => {
   const bytes = Buffer.from('\uFEFF# Zürich\r\nclusters:\r\n  a: {}\r\n', 'utf16le')
   const { root, init } = newRepository({ 'real.yml': bytes })
   symlinkSync('real.yml', join(root, FILE))
@@ -73,7 +73,7 @@ it('keeps UTF-16, and a symbolic link', async () => {
   expect(lstatSync(join(root, FILE)).isSymbolicLink()).toBe(true)
 })
 
-it('refuses an encoding that it would damage', async () => {
+it('init refuses a cluster file in an encoding that it would corrupt', async () => {
   const { request } = newRepository({ [FILE]: Buffer.from('# Zürich\nclusters:\n  a: {}\n', 'latin1') })
   await expect(request()).rejects.toThrow('save it as UTF-8')
 })
@@ -84,26 +84,26 @@ it.each([
   ['--cluster=main-plan', 'etcd-main-plan.yml exists'],
   ['--cluster=../up', 'up to 63 letters'],
   ['--config=../all.yml', 'outside the repository'],
-])('after a first cluster, refuses %s before any host is asked', async (word, message) => {
+])('init for a second cluster rejects %s before contacting any host', async (word, message) => {
   const { init, request } = newRepository()
   await init([])
   await expect(request(word)).rejects.toThrow(message)
 })
 
-it('puts each further cluster in the next wave, up to the limit of the fleet workflow', async () => {
+it('init puts each new cluster in the next wave, up to the limit of the fleet workflow', async () => {
   const { init, read } = newRepository()
   for (const words of [[], [], ['--wave=1'], [], [], [], []]) await init(words)
   expect(read(FILE).match(/(?<=wave: ).*/g)).toEqual(['2', '1', '3', '4', '5', '5'])
 })
 
-it('finds a name without a terminal', async () => {
+it('init chooses a cluster name without a terminal', async () => {
   const { init, request } = newRepository()
   await init([])
   expect(await request()).toMatchObject({ cluster: 'main-2', environment: 'etcd-main-2' })
   expect(await request('--environment=etcd-eu')).toMatchObject({ cluster: 'eu', environment: 'etcd-eu' })
 })
 
-it('leaves the file as it was if another file is in the way', async () => {
+it('init leaves the cluster file unchanged if another file would be overwritten', async () => {
   const text = 'clusters:\n  a: {}\n'
   const { root, init, read } = newRepository({ [FILE]: text, 'b/ca.pem': 'older' })
   await expect(init(['b'])).rejects.toThrow('does not overwrite files')

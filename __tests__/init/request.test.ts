@@ -43,7 +43,7 @@ describe('readInitRequest', () => {
     ['a flag', ['--hosts=@~/inventory'], []],
     ['a file at the prompt', [], ['@~/missing', '@~/inventory']],
     ['a paste', [], [INVENTORY.replace('etcd', 'web'), INVENTORY]],
-  ])('takes only the members of an inventory from %s', async (_, flags, answers) => {
+  ])('reads only the members from an inventory given by %s', async (_, flags, answers) => {
     writeFileSync(join(home, 'inventory'), INVENTORY)
     const dialog = answering([...answers, ...Array<string>(12).fill('')])
     const result = await request(['--cluster=a', `--ssh-private-key=@${home}/key`, ...flags], dialog)
@@ -52,7 +52,7 @@ describe('readInitRequest', () => {
     expect(JSON.stringify([result, dialog.shown])).not.toContain('hunter2')
   })
 
-  it('takes the login, the key and the way from ~/.ssh/config', async () => {
+  it('reads the user, the key and the jump host from ~/.ssh/config', async () => {
     mkdirSync(join(home, '.ssh'), { recursive: true })
     const lines = ['Host five', 'HostName 192.0.2.55', 'Port 2222', 'User ops', 'IdentityFile ~/key']
     writeFileSync(join(home, '.ssh/config'), [...lines, 'ProxyJump me@192.0.2.9\n'].join('\n'))
@@ -64,17 +64,17 @@ describe('readInitRequest', () => {
     })
   })
 
-  it('needs no key, with or without a terminal', async () => {
+  it('needs no SSH key, with or without a terminal', async () => {
     const flags = ['--hosts=192.0.2.1', '--cluster=main', '--ssh-user=root']
     for (const dialog of [answering(), answering(['none', ...Array<string>(9).fill('')])])
       expect((await request(flags, dialog)).given['ssh-private-key']).toBe('')
   })
 
-  it('names all missing flags if there is no terminal', async () => {
+  it('lists all missing flags if there is no terminal', async () => {
     await expect(request([])).rejects.toThrow(/- --hosts .*\n- --ssh-private-key/)
   })
 
-  it("suggests the repository's own workflows, and an unused folder for keys", async () => {
+  it('defaults to paths in the repository, and to an unused directory for keys', async () => {
     expect(await request(FLAGS)).toMatchObject({
       workflowPath: join(home, 'repo/.github/workflows/etcd-main.yml'),
       configPath: join(home, 'repo/etcd-clusters.yml'),
@@ -82,7 +82,7 @@ describe('readInitRequest', () => {
     })
   })
 
-  it('asks only for what flags leave open, and again after a wrong answer', async () => {
+  it('prompts only for values that flags do not set, and again after an invalid answer', async () => {
     const dialog = answering([
       'a b',
       'eu',
@@ -122,7 +122,7 @@ describe('readInitRequest', () => {
     expect(dialog.shown).toContain('  wave 1: staging')
   })
 
-  it('takes answers as a terminal gives them', async () => {
+  it('handles pasted lines and dragged file paths as answers', async () => {
     writeFileSync(join(home, 'my key'), openSshKey('ed25519'))
     const hosts = ['192.0.2.1-3', '192.0.2.1, 192.0.2.1', '192.0.2.1\n192.0.2.2\n192.0.2.3']
     for (const dragged of [`'${home}/my key'`, `${home}/my\\ key`]) {
@@ -161,7 +161,7 @@ describe('readInitRequest', () => {
 describe('writeNewFiles', () => {
   const file = (name: string, text = 'new') => ({ path: join(home, name), text, isPrivate: true })
 
-  it.each(['key', 'dangling'])('leaves no file if %s is in the way', (name) => {
+  it.each(['key', 'dangling'])('writes no file if %s already exists', (name) => {
     const key = readFileSync(join(home, 'key'), 'utf8')
     expect(() => writeNewFiles([file('first'), file('key', key), file(name)])).toThrow(
       'does not overwrite files',

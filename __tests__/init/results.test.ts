@@ -45,7 +45,7 @@ const findings = (more: InputTexts = {}) => {
   return { inputs, isNewCluster: true, desired: parseForSurvey(inputs, {}).desired }
 }
 
-it('stores only secrets, and the key of the CA in one environment', () => {
+it('the next steps after init store only secrets, and the CA key in only one environment', () => {
   const steps = nextSteps(request, findings(), [])
   expect(steps.match(/(?<=gh \w+ set )\w+ --env \S+/g)).toEqual([
     'SSH_PRIVATE_KEY --env etcd',
@@ -54,7 +54,7 @@ it('stores only secrets, and the key of the CA in one environment', () => {
   ])
 })
 
-it('starts with what to type, and says where the CLI reads its keys', () => {
+it('the terminal steps after init start with the commands to run, and explain where the CLI reads its keys', () => {
   expect(terminalSteps(request, findings(), 1)).toMatch(
     /^.*\n {2}etcd-deploy deploy\n {2}etcd-deploy status\n[^]*pass them with flags\.$/,
   )
@@ -64,7 +64,7 @@ it('starts with what to type, and says where the CLI reads its keys', () => {
   )
 })
 
-it.each(['ed25519', 'ecdsa'] as const)('creates keys that OpenSSH and OpenSSL accept: %s', (type) => {
+it.each(['ed25519', 'ecdsa'] as const)('init creates keys that OpenSSH and OpenSSL accept: %s', (type) => {
   const cwd = join(keysDir, type)
   writeNewFiles(keyFiles({ ...request, keysDir: cwd }, findings(), type))
   const output = (line: string): string => execFileSync('sh', ['-c', line], { cwd }).toString().trim()
@@ -73,7 +73,7 @@ it.each(['ed25519', 'ecdsa'] as const)('creates keys that OpenSSH and OpenSSL ac
   expect(output('openssl verify -x509_strict -check_ss_sig -CAfile ca.pem ca.pem')).toBe('ca.pem: OK')
 })
 
-it("copies no given key, and does not propose to upload the person's own SSH key", () => {
+it("init does not copy given keys, or suggest uploading the user's own SSH key", () => {
   const running = { ...findings(), isNewCluster: false }
   const own = {
     ...request,
@@ -86,7 +86,7 @@ it("copies no given key, and does not propose to upload the person's own SSH key
   expect(nextSteps(own, running, files)).not.toContain('/me/id')
 })
 
-it('has the new key put on the jump host too', () => {
+it('the next steps after init also install the new key on the jump host', () => {
   const steps = nextSteps(request, findings({ 'ssh-jump': 'ops@192.0.2.1:2222' }), [])
   expect(steps).toContain('-o Port=2222 ops@192.0.2.1\n')
   expect(steps).toContain('-o ProxyJump=ops@192.0.2.1:2222 root@192.168.1.3\n')

@@ -24,7 +24,7 @@ export const FOR_BLANK_HOSTS: InputTexts = {
   'ca-key': ca.keyPem,
 }
 
-/** Makes a Git repository with these files, which lasts for one test. */
+/** Creates a Git repository with these files, and removes it after the test. */
 export const newRepository = (files: Readonly<Record<string, string | Buffer>> = {}) => {
   const home = realpathSync(mkdtempSync(join(tmpdir(), 'etcd-deploy-init-')))
   onTestFinished(() => rmSync(home, { recursive: true }))
@@ -45,7 +45,7 @@ export const newRepository = (files: Readonly<Record<string, string | Buffer>> =
     root,
     request,
     read: (path: string): string => readFileSync(join(root, path), 'utf8'),
-    /** Writes the repository's files as `init` does with these words, once it has found these inputs. */
+    /** Writes the files that `init` would write with these arguments, after finding these inputs. */
     init: async (words: readonly string[], found: InputTexts = {}) => {
       const asked = await request(...words)
       const inputs = { ...FOR_BLANK_HOSTS, ...found }

@@ -13,7 +13,7 @@ const SECOND = { 'service-name': 'etcd-events', 'client-port': '2479', 'peer-por
 const desiredWith = (texts: InputTexts) =>
   readWith({ ...deploy, hosts: '10.0.0.1,10.0.0.2,10.0.0.3', ...NEW_CLUSTER, ...texts }).desired
 
-describe('a second cluster on the hosts of one that init created', () => {
+describe('init for a second cluster on the same hosts', () => {
   const first = desiredWith({})
   const observed = w.world(
     first.members.map((member) => ({
@@ -26,7 +26,7 @@ describe('a second cluster on the hosts of one that init created', () => {
   const planWith = (texts: InputTexts) =>
     makePlan(fillUnsetInputs(desiredWith({ ...SECOND, ...texts }), observed), observed, { now: w.now })
 
-  it('omits the directories of the first, which unblocks the plan', () => {
+  it('omits the directories of the first cluster, which unblocks the plan', () => {
     expect(directoriesToOmit(planWith({}), SECOND)).toEqual(['bin-dir', 'ca-dir'])
     const plan = planWith({ 'bin-dir': '', 'ca-dir': '' })
     expect(plan.kind === 'blocked' ? plan.findings : []).toEqual([])

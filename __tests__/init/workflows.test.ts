@@ -13,7 +13,7 @@ const parsed = (files: readonly NewFile[]) => files.map(({ text }) => parse(text
 const jobsOf = (files: readonly NewFile[]) => parsed(files).flatMap(({ jobs }) => Object.values(jobs))
 
 describe('the workflows that init writes', () => {
-  it('give every job all that it needs, and the key of the CA only to the one that may wait for approval', async () => {
+  it('give every job its required inputs, and the CA key only to the job that can require approval', async () => {
     const { root, init } = newRepository()
     const jobs = jobsOf(await init(['eu']))
     const looks = ['etcd-eu-read', 'secrets.SSH_PRIVATE_KEY']
@@ -40,7 +40,7 @@ describe('the workflows that init writes', () => {
       expect(problemsIn({ ...defaults, ...described, ...inputsOf(ourSteps(job)[0]!, context) })).toEqual([])
   })
 
-  it('hold nothing about the cluster but its name, and share no file, name or group with those of another', async () => {
+  it('contain only the name of the cluster, and share no name or concurrency group with another cluster', async () => {
     const { init } = newRepository()
     const first = await init(['aaa'])
     const second = await init(['bbb'], { hosts: '10.0.0.1', version: '3.5.33', 'ssh-user': 'ops' })
@@ -50,7 +50,7 @@ describe('the workflows that init writes', () => {
     expect(new Set(all.map(({ concurrency }) => concurrency?.group)).size).toBe(8)
   })
 
-  it('run nothing of a pull request, also if the action is in the repository', async () => {
+  it('run no code from a pull request, even if the action is in the repository', async () => {
     const [, workflow] = parsed(
       await newRepository().init(['eu', '--uses=./action', '--config=etcd/all.yml']),
     )
@@ -69,7 +69,7 @@ describe('the workflows that init writes', () => {
     ])
   })
 
-  it('hold the commands, which would keep every pull request from being planned in the file', async () => {
+  it('contain the command inputs, because a cluster file with commands cannot be planned in a pull request', async () => {
     const { init, read } = newRepository()
     const jobs = jobsOf(await init([], { 'ca-key': '', 'ca-sign-command': 'sign: #1\nagain' }))
     expect(read('etcd-clusters.yml')).not.toContain('ca-sign-command')
@@ -81,7 +81,7 @@ describe('the workflows that init writes', () => {
     ['git@github.com:a/b', 'a/b@v1', ['deployment: false', 'gh api']],
     ['git@git.example.org:a/b', 'a/b@v1', ['gh api', 'GH_ENTERPRISE_TOKEN']],
     ['git@git.example.org:a/b', 'https://git.example.org/a/b@v1', []],
-  ])('use only what the server of %s with %s supports', async (url, uses, expected) => {
+  ])('use only features that the server of %s with %s supports', async (url, uses, expected) => {
     const files = await newRepository({ '.git/config': `[remote "origin"]\n\turl = ${url}\n` }).init([
       `--uses=${uses}`,
     ])
@@ -98,7 +98,7 @@ describe('the workflows that init writes', () => {
     expect(await newRepository({ '.github/workflows/etcd-main.yml': '' }).init(['--ci=none'])).toEqual([])
   })
 
-  it('follow the flags', async () => {
+  it('respect --workflow, --environment and --runs-on', async () => {
     const files = await newRepository().init(['--workflow=kv', '--environment=vault', '--runs-on=a, b'])
     expect(files.map(({ path }) => basename(path))).toEqual([
       'kv.yml',
@@ -115,7 +115,7 @@ describe('the workflows that init writes', () => {
   it.each([
     ['ref: refs/remotes/origin/trunk\n', ['trunk']],
     ['', ['main', 'master']],
-  ])('deploy from the default branch that Git has noted as %j', async (head, branches) => {
+  ])('deploy from the default branch if origin/HEAD is %j', async (head, branches) => {
     const [deploy] = parsed(await newRepository({ '.git/refs/remotes/origin/HEAD': head }).init([]))
     expect(deploy!.on).toMatchObject({ push: { branches } })
   })
@@ -127,7 +127,7 @@ describe.each([
 ])('%s', (name, options) => {
   const tool = findTool(name)
 
-  it.skipIf('missing' in tool)('finds nothing in the workflows that init writes', async () => {
+  it.skipIf('missing' in tool)('reports no problems in the workflows that init writes', async () => {
     const { root, init } = newRepository()
     const files = [
       ...(await init(['production'])),

@@ -16,7 +16,7 @@ const destroy = (confirm = ''): Desired => ({
   destroy: { confirm, gone: [], removeData: false },
 })
 
-describe('the question', () => {
+describe('the approval prompt', () => {
   const ask = async (asked: Desired, needsConfirm: string | undefined, answer?: string) => {
     let question = ''
     const prompt =
@@ -46,9 +46,12 @@ describe('the question', () => {
     ],
     [destroy(), undefined, 'staging', "To do this, type the cluster's name, staging:", ''],
     [destroy(ID), ID, 'yes', 'Do this? [y/N]', ''],
-  ])('is asked and judged in case %#', async (asked, needsConfirm, answer, question, refusal) => {
-    expect(await ask(asked, needsConfirm, answer)).toEqual([question, refusal])
-  })
+  ])(
+    'asks the expected question and checks the answer in case %#',
+    async (asked, needsConfirm, answer, question, refusal) => {
+      expect(await ask(asked, needsConfirm, answer)).toEqual([question, refusal])
+    },
+  )
 
   it('repeats what cannot be undone', async () => {
     const stages = [{ kind: 'compact', items: [{ member: 'm1', reason: '' }] }] as const
@@ -64,7 +67,7 @@ describe('the question', () => {
     )
   })
 
-  it('is a refusal with the flags to add, without a terminal', async () => {
+  it('fails without a terminal, and lists the flags to add', async () => {
     expect((await ask(destroy(), ID))[1]).toBe(
       `destroy asks before it changes staging, and there is no terminal: its plan is: do it; ${UNCHANGED}; ` +
         `to skip the confirmation, add --yes --confirm ${ID}.`,
@@ -81,7 +84,7 @@ it.each([
   [5, undefined, 5, false],
   [5, undefined, 4, true],
 ])(
-  'a backup with %d snapshots, recorded to keep %s and asked to keep %d, asks: %s',
+  'a backup with %d snapshots, a recorded keep count of %s and snapshot-keep %d needs approval: %s',
   (stored, recorded, keep, asks) => {
     const seen = running('3.5.30', '3.5.30', '3.5.30')
     const found = w.names.flatMap((member) =>
@@ -107,7 +110,7 @@ it.each([
   },
 )
 
-it('prints no line of the plan twice, and all later lines', () => {
+it('after approval, the log does not repeat the plan, but prints all later lines', () => {
   const printed: string[] = []
   const print = (line: string): void => void printed.push(line)
   const { first, second, shown } = logWithoutRepeats({ info: print, warning: print } as Ci)
@@ -121,7 +124,7 @@ it('prints no line of the plan twice, and all later lines', () => {
   expect(printed).toEqual(['restart a', 'careful', 'restart a'])
 })
 
-it('prints no heading twice', async () => {
+it('after approval, the log does not repeat a heading', async () => {
   const titles: string[] = []
   const group: Ci['group'] = (title, work) => (titles.push(title), work())
   const { first, second } = logWithoutRepeats({ group } as Ci)

@@ -8,10 +8,10 @@ const folder = mkdtempSync(join(tmpdir(), 'cluster-names-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
 it.each([
-  ['the names in their order', 'clusters: { b: { hosts: x }, a: { hosts: y } }', 'b\na\n'],
+  ['the cluster names in file order', 'clusters: { b: { hosts: x }, a: { hosts: y } }', 'b\na\n'],
   ['no name that a shell would expand', 'clusters: { "$(id)": { hosts: x }, a: { hosts: y } }', 'a\n'],
   ['nothing for a file that is not YAML', 'clusters: [', ''],
-])('a shell gets %s', (_, text, names) => {
+])('shell completion gets %s', (_, text, names) => {
   const config = join(folder, 'clusters.yml')
   writeFileSync(config, text)
   expect(clusterNamesToComplete({ ETCD_DEPLOY_CONFIG: config })).toBe(names)

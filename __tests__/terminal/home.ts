@@ -8,11 +8,13 @@ import { findKeys } from '../../src/terminal/find-keys.js'
 export interface Asking {
   readonly flags?: Readonly<Record<string, string>>
   readonly env?: NodeJS.ProcessEnv
-  /** What the person types, in turn. Without it there is no terminal. */
+  /** The user's answers, in order. If undefined, there is no terminal. */
   readonly answers?: readonly string[]
 }
 
-/** Makes a home folder with these files, and returns a way to find keys in it as a command would. */
+/**
+ * Creates a home directory with these files, and returns a function that finds keys in it as the CLI does.
+ */
 export const homeWith = (files: Readonly<Record<string, string>>) => {
   const home = mkdtempSync(join(tmpdir(), 'etcd-deploy home-'))
   onTestFinished(() => rmSync(home, { recursive: true }))

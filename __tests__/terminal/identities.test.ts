@@ -14,7 +14,10 @@ const right = openSshKey('ed25519')
 const locked = openSshKey('ed25519', PASSPHRASE)
 const NOTE = '.config/etcd-deploy/127.0.0.1.json'
 
-/** Starts a server that takes this key, and returns a way to log in to it with what is found in a home. */
+/**
+ * Starts a server that accepts this key, and returns a function that logs in with the keys in a home
+ * directory.
+ */
 const serverFor = async (key: string, files: Readonly<Record<string, string>>) => {
   const server = await startServer({ users: { root: parsed(key, PASSPHRASE) } })
   onTestFinished(() => server.close())
@@ -37,14 +40,17 @@ const serverFor = async (key: string, files: Readonly<Record<string, string>>) =
   return { ...home, server, find, logIn, agentWith }
 }
 
-describe('a login', () => {
-  it.each(['ed25519', 'ecdsa', 'rsa'] as const)('tries the default files, up to one of %s', async (type) => {
-    const key = openSshKey(type)
-    const { logIn } = await serverFor(key, { '.ssh/id_ed25519': wrong, '.ssh/id_rsa': key })
-    expect((await logIn()).line).toBe('Using SSH keys from ~/.ssh/id_ed25519, ~/.ssh/id_rsa.')
-  })
+describe('an SSH login from the CLI', () => {
+  it.each(['ed25519', 'ecdsa', 'rsa'] as const)(
+    'tries the default key files until an %s key is accepted',
+    async (type) => {
+      const key = openSshKey(type)
+      const { logIn } = await serverFor(key, { '.ssh/id_ed25519': wrong, '.ssh/id_rsa': key })
+      expect((await logIn()).line).toBe('Using SSH keys from ~/.ssh/id_ed25519, ~/.ssh/id_rsa.')
+    },
+  )
 
-  it('takes no more steps with the key that init logged in with than with a given one', async () => {
+  it('needs only one attempt with the key that init logged in with', async () => {
     const note = { hosts: ['127.0.0.1'], folder: '$HOME/keys', files: { 'ssh-private-key': '$HOME/mine' } }
     const { logIn, server } = await serverFor(right, {
       [NOTE]: JSON.stringify(note),
@@ -55,7 +61,7 @@ describe('a login', () => {
     expect(server.attempts).toEqual(['signature'])
   })
 
-  it('goes on to the agent if the key of init is not accepted', async () => {
+  it('falls back to the agent if the key from init is rejected', async () => {
     const { logIn, agentWith } = await serverFor(right, {
       '.config/etcd-deploy/127.0.0.1/etcd-deploy': wrong,
     })
@@ -71,7 +77,7 @@ describe('a login', () => {
     expect((await logIn()).line).toBe('Using SSH keys from ~/root-127.0.0.1.')
   })
 
-  it("keeps to IdentitiesOnly, where a public key names one of the agent's", async () => {
+  it('respects IdentitiesOnly, and uses a public key file to select a key in the agent', async () => {
     const config = 'IdentitiesOnly yes\nIdentityFile ~/key'
     const { logIn, agentWith, put } = await serverFor(right, { '.ssh/config': config, key: wrong })
     const env = await agentWith(right)
@@ -80,7 +86,7 @@ describe('a login', () => {
     await logIn({ env })
   })
 
-  it('asks the agent that IdentityAgent names', async () => {
+  it('uses the agent in IdentityAgent', async () => {
     const { logIn, agentWith } = await serverFor(right, { '.ssh/config': 'IdentityAgent "$HOME/agent"' })
     await agentWith(right)
     expect((await logIn()).line).toBe('Using SSH keys from the agent.')
@@ -94,14 +100,14 @@ describe('a login', () => {
     expect(offered?.map((one) => one.certificate?.principals)).toEqual([['root'], undefined])
   })
 
-  it('leaves a given key alone', async () => {
+  it('tries no other key if one is given', async () => {
     const { find, put, server } = await serverFor(right, { '.ssh/id_ed25519': right })
     const { keyring } = await find({ flags: { 'ssh-private-key': `@${put('given', wrong)}` } })
     const failure = await failureOf(open(server, { auth: { privateKey: wrong, keyring } }))
     expect(failure.message).toContain('the server did not accept the key')
   })
 
-  it('says where it looked if there is no key', async () => {
+  it('lists the locations that it searched if there is no key', async () => {
     const { logIn } = await serverFor(right, { '.ssh/id_rsa': 'rubbish' })
     expect((await failureOf(logIn())).facts.why).toMatchInlineSnapshot(
       `"login as root was refused: ssh-private-key is not set, and no key was found: init has left no key in ~/.config/etcd-deploy; ~/.ssh/id_rsa cannot be used (it is not a private key: there is no line "-----BEGIN ... PRIVATE KEY-----"); there is no SSH agent (SSH_AUTH_SOCK); there is no ~/.ssh/id_ed25519, ~/.ssh/id_ecdsa"`,
@@ -117,8 +123,8 @@ describe('a login', () => {
   })
 })
 
-describe('an encrypted key', () => {
-  it('is asked about once for all hosts, again after a wrong answer, and its passphrase is hidden', async () => {
+describe('the passphrase of an encrypted SSH key', () => {
+  it('is prompted for once for all hosts and again after a wrong answer, and is masked', async () => {
     const { logIn, questions, secrets } = await serverFor(locked, { '.ssh/id_ed25519': locked })
     await logIn({ answers: ['oops', PASSPHRASE] }, 3)
     expect(questions).toEqual([
@@ -128,14 +134,14 @@ describe('an encrypted key', () => {
     expect(secrets).toContain(PASSPHRASE)
   })
 
-  it('is not asked about if the host does not want it', async () => {
+  it('is not prompted for if the host does not accept the key', async () => {
     const config = 'IdentityFile ~/locked'
     const { logIn, questions, agentWith } = await serverFor(right, { '.ssh/config': config, locked })
     await logIn({ answers: [], env: await agentWith(right) })
     expect(questions).toEqual([])
   })
 
-  it('is not asked about if the agent has it', async () => {
+  it('is not prompted for if the agent has the key', async () => {
     const config = 'IdentityFile ~/key\nIdentitiesOnly yes'
     const { logIn, questions, agentWith, home } = await serverFor(right, {
       '.ssh/config': config,
@@ -146,14 +152,14 @@ describe('an encrypted key', () => {
     expect(questions).toEqual([])
   })
 
-  it('in PEM, which hides its public key, is asked about at once', async () => {
+  it('is prompted for immediately for a PEM key, whose public key is encrypted too', async () => {
     const key = oldPem(PASSPHRASE)
     const { logIn, questions } = await serverFor(key, { '.ssh/id_rsa': key })
     await logIn({ answers: [PASSPHRASE] })
     expect(questions).toHaveLength(1)
   })
 
-  it('that is given is asked about too', async () => {
+  it('is also prompted for if the key is given with a flag', async () => {
     const { find, put } = await serverFor(locked, {})
     const { source } = await find({
       answers: [PASSPHRASE],
@@ -162,7 +168,7 @@ describe('an encrypted key', () => {
     expect(source.read('ssh-passphrase')).toBe(PASSPHRASE)
   })
 
-  it.each([[undefined], [['']]])('is named with the answers %j', async (answers) => {
+  it.each([[undefined], [['']]])('is reported as missing with the answers %j', async (answers) => {
     const { logIn } = await serverFor(locked, { '.ssh/id_ed25519': locked, '.ssh/id_rsa': wrong })
     expect((await failureOf(logIn(answers && { answers }))).message).toMatch(
       /~\/\.ssh\/id_ed25519 is encrypted, and needs its passphrase or "ssh-add '?\/.+\/\.ssh\/id_ed25519'?"/,

@@ -21,7 +21,7 @@ const folderOf = (folder: string, ca = ours) => ({
   [`${folder}/etcd-deploy`]: sshKey,
 })
 
-/** A home in which `init` has run with `--keys-dir ~/keys`. */
+/** Returns a home directory in which `init` has run with `--keys-dir ~/keys`. */
 const afterInit = (
   more: Readonly<Record<string, string>> = {},
   files: Readonly<Record<string, string>> = {},
@@ -36,7 +36,7 @@ const afterInit = (
   return made
 }
 
-describe("init's keys", () => {
+describe('the keys that init stored', () => {
   it.each([
     ['the same hosts', { hosts }],
     ['the first host replaced', { hosts: ['192.0.2.4', ...hosts.slice(1)] }],
@@ -50,18 +50,18 @@ describe("init's keys", () => {
     expect(line).toMatch(/^Using SSH keys from ~\/keys\/etcd-deploy; (ca.pem, )?ca-key.pem in ~\/keys\.$/)
   })
 
-  it('are listed with their input if the user has named the file', async () => {
+  it('are listed with their input if the user chose the file', async () => {
     const { line } = await afterInit({ pw: 'secret' }, { 'sudo-password': 'pw' }).find({ hosts })
     expect(line).toContain('; sudo-password from ~/pw;')
   })
 
-  it('are not those of other hosts, and the search is named', async () => {
+  it('are not used for other hosts, and the searched path is reported', async () => {
     const { source, caKeyLack } = await afterInit().find({ hosts: ['192.0.2.4'] }, DEPLOY)
     expect(source.read('ca-cert')).toBe('')
     expect(caKeyLack).toBe('the key of ca-cert is not in ~/.config/etcd-deploy/192.0.2.4/ca-key.pem')
   })
 
-  it('are found by their known_hosts in a folder without a note', async () => {
+  it('are found through known_hosts in a directory without an index file', async () => {
     const folder = '.config/etcd-deploy/192.0.2.9-2'
     const { find } = homeWith({
       ...folderOf(folder),
@@ -70,7 +70,7 @@ describe("init's keys", () => {
     expect((await find({ hosts }, DEPLOY)).source.read('ca-key')).not.toBe('')
   })
 
-  it('of two clusters at the same addresses are told apart by ca-cert, and never guessed', async () => {
+  it('are selected by ca-cert, never guessed, if two clusters have the same addresses', async () => {
     const { find } = afterInit(folderOf('.config/etcd-deploy/192.0.2.1', other))
     const { source } = await find({ hosts, 'ca-cert': '@../.config/etcd-deploy/192.0.2.1/ca.pem' }, DEPLOY)
     expect(source.read('ca-key')).toBe(other.privateKeyPem().trim())
@@ -79,7 +79,7 @@ describe("init's keys", () => {
     expect(unsure.warnings.join()).toContain('init has left several CAs for these hosts')
   })
 
-  it("include the person's own files", async () => {
+  it("include the user's own credential files", async () => {
     const { client } = testCertificates()
     const { find } = afterInit(
       { cert: client.cert, key: client.key, word: 'secret\n' },
@@ -94,20 +94,20 @@ describe("init's keys", () => {
     expect(keyring).toBeUndefined()
   })
 
-  it('are found by a note that an editor has saved', async () => {
+  it('are found if an editor saved the index file with a byte order mark and CRLF', async () => {
     const note = `\ufeff{\r\n"hosts": ["192.0.2.3"],\r\n"folder": "~/moved"\r\n}\r\n`
     const { find } = homeWith({ ...folderOf('moved'), '.config/etcd-deploy/x.json': note })
     expect((await find({ hosts })).line).toBe('Using SSH keys from ~/moved/etcd-deploy; ca.pem in ~/moved.')
   })
 
-  it('are not lost to a damaged note, which is named', async () => {
+  it('are still found if another index file is damaged, with a warning', async () => {
     const { source } = await afterInit({ '.config/etcd-deploy/x.json': '{"hosts":' }).find({ hosts })
     expect(source.read('ca-cert')).not.toBe('')
     expect(source.warnings.join()).toContain('x.json is not a note that init has written')
   })
 })
 
-describe("the CA's key", () => {
+describe('the stored CA key', () => {
   it.each([
     [{ operation: 'restore' }, true],
     [{ operation: 'health', 'client-certificates': 'app=/run/app' }, true],
@@ -116,8 +116,8 @@ describe("the CA's key", () => {
     ),
     [{ operation: 'restore', 'restore-keys': '/a' }, false],
     [{ operation: 'deploy', 'ca-sign-command': 'sign' }, false],
-  ] as const)('for %j is read: %s', async (flags, isRead) => {
-    // A file that is not text fails whoever reads it.
+  ] as const)('is read for %j: %s', async (flags, isRead) => {
+    // Reading a binary file fails, which shows whether the key was read.
     const finding = afterInit({ 'keys/ca-key.pem': 'no\0text' }).find({ hosts }, { flags })
     expect(
       await finding.then(
@@ -137,7 +137,7 @@ describe("the CA's key", () => {
     ).toBeUndefined()
   })
 
-  it('is not taken for another CA', async () => {
+  it('is not used for another CA', async () => {
     const { source, caKeyLack } = await afterInit({ new: other.certificatePem }).find(
       { hosts, 'ca-cert': '@../new' },
       DEPLOY,
@@ -147,16 +147,16 @@ describe("the CA's key", () => {
   })
 })
 
-describe('a note', () => {
+describe("the index file of init's keys", () => {
   const note = { hosts, folder: '/keys', files: {} }
 
-  it('replaces no other', () => {
+  it('does not overwrite an existing one', () => {
     const { home } = afterInit()
     writeKeyNote(note, { XDG_CONFIG_HOME: join(home, '.config') }, expect.unreachable)
     expect(readdirSync(join(home, '.config/etcd-deploy'))).toEqual(['192.0.2.1-2.json', '192.0.2.1.json'])
   })
 
-  it('that cannot be written is only a warning', () => {
+  it('only causes a warning if it cannot be written', () => {
     const printed: string[] = []
     writeKeyNote(note, { HOME: homeWith({ '.config': '' }).home }, (line) => void printed.push(line))
     expect(printed.join()).toContain('Warning: later commands will not find the keys in /keys by themselves')

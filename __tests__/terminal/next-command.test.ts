@@ -30,7 +30,7 @@ it.each<[string, AdvisedRun, string | undefined]>([
   ['deploy prod', { asBefore: ['hosts'] }, undefined],
   ['deploy prod', { onlyHosts: ['127.0.0.1'] }, undefined],
   ['deploy prod', { set: { 'service-user': '@/file' } }, undefined],
-])('after "%s", %j is "%s"', (typed, run, command) => {
+])('the command advised after "%s" for %j is "%s"', (typed, run, command) => {
   expect(commandAfter(typed.split(' '), run)).toBe(command && `etcd-deploy ${command}`)
 })
 
@@ -43,15 +43,18 @@ it.each([
   ['before-member', 'notify abc'],
   ['download-base-url', 'https://me:abc@127.0.0.1'],
   ['etcd-args', '--initial-cluster-token=abc'],
-])('does not repeat --%s %j', (name, value) => {
+])('an advised command does not repeat the value of --%s %j', (name, value) => {
   expect(commandAfter(['deploy', 'prod', `--${name}=${value}`], {})).toBe(
     `etcd-deploy deploy prod --${name} @FILE`,
   )
 })
 
-it.each(["it's $(echo a) `echo b`; *", '~', '--a=1\n--b=2 3'])('a shell reads %j back', (value) => {
-  const command = commandAfter(['deploy', 'prod'], { set: { 'etcd-args': value } })
-  expect(command).not.toContain('\n')
-  const words = execFileSync('sh', ['-c', `printf '%s\\n' ${command}`], { encoding: 'utf8' }).split('\n')
-  expect(parseProgramArguments(words.slice(1, -1)).flags.get('etcd-args')?.join('\n')).toBe(value)
-})
+it.each(["it's $(echo a) `echo b`; *", '~', '--a=1\n--b=2 3'])(
+  'an advised command quotes %j so that a shell reads it back',
+  (value) => {
+    const command = commandAfter(['deploy', 'prod'], { set: { 'etcd-args': value } })
+    expect(command).not.toContain('\n')
+    const words = execFileSync('sh', ['-c', `printf '%s\\n' ${command}`], { encoding: 'utf8' }).split('\n')
+    expect(parseProgramArguments(words.slice(1, -1)).flags.get('etcd-args')?.join('\n')).toBe(value)
+  },
+)

@@ -18,22 +18,22 @@ const lineOf = (host: string, port = 22, bytes = blob): string => knownHostsLine
 const withConfig = (config: string, more: Readonly<Record<string, string>> = {}) =>
   homeWith({ '.ssh/config': config, '.ssh/id_ed25519': key, ...more })
 
-describe('logins', () => {
+describe('logins resolved through ~/.ssh/config', () => {
   it('keep the empty items of hosts', async () => {
     const { source } = await withConfig('User bob').find({ hosts: '192.0.2.1,,192.0.2.2' })
     expect(source.read('hosts')).toBe('192.0.2.1 ssh=bob@192.0.2.1:22\n""\n192.0.2.2 ssh=bob@192.0.2.2:22')
   })
 
   it.each([
-    ['nothing for these hosts', 'Host other\n User bob', {}, undefined],
+    ['a config without these hosts', 'Host other\n User bob', {}, undefined],
     [
-      'a pattern',
+      'a Host pattern',
       'Host 192.0.2.* !192.0.2.2\n User bob\n Port 2222',
       {},
       ['bob@192.0.2.1:2222', 'root@192.0.2.2:22'],
     ],
     [
-      'the local user, set on purpose',
+      'an explicit User that equals the local user',
       `User ${ME}\nPort 23`,
       {},
       [`${ME}@192.0.2.1:23`, `${ME}@192.0.2.2:23`],
@@ -46,8 +46,18 @@ describe('logins', () => {
     ],
     ['Include', 'Include "$HOME/.ssh/more"', {}, ['eve@192.0.2.1:22', 'eve@192.0.2.2:22']],
     ['Match', 'Match host 192.0.2.2\n User bob', {}, ['root@192.0.2.1:22', 'bob@192.0.2.2:22']],
-    ['line ends of Windows', 'Host *\r\n\tuser=bob\r\n', {}, ['bob@192.0.2.1:22', 'bob@192.0.2.2:22']],
-    ['what the file overrules', 'User bob\nPort 23', { 'ssh-user': 'root', 'ssh-port': 22 }, undefined],
+    [
+      'a config with Windows line endings',
+      'Host *\r\n\tuser=bob\r\n',
+      {},
+      ['bob@192.0.2.1:22', 'bob@192.0.2.2:22'],
+    ],
+    [
+      'the cluster file rather than the config',
+      'User bob\nPort 23',
+      { 'ssh-user': 'root', 'ssh-port': 22 },
+      undefined,
+    ],
   ])('follow %s', async (_, config, values, logins) => {
     const { source, line } = await withConfig(config, { '.ssh/more': 'User eve' }).find({ hosts, ...values })
     const expected = logins ? [`192.0.2.1 ssh=${logins[0]} name=one`, `192.0.2.2 ssh=${logins[1]}`] : hosts
@@ -55,7 +65,7 @@ describe('logins', () => {
     expect(line.includes('logins of ~/.ssh/config')).toBe(logins !== undefined)
   })
 
-  it("look up the name after ssh=, and keep that line's own user", async () => {
+  it('look up the alias after ssh=, and keep the user from that line', async () => {
     const { find } = withConfig('Host db\n HostName 192.0.2.9\n User bob\n Port 23')
     const { source } = await find({ hosts: ['192.0.2.1 ssh=ann@db leave'] })
     expect(source.read('hosts')).toBe('192.0.2.1 ssh=ann@192.0.2.9:23 leave')
@@ -68,18 +78,18 @@ describe('logins', () => {
   })
 })
 
-describe('the way to the hosts', () => {
+describe('jump hosts and proxy commands from ~/.ssh/config', () => {
   const CHAIN =
     'Host 192.0.2.*\n ProxyJump Inner,ann@192.0.2.8:24\nHost Inner\n HostName inner.example.com\n ProxyJump outer\n'
 
-  it('has every jump host, also those of the first one', async () => {
+  it('include the whole chain, with the jump hosts of the first jump host', async () => {
     const { find } = withConfig(`${CHAIN}Host outer\n User bob\n ProxyCommand nc %h %p`)
     const { source } = await find({ hosts, 'ssh-user': 'admin' })
     expect(source.read('ssh-jump')).toBe(`bob@outer:22\n${ME}@inner.example.com:22\nann@192.0.2.8:24`)
     expect(source.read('ssh-proxy-command')).toBe('nc %h %p')
   })
 
-  it("is the file's, if it has one", async () => {
+  it('are overridden by ssh-jump in the cluster file', async () => {
     const { source } = await withConfig(`${CHAIN}Host gate\n Port 23`).find({ hosts, 'ssh-jump': 'gate' })
     expect(source.read('ssh-jump')).toBe('root@gate:23')
   })
@@ -91,7 +101,7 @@ describe('the way to the hosts', () => {
     ['ProxyCommand gate %k\nHost 192.0.2.1\n HostKeyAlias one', 'has %k, which is not supported'],
     ['ProxyCommand gate %k\nHostKeyAlias a;b', 'has %k, which is not supported'],
     ['Nonsense yes', 'Bad configuration option: nonsense'],
-  ])('is refused with %j', async (config, words) => {
+  ])('are rejected for the config %j', async (config, words) => {
     await expect(withConfig(config).find({ hosts })).rejects.toThrow(words)
   })
 
@@ -99,12 +109,12 @@ describe('the way to the hosts', () => {
     ['ProxyCommand gate %k %n %%k %p', 'gate %h %h %%k %p'],
     ['HostKeyAlias etcd\nProxyCommand gate %k %h', 'gate etcd %h'],
     ['Host 192.*\n ProxyJump b\nHost b\n HostName 192.0.2.9\n ProxyCommand gate %k %n', 'gate b b'],
-  ])('expands the aliases in %j', async (config, command) => {
+  ])('expand the alias tokens in %j', async (config, command) => {
     const { source } = await withConfig(config).find({ hosts })
     expect(source.read('ssh-proxy-command')).toBe(command)
   })
 
-  it('expands %C as the installed ssh does behind a jump host', async () => {
+  it('expand %C as the installed ssh does behind a jump host', async () => {
     const { home } = withConfig('ProxyJump gate\nIdentityFile /keys/%C\nControlPath /keys/%C')
     const printed = execFileSync('ssh', ['-GTF', `${home}/.ssh/config`, 'ann@192.0.2.1'], {
       encoding: 'utf8',
@@ -114,12 +124,12 @@ describe('the way to the hosts', () => {
     expect(identityFiles).toEqual([/^controlpath (.*)$/m.exec(printed)![1]])
   })
 
-  it('names the options that have no effect', async () => {
+  it('come with a list of the options that are ignored', async () => {
     const { line } = await withConfig('BindAddress 192.0.2.7\nStrictHostKeyChecking no').find({ hosts })
     expect(line).toContain('ignoring in ~/.ssh/config: BindAddress, StrictHostKeyChecking.')
   })
 
-  it('says that the config is not read without ssh', async () => {
+  it('are reported as ignored if ssh is not installed', async () => {
     const { line } = await withConfig('User bob').find({ hosts }, { env: { PATH: '/nonexistent' } })
     expect(line).toBe(
       'Using SSH keys from ~/.ssh/id_ed25519; ignoring in ~/.ssh/config: all of it, because ssh cannot be started.',
@@ -127,10 +137,10 @@ describe('the way to the hosts', () => {
   })
 })
 
-describe('host keys', () => {
+describe('host keys for the CLI', () => {
   const linesIn = (text: string) => text.split('\n').filter((line) => line !== '')
 
-  it('come from UserKnownHostsFile, also under HostKeyAlias, with what it revokes', async () => {
+  it('come from UserKnownHostsFile, including HostKeyAlias entries and revoked keys', async () => {
     const revoked = `@revoked ${lineOf('*', 22, otherBlob)}`
     const { find } = withConfig(
       'UserKnownHostsFile "$HOME/my hosts" $HOME/more\nHost 192.0.2.2\n HostKeyAlias two',
@@ -149,7 +159,7 @@ describe('host keys', () => {
     expect(line).toContain('host keys of ~/my hosts, ~/more')
   })
 
-  it('of the file are the only ones for its hosts, and ssh adds those of its own jump host', async () => {
+  it('come only from the cluster file for its hosts, and from known_hosts for a jump host in the SSH config', async () => {
     const { find } = withConfig('Host 192.*\n ProxyJump gate\nHost 192.0.2.1\n HostName one.example.com', {
       '.ssh/known_hosts': ['gate', 'one.example.com', '192.0.2.2']
         .map((host) => lineOf(host, 22, otherBlob))
