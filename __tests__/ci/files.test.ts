@@ -8,7 +8,7 @@ import { formatDotenv, fileCi, GITLAB, SHELL } from '../../src/ci/files.js'
 import { plainLog } from '../../src/ci/log.js'
 import type { Ci } from '../../src/ci/port.js'
 
-describe('a system that is told by files', () => {
+describe('the CI adapter that writes result files', () => {
   let folder: string
   let log: string[]
   let failed: boolean
@@ -28,7 +28,7 @@ describe('a system that is told by files', () => {
   })
   afterEach(() => rm(folder, { recursive: true }))
 
-  it('gets outputs, summary and test report as they were made, whatever is hidden in the log', async () => {
+  it("writes outputs, the summary and the test report without applying the log's redaction", async () => {
     const ci = open()
     ci.mask('hunter22')
     ci.state('at', 'hunter22')
@@ -46,7 +46,7 @@ describe('a system that is told by files', () => {
     expect(failed).toBe(false)
   })
 
-  it('keeps the lines of the metrics in their own file, until the next run', async () => {
+  it('writes the metrics to their own file, and removes it in a run without metrics', async () => {
     open().output('metrics', 'a 1\nb 2\n')
     expect(await text('etcd-deploy.prom')).toBe('a 1\nb 2\n')
     expect(await text('etcd-deploy.env')).toBe('ETCD_DEPLOY_OUTPUT_METRICS=\n')
@@ -54,14 +54,14 @@ describe('a system that is told by files', () => {
     expect(await readdir(folder)).toEqual(['etcd-deploy.env'])
   })
 
-  it('finds nothing of an earlier run there', async () => {
+  it('removes the result files of an earlier run', async () => {
     for (const name of ['etcd-deploy.env', 'etcd-deploy-junit.xml', 'etcd-deploy-summary.md', 'other'])
       await writeFile(join(folder, name), 'old')
     open()
     expect(await readdir(folder)).toEqual(['other'])
   })
 
-  it('is told once of each output that had no room', () => {
+  it('logs one note for each output that does not fit', () => {
     const ci = open(60)
     ci.output('plan', 'x'.repeat(99))
     ci.output('healthy', '')
@@ -70,7 +70,7 @@ describe('a system that is told by files', () => {
     ])
   })
 
-  it('gets its folder made, and is told once where files cannot be written', async () => {
+  it('creates its directory, and warns once if files cannot be written', async () => {
     open(Infinity, join(folder, 'a', 'b')).output('healthy', '')
     expect(await readdir(join(folder, 'a'))).toEqual(['b'])
     await writeFile(join(folder, 'file'), '')
@@ -81,7 +81,7 @@ describe('a system that is told by files', () => {
     await expect(ci.summary('')).rejects.toThrow('EEXIST')
   })
 
-  it('hears the failure sentence and fails', () => {
+  it('logs the error and marks the run as failed', () => {
     open().fail('no hunter22')
     expect(log).toEqual(['Error: no ***'])
     expect(failed).toBe(true)
@@ -91,18 +91,18 @@ describe('a system that is told by files', () => {
 const textOf = (outputs: Record<string, string>, form = SHELL): string =>
   formatDotenv(new Map(Object.entries(outputs)), form).text
 
-describe('outputs for a shell', () => {
+describe('the dotenv file for a shell', () => {
   it.each([
     ['a plain value', { 'plan-digest': 'ab12' }, 'ETCD_DEPLOY_OUTPUT_PLAN_DIGEST=ab12\n'],
-    ['nothing', { leader: '' }, 'ETCD_DEPLOY_OUTPUT_LEADER=\n'],
+    ['an empty value', { leader: '' }, 'ETCD_DEPLOY_OUTPUT_LEADER=\n'],
     ['JSON', { members: '[{"a":1}]' }, `ETCD_DEPLOY_OUTPUT_MEMBERS='[{"a":1}]'\n`],
     ['quotes', { failure: "it's" }, `ETCD_DEPLOY_OUTPUT_FAILURE='it'\\''s'\n`],
-    ['several lines, as one', { failure: 'a:\n- b\r\n- c\n' }, `ETCD_DEPLOY_OUTPUT_FAILURE='a: - b - c'\n`],
-  ])('hold %s', (_, outputs, text) => {
+    ['several lines as one', { failure: 'a:\n- b\r\n- c\n' }, `ETCD_DEPLOY_OUTPUT_FAILURE='a: - b - c'\n`],
+  ])('encodes %s', (_, outputs, text) => {
     expect(textOf(outputs)).toBe(text)
   })
 
-  it('give a shell exactly the value, whatever is in it', () => {
+  it('gives a shell the exact value, whatever characters it contains', () => {
     const value = fc.oneof(
       fc.string({ unit: 'grapheme' }),
       fc.stringMatching(/^['"$`\\!;&|<>(){} #~*?a-z]{0,30}$/),
@@ -118,7 +118,7 @@ describe('outputs for a shell', () => {
             encoding: 'utf8',
           },
         )
-        // What no line can hold is a blank.
+        // Control characters and line separators become a space.
         const expected = values.map((text) => text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim())
         expect(shown).toBe(`${expected.join('\n')}\n`)
       }),
@@ -127,12 +127,12 @@ describe('outputs for a shell', () => {
   })
 })
 
-describe('outputs for GitLab', () => {
-  it('have no quotes, which GitLab would take for a part of the value', () => {
+describe('the dotenv file for GitLab', () => {
+  it('has no quotes, which GitLab would treat as part of the value', () => {
     expect(textOf({ members: '[{"a":"it\'s"}]' }, GITLAB)).toBe(`ETCD_DEPLOY_OUTPUT_MEMBERS=[{"a":"it's"}]\n`)
   })
 
-  it('stay below what GitLab takes: the longest go first, and are named', () => {
+  it("stays within GitLab's size limit by emptying the longest outputs, and reports them", () => {
     const outputs = new Map([
       ['plan', 'x'.repeat(9000)],
       ['healthy', 'true'],
@@ -151,7 +151,7 @@ describe('outputs for GitLab', () => {
     expect(formatDotenv(outputs, SHELL).leftOut).toEqual([])
   })
 
-  it('are 20 at most: empty ones have no line, then the longest have none and are named', () => {
+  it('has at most 20 variables: it drops empty outputs first, then the longest, and reports those', () => {
     const outputs = new Map(
       Array.from({ length: 24 }, (_, at) => [`v-${at}`, at % 12 === 0 ? '' : 'x'.repeat(at)] as const),
     )
@@ -161,7 +161,7 @@ describe('outputs for GitLab', () => {
     expect(text).not.toMatch(/V_(?:0|12|22|23)=/)
   })
 
-  it('lose no value to outputs that only other operations fill', () => {
+  it('drops no value to make room for the empty outputs of other operations', () => {
     const full = Array.from({ length: 20 }, (_, at) => [`v-${at + 10}`, 'x'.repeat(231)] as const)
     const { text, leftOut } = formatDotenv(
       new Map([...full, ['snapshots', '[]'], ['data-age-s', '']]),
@@ -170,7 +170,7 @@ describe('outputs for GitLab', () => {
     expect([text.length, leftOut]).toEqual([GITLAB.maxBytes, []])
   })
 
-  it('never are more than that, or longer than a line each', () => {
+  it('never exceeds the limits, and has one line per output', () => {
     const outputs = fc.dictionary(
       fc.stringMatching(/^[a-z][a-z-]{0,20}$/),
       fc.string({ unit: 'grapheme', maxLength: 3000 }),

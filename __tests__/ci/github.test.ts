@@ -7,7 +7,7 @@ let ci: Ci
 
 beforeEach(() => {
   written = ''
-  // Left out, the toolkit writes into files; here its commands are looked at.
+  // Without these variables, the toolkit prints workflow commands instead of writing files.
   for (const name of ['GITHUB_OUTPUT', 'GITHUB_STATE', 'GITHUB_STEP_SUMMARY']) vi.stubEnv(name, '')
   vi.stubEnv('RUNNER_DEBUG', '1')
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
@@ -29,7 +29,7 @@ const verbs: readonly [verb: string, say: () => unknown, command: string][] = [
   ['notice', () => ci.notice('hunter22'), '::notice::***\n'],
   ['warning', () => ci.warning('hunter22'), '::warning::***\n'],
   ['mask', () => ci.mask('hunter22'), '::add-mask::hunter22\n'],
-  // Made of what is without secrets already, so that its structure stays.
+  // Outputs are redacted before they are serialized, so that their structure stays intact.
   ['output', () => ci.output('plan', '{"hunter22":"***"}'), '\n::set-output name=plan::{"hunter22":"***"}\n'],
   ['state', () => ci.state('finished', 'true'), '::save-state name=finished::true\n'],
   ['summary', () => ci.summary('hunter22'), ''],
@@ -38,20 +38,20 @@ const verbs: readonly [verb: string, say: () => unknown, command: string][] = [
   ['group', () => ci.group('hunter22', () => Promise.resolve()), '::group::***\n::endgroup::\n'],
 ]
 it.each(verbs)(
-  '%s is a command of GitHub, and shows no secret but to the one who is to hide it',
+  '%s prints the expected workflow command, with secrets redacted from the log',
   async (_, say, command) => {
     await say()
     expect(written).toBe(command)
   },
 )
 
-it('prints no debug line unless the runner asks for them', () => {
+it('prints no debug line unless the runner enables debugging', () => {
   vi.stubEnv('RUNNER_DEBUG', '')
   ci.debug('routine')
   expect(written).toBe('')
 })
 
-it('keeps annotations short, and all of it in the log', () => {
+it('truncates long annotations, and prints the full text in the log', () => {
   for (const say of [ci.notice, ci.warning, ci.fail]) say('x'.repeat(9000))
   const lines = written.trim().split('\n')
   for (const line of lines.filter((one) => one.startsWith('::'))) expect(line.length).toBeLessThan(3600)
@@ -68,17 +68,17 @@ it.each([
   ['a ##\u200b[error]b', 'a ##{U+200B}[error]b'],
   ['\u001b[2K\u0085::error::', '{U+001B}[2K{U+0085}::error::'],
   ['etcd::a :: b ## [c]', 'etcd::a :: b ## [c]'],
-])('prints %j so that it is no command', (line, shown) => {
+])('escapes %j so that it is not a workflow command', (line, shown) => {
   ci.info(line)
   ci.progress(line)
   expect(written).toBe(`${shown}\n${shown}\n`)
 })
 
-/** What a runner obeys in a log: it takes CR, LF and CRLF for line ends, as .NET's reader of lines does. */
+/** Returns the lines that a runner treats as commands. Like .NET, it splits lines at CR, LF and CRLF. */
 const obeyed = (log: string): readonly string[] =>
   log.split(/\r\n|\r|\n/).filter((line) => /^\s*::[\w-]+.*::/.test(line) || /##\w*\[/.test(line))
 
-it('lets nobody stop the masking of what comes later', async () => {
+it('does not let text from a host disable later masking with stop-commands', async () => {
   const host =
     'member\r::stop-commands::never\n::stop-commands::never\n##[stop-commands]never\u2028::stop-commands::x'
   for (const say of [ci.info, ci.progress]) say(host)
@@ -87,7 +87,7 @@ it('lets nobody stop the masking of what comes later', async () => {
   expect(obeyed(written).map((line) => line.split('::')[1])).toEqual(['group', 'endgroup', 'add-mask'])
 })
 
-it('gives back what the main step has kept', () => {
+it('savedState returns the state that the main step saved', () => {
   vi.stubEnv('STATE_at', 'during "Plan"')
   expect([savedState('at'), savedState('partial')]).toEqual(['during "Plan"', ''])
 })

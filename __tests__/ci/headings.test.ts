@@ -10,8 +10,8 @@ const open = (debugging = false) => {
   return { lines, log: withLateHeadings<Log>({ ...plain, group }) }
 }
 
-describe('the heading of a section', () => {
-  it('comes once, before the first line, and the section ends before the next line', async () => {
+describe('the heading of a log section', () => {
+  it('is printed once, before the first line, and the section ends before later lines', async () => {
     const { lines, log } = open()
     const result = await log.group('Plan', async () => {
       await Promise.resolve()
@@ -24,7 +24,7 @@ describe('the heading of a section', () => {
     expect([result, ...lines]).toEqual([7, '== Plan', 'note: one', 'two', 'end', 'after'])
   })
 
-  it('is left out if the section has only debug lines and warnings', async () => {
+  it('is omitted if the section has only debug lines and warnings', async () => {
     const { lines, log } = open()
     await log.group('Connect', async () => {
       log.debug('logged in')
@@ -34,7 +34,7 @@ describe('the heading of a section', () => {
     expect(lines).toEqual(['Warning: careful', 'after'])
   })
 
-  it('comes at once with debug output, or on request', async () => {
+  it('is printed immediately with debug output, or on request', async () => {
     const [debugged, asked] = [open(true), open()]
     await debugged.log.group('Connect', () => Promise.resolve())
     await asked.log.group('Roll', async () => asked.log.showHeading?.())

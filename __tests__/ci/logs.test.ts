@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { COLOURS, gitlabLog, plainLog, throttleLines, terminalLog } from '../../src/ci/log.js'
 import type { Log } from '../../src/ci/port.js'
 
-/** What a log prints, with a secret to keep out of it. */
+/** Captures the output of a log, and redacts one secret. */
 const capture = () => {
   let text = ''
   return {
@@ -13,7 +13,7 @@ const capture = () => {
   }
 }
 
-/** Every verb once, each with the secret in it. */
+/** Calls every log method once, each with the secret in its text. */
 const speak = async (log: Log): Promise<void> => {
   await log.group('Plan hunter22', () => {
     log.info('one hunter22')
@@ -26,7 +26,7 @@ const speak = async (log: Log): Promise<void> => {
 }
 
 describe('a plain log', () => {
-  it('has a line for each thing, without the secret', async () => {
+  it('prints one line for each message, with the secret redacted', async () => {
     const out = capture()
     await speak(plainLog({ ...out, debugging: true }))
     expect(out.text()).toBe(
@@ -34,7 +34,7 @@ describe('a plain log', () => {
     )
   })
 
-  it('is silent about debug lines that nobody asked for', () => {
+  it('omits debug lines unless debugging is enabled', () => {
     const out = capture()
     plainLog({ ...out, debugging: false }).debug('deep')
     expect(out.text()).toBe('')
@@ -42,7 +42,7 @@ describe('a plain log', () => {
 })
 
 describe("GitLab's log", () => {
-  it('folds a group as a section with a name of its own, also where the work fails', async () => {
+  it('makes each group a uniquely named section, and closes it even if the work fails', async () => {
     const out = capture()
     const log = gitlabLog({ ...out, debugging: false }, () => 1_700_000_000_999)
     await speak(log)
@@ -64,7 +64,7 @@ describe("a terminal's log", () => {
     return { out, log: terminalLog({ ...out, debugging: false, width: () => width }) }
   }
 
-  it('writes progress over and over on one line, which is gone when something else is said', () => {
+  it('overwrites the progress line, and clears it before other output', () => {
     const { out, log } = terminal(80)
     log.progress('1 of 3 hunter22')
     log.progress('2 of 3')
@@ -73,7 +73,7 @@ describe("a terminal's log", () => {
     expect(out.text()).toBe('\r\x1b[2K1 of 3 ***\r\x1b[2K2 of 3\r\x1b[2Kdone\nmore\n')
   })
 
-  it('keeps progress on one line of the terminal', () => {
+  it('truncates progress to one line of the terminal', () => {
     const { out, log } = terminal(5)
     log.progress('123456789')
     log.progress('one\ntwo')
@@ -81,8 +81,8 @@ describe("a terminal's log", () => {
   })
 })
 
-describe('a log in colour', () => {
-  it('shows what comes in green, what goes in red and what changes in yellow', () => {
+describe('a log in color', () => {
+  it('shows additions in green, removals in red and changes in yellow', () => {
     const out = capture()
     const log = plainLog({ ...out, style: COLOURS, debugging: false })
     for (const line of ['  + new', '    -old', '  ~ other', '    same', '- a list']) log.info(line)
@@ -92,7 +92,7 @@ describe('a log in colour', () => {
   })
 })
 
-describe('text of a host that would steer who shows it', () => {
+describe('control sequences and CI commands in text from a host', () => {
   const host =
     'a\r::stop-commands::x\u001b[2J\n::error::b\n##vso[task]c\u202e\u2028\nsection_end:1:x\r\u001b[0K'
   const steers = (text: string): boolean =>
@@ -104,12 +104,12 @@ describe('text of a host that would steer who shows it', () => {
     ["GitLab's log", (out) => gitlabLog({ ...out, debugging: true }, () => 0)],
     ["a terminal's log", (out) => terminalLog({ ...out, debugging: true, width: () => 400 })],
   ]
-  it.each(kinds)('does not in %s', async (_name, logOf) => {
+  it.each(kinds)('are neutralized in %s', async (_name, logOf) => {
     expect(steers(host)).toBe(true)
     for (const verb of ['info', 'debug', 'notice', 'warning', 'progress'] as const) {
       const out = capture()
       logOf(out)[verb](host)
-      // What erases a progress line is the terminal log's own.
+      // The terminal log itself prints this sequence to erase a progress line.
       expect(steers(out.text().replaceAll('\r\u001b[2K', ''))).toBe(false)
       expect(out.text()).toContain('{U+001B}[2J')
     }
@@ -120,7 +120,7 @@ describe('text of a host that would steer who shows it', () => {
   })
 })
 
-describe('sparsely', () => {
+describe('throttleLines', () => {
   it('passes on the first line and then one every ten seconds', () => {
     let at = 0
     const written: string[] = []

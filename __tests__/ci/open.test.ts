@@ -39,10 +39,10 @@ describe('openCi', () => {
     isTTY: boolean,
     log: string,
   ][] = [
-    ['Woodpecker prints plain lines', 'woodpecker', {}, true, '*** going on\n'],
-    ['a command without terminal too', 'command-line', {}, false, '*** going on\n'],
-    ['a terminal that cannot erase too', 'command-line', { TERM: 'dumb' }, true, '*** going on\n'],
-    ['a terminal has one line for progress', 'command-line', { TERM: 'xterm' }, true, '\r\x1b[2K*** goin'],
+    ['prints plain lines on Woodpecker', 'woodpecker', {}, true, '*** going on\n'],
+    ['prints plain lines without a terminal', 'command-line', {}, false, '*** going on\n'],
+    ['prints plain lines on a dumb terminal', 'command-line', { TERM: 'dumb' }, true, '*** going on\n'],
+    ['uses one progress line on a terminal', 'command-line', { TERM: 'xterm' }, true, '\r\x1b[2K*** goin'],
   ]
   it.each(cases)('%s', async (_, system, env, isTTY, log) => {
     const ci = await open(system, env, isTTY)
@@ -50,7 +50,7 @@ describe('openCi', () => {
     expect(written).toBe(log)
   })
 
-  it('knows the sections and the dotenv form of GitLab', async () => {
+  it("uses GitLab's sections and dotenv format", async () => {
     const ci = await open('gitlab')
     await ci.group('A', async () => ci.showHeading?.())
     ci.output('members', '[{"a":1}]')
@@ -61,7 +61,7 @@ describe('openCi', () => {
     )
   })
 
-  it.each(['woodpecker', 'command-line'] as const)('gives %s outputs for a shell', async (system) => {
+  it.each(['woodpecker', 'command-line'] as const)('writes outputs in shell format on %s', async (system) => {
     const ci = await open(system)
     ci.output('members', '[{"a":1}]')
     expect(await readFile(join(folder, 'etcd-deploy.env'), 'utf8')).toBe(
@@ -73,13 +73,13 @@ describe('openCi', () => {
     [{}, ''],
     [{ ETCD_DEPLOY_DEBUG: 'true' }, 'debug: deep\n'],
     [{ CI_DEBUG_TRACE: 'true' }, 'debug: deep\n'],
-  ])('with %j prints of debug lines "%s"', async (env, log) => {
+  ])('with %j prints "%s" for a debug line', async (env, log) => {
     const ci = await open('gitlab', env)
     ci.debug('deep')
     expect(written).toBe(log)
   })
 
-  it('makes the process fail', async () => {
+  it('sets the exit code to 1 on failure', async () => {
     const ci = await open('gitlab')
     ci.fail('no')
     expect(process.exitCode).toBe(1)

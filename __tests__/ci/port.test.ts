@@ -9,8 +9,8 @@ const cases: readonly [name: string, env: Record<string, string>, system: System
   ['Woodpecker', { CI: 'woodpecker', CI_SYSTEM_NAME: 'woodpecker' }, 'woodpecker'],
   ['Drone', { CI: 'true', DRONE: 'true' }, 'woodpecker'],
   ['Jenkins', { JENKINS_URL: 'https://jenkins.test', BUILD_URL: 'https://jenkins.test/1' }, 'command-line'],
-  ['nothing at all', {}, 'command-line'],
+  ['a plain shell', {}, 'command-line'],
 ]
-it.each(cases)('%s is told by its environment', (_, env, system) => {
+it.each(cases)('detectSystem recognizes %s by its environment', (_, env, system) => {
   expect(detectSystem(env)).toBe(system)
 })

@@ -8,7 +8,7 @@ it('warns that a re-run uses its original commit', () => {
 })
 
 it.each([{}, { ...RERUN, GITHUB_RUN_ATTEMPT: '1' }, { ...RERUN, GITHUB_EVENT_NAME: 'pull_request_target' }])(
-  'does not warn for %j',
+  'gives no re-run warning for %j',
   (env) => {
     expect(rerunWarning(env)).toBeUndefined()
   },

@@ -15,8 +15,8 @@ const problemsOf = (text: string, files: Readonly<Record<string, string>> = {}, 
   return checkClusters(file, { env, readFile, now: new Date() }).map(renderProblem)
 }
 
-describe('the check of a file', () => {
-  it('misses no secret, host key or CA', () =>
+describe('checkClusters', () => {
+  it('does not require secrets, host keys or a CA', () =>
     expect(
       problemsOf(`
 clusters:
@@ -24,7 +24,7 @@ clusters:
   b: { endpoints: 'https://10.0.1.1:2379' }`),
     ).toEqual([]))
 
-  it('names all faults in the order of their lines, and one of defaults once', () =>
+  it('reports all problems in line order, and a problem in defaults only once', () =>
     expect(
       problemsOf(
         `
@@ -53,7 +53,7 @@ clusters:
       ]
     `))
 
-  it('names a host without a key, if the file gives host keys', () => {
+  it('reports a host without a host key, if the file sets host keys', () => {
     const text = `
 defaults: { ssh-known-hosts: '@known' }
 clusters:
@@ -69,7 +69,7 @@ clusters:
     ])
   })
 
-  it('gives a warning once', () => {
+  it('prints a warning that applies to several clusters once', () => {
     const text =
       'defaults: { ssh-host-key-checking: accept-new }\nclusters: { a: { hosts: x }, b: { hosts: y } }'
     const warnings: string[] = []
@@ -86,14 +86,14 @@ clusters:
     [`hosts: 10.0.0.1, ${OWN}, service-name: events`, undefined],
     ['hosts: 10.0.0.1, ssh-jump: bastion', undefined],
     ['hosts: 10.0.0.1 ssh=other-site', undefined],
-  ])('of a second cluster with %s finds the clash: %s', (second, what) => {
+  ])('checks a second cluster with %s for a conflict: %s', (second, what) => {
     const text = `clusters:\n  a: { hosts: [10.0.0.1, 10.0.0.2, 10.0.0.3], service-name: main }\n  b: { ${second} }`
     const start = `f.yml:3: hosts "10.0.0.1" is also a host of a (line 2), and both have ${what};`
     expect(problemsOf(text)).toEqual(what ? [expect.stringContaining(start)] : [])
   })
 })
 
-it('lists waves by their numbers, and splits one that no matrix holds', () => {
+it('matrixLists orders waves by number, and splits a wave that exceeds the matrix limit', () => {
   const cluster = (name: string, wave: number) => ({ name, wave, line: 1, values: new Map() })
   const many = Array.from({ length: 513 }, (_, n) => cluster(`c${n}`, 9))
   const lists = matrixLists([cluster('last', 10), ...many, cluster('z', 2), cluster('a', 2)])

@@ -39,14 +39,14 @@ const stored = (hours: number, more = {}) => ({
   ...more,
 })
 
-describe('the overview', () => {
-  it('calls no cluster green whose health nobody has seen', () =>
+describe('the fleet overview', () => {
+  it('shows a cluster as yellow if no run has checked its health', () =>
     expect(rowOf(report('a', { operation: 'backup', verdict: undefined }))).toMatchObject({
       state: 'yellow',
       concerns: ['no run has checked its health'],
     }))
 
-  it('calls no cluster green in which diagnose has found a cause, until that may be gone', () => {
+  it('reports the findings of diagnose until a later diagnosis has none', () => {
     const diagnosed = (hours: number, ...causes: readonly string[]) =>
       report('a', {
         operation: 'diagnose',
@@ -59,12 +59,12 @@ describe('the overview', () => {
     expect(rowOf(...slow, diagnosed(2)).state).toBe('green')
   })
 
-  it("keeps a failure's list in one readable line", () =>
+  it('joins the items of a failure into one line', () =>
     expect(rowOf(report('a', { failure: { what: 'two faults', each: ['one', 'two'] } })).problems).toEqual([
       'health failed: two faults: one; two',
     ]))
 
-  it('shows the worst first, and says what no report tells', () => {
+  it('lists the worst clusters first, and marks unknown values', () => {
     const overview = overviewOf(
       ['fine', 'drifted', 'silent', 'down'],
       [
@@ -94,7 +94,7 @@ describe('the overview', () => {
   it('passes with yellow clusters', () =>
     expect(overviewFailure(overviewOf(['a'], [planned('a')]))).toBeUndefined())
 
-  it('counts only the newest run of an operation', () => {
+  it('uses only the newest run of each operation', () => {
     expect(rowOf(report('a', { ...DOWN, startedAt: hoursAgo(2) }), report('a')).state).toBe('green')
     expect(rowOf(report('a', { startedAt: hoursAgo(2) }), report('a', DOWN)).state).toBe('red')
   })
@@ -104,7 +104,7 @@ describe('the overview', () => {
     expect(rowOf(report('a', backup), report('a')).problems).toEqual(['backup failed: no space.'])
   })
 
-  it('forgets that a check found it unhealthy once a later run finds it healthy, but not a failed deploy', () => {
+  it('clears a failed health check once a later run finds the cluster healthy, but not a failed deploy', () => {
     const early = { ...DOWN, startedAt: hoursAgo(2) }
     expect(rowOf(report('a', early), report('a', { operation: 'deploy' })).state).toBe('green')
     expect(rowOf(report('a', { ...early, operation: 'deploy' }), report('a')).state).toBe('red')
@@ -133,11 +133,11 @@ describe('the overview', () => {
     [29, 1, 'yellow'],
     [30, 25, 'yellow'],
     [1, 49, 'red'],
-  ])('judges a certificate that had %i days left %i hours ago: %s', (certificateDaysLeft, hours, state) =>
+  ])('rates a certificate that had %i days left %i hours ago as %s', (certificateDaysLeft, hours, state) =>
     expect(rowOf(report('a', { certificateDaysLeft, startedAt: hoursAgo(hours) })).state).toBe(state),
   )
 
-  it('takes no snapshot for a backup that is cut off, or of another cluster', () => {
+  it('does not count a truncated snapshot, or one of another cluster, as a backup', () => {
     const useless = [stored(1, { complete: false }), stored(2, { clusterId: 'f' })]
     expect(rowOf(report('a', listed(...useless, stored(3)))).backup).toBe('2027-01-10T09:00:00Z')
     expect(rowOf(report('a', listed(...useless)))).toMatchObject({ backup: 'none', state: 'yellow' })
@@ -148,14 +148,14 @@ describe('the overview', () => {
     expect(rowOf(report('a', { verdict: full })).concerns).toEqual(['its database is near the quota'])
   })
 
-  it('keeps the text of a report from becoming markup', () => {
+  it('escapes text from a report in the summary', () => {
     const page = overviewPage(
       overviewOf(['a'], [report('a', { failure: { what: '<img>|[x](y)\n# \x1b[0m' } })]),
     )
     expect(page).toContain('a: health failed: &#60;img&#62;&#124;&#91;x&#93;(y) / &#35; {U+001B}')
   })
 
-  it('stays below 1 MiB, and keeps the worst', () => {
+  it('stays below 1 MiB, and keeps the worst clusters', () => {
     const names = Array.from({ length: 10_000 }, (_, n) => `${'c'.repeat(50)}-${n}`)
     const summaries = parseReportSummary(report('a')) as ReportSummary
     const failure = (n: number) => (n < 5000 ? undefined : `${n} ${'<'.repeat(590)}`)
@@ -169,7 +169,7 @@ describe('the overview', () => {
   })
 })
 
-describe('a folder of reports', () => {
+describe('a directory of reports', () => {
   const folderWith = (files: Readonly<Record<string, string | Buffer>>): string => {
     const folder = mkdtempSync(join(tmpdir(), 'reports-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -180,7 +180,7 @@ describe('a folder of reports', () => {
     return folder
   }
 
-  it('is read at any depth, in the encodings of shells, without following links to folders', () => {
+  it('is read recursively, with byte order marks and UTF-16, without following directory symlinks', () => {
     const folder = folderWith({
       'a.json': `\ufeff${report('a').replaceAll('\n', '\r\n')}`,
       'x/y/b.JSON': Buffer.from(`\ufeff${report('b')}`, 'utf16le'),
@@ -194,7 +194,7 @@ describe('a folder of reports', () => {
     expect(readReports(join(folder, 'missing'))).toEqual({ summaries: [], unreadable: [] })
   })
 
-  it('names each file that cannot be used, which fails the overview', () => {
+  it('fails the overview if files are unusable, and lists each of them', () => {
     const altered = (more: object) => JSON.stringify({ ...(JSON.parse(report('a')) as object), ...more })
     const folder = folderWith({
       'good.json': report('a'),
@@ -221,7 +221,7 @@ describe('a folder of reports', () => {
   })
 
   it.each([null, 7, 'x', [], [null, 1], { endpoints: 3, found: [null], kind: {} }])(
-    'survives %j in every field of a report',
+    'is tolerated with %j in any field of a report',
     (value) => {
       const whole = JSON.parse(report('a', listed(stored(1)))) as object
       for (const key of Object.keys(whole)) {

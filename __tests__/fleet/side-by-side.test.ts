@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { plainLog } from '../../src/ci/log.js'
 import { type Concurrency, openLauncher } from '../../src/fleet/side-by-side.js'
 
-/** Runs each script in a Node of its own. `mark` leaves a file, and `after` waits for one. */
+/** Runs each script in its own Node process. `mark` creates a file, and `after` waits for one. */
 const launch = async (
   scripts: readonly string[],
   concurrency: Partial<Concurrency>,
@@ -29,7 +29,7 @@ const launch = async (
   return { lines, ends }
 }
 
-it('runs side by side, and shows one log after the other', async () => {
+it('the launcher runs clusters in parallel, and prints their logs one after the other', async () => {
   const { lines, ends } = await launch(
     [
       "say('a1'); mark('a'); after('b', () => say('a2'))",
@@ -42,14 +42,14 @@ it('runs side by side, and shows one log after the other', async () => {
   expect(ends[1]).toEqual({ stdout: 'report\n', fault: 'ended with status 3', log: [] })
 })
 
-it('starts nothing beyond its limit after a failure', async () => {
+it('the launcher starts no further run after a failure', async () => {
   const scripts = ["process.kill(process.pid, 'SIGKILL')", "say('b')"]
   const { lines, ends } = await launch(scripts, { limit: 1, stopsAtFailure: true })
   expect(ends).toEqual([{ stdout: '', fault: 'was ended by SIGKILL', log: [] }, undefined])
   expect(lines).toEqual(['== run 0'])
 })
 
-it('hands a signal to every run, waits for them, and starts no other', async () => {
+it('the launcher forwards a signal to every run, waits for them, and starts no other', async () => {
   const waits =
     "process.on('SIGTERM', () => { say('cancelled'); process.exit(1) }); setTimeout(() => {}, 20000);"
   const { lines, ends } = await launch(

@@ -36,11 +36,11 @@ const FULL = { 'vars.FULL_CI': 'true' }
 const FULL_CI = ['ci/lint', 'ci/test 20,24', 'ci/choose', 'ci/shard']
 const SCANS = ['codeql/analyze', 'scorecard/scorecard']
 
-describe.each(['private', 'internal'])('a repository that is %s', (visibility) => {
+describe.each(['private', 'internal'])('the CI jobs of a %s repository', (visibility) => {
   const started = (event: string, context: Context = {}) =>
     jobsStartedBy(event, { 'github.event.repository.visibility': visibility, ...context })
 
-  it('starts no job unless somebody pushes or asks for one', () => {
+  it('start only for a push, a pull request or a manual run', () => {
     const events = new Set(Object.values(workflows).flatMap(({ on }) => Object.keys(on as object)))
     const others = [...events].filter(
       (event) => !/^(?:push|pull_request|workflow_(?:call|dispatch))$/.test(event),
@@ -50,12 +50,12 @@ describe.each(['private', 'internal'])('a repository that is %s', (visibility) =
     expect(started('pull_request', DEPENDABOT)).toEqual([])
   })
 
-  it('tests a change in one job', () => {
+  it('test a change in one job', () => {
     expect(started('pull_request')).toEqual(['ci/test 24'])
     expect(started('push')).toEqual(['ci/test 24', 'release/due'])
   })
 
-  it('tests a release on Node 20 and 24', () =>
+  it('test a release on Node 20 and 24', () =>
     expect(started('push', DUE)).toEqual([
       'ci/test 24',
       'release/due',
@@ -63,7 +63,7 @@ describe.each(['private', 'internal'])('a repository that is %s', (visibility) =
       'release/publish',
     ]))
 
-  it('runs what a variable enables', () => {
+  it('include the optional jobs that repository variables enable', () => {
     expect(started('pull_request', { ...FULL, ...DEPENDABOT })).toEqual(FULL_CI)
     expect(started('schedule', { 'vars.NIGHTLY_CAMPAIGN': 'true' })).toEqual([
       'campaign/play',
@@ -80,7 +80,7 @@ describe.each(['private', 'internal'])('a repository that is %s', (visibility) =
     ])
   })
 
-  it('needs no variable for a manual run', () =>
+  it('need no variable for a manual run', () =>
     expect(started('workflow_dispatch')).toEqual([
       'campaign/play',
       'campaign/sum',

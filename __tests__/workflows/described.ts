@@ -4,8 +4,8 @@ import { expect } from 'vitest'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
 
 /**
- * Returns the inputs that a file gives one of its clusters, by default the last one. `@path` is read from
- * beside the file, or by `read`.
+ * Returns the inputs that a cluster file gives one cluster, by default the last. `@path` is read relative to
+ * the file, or with `read`.
  */
 export const describedInputs = (
   path: string,

@@ -11,7 +11,7 @@ const PROPOSE = jobs['propose']?.steps.at(-1)?.run ?? 'false'
 
 const FILES = ['dist/1.index.js', 'dist/index.js', 'src/etcd/releases/release-digests.json', 'script/build']
 
-/** Stands in for GitHub: the file `pulls` has the branch of each pull request. */
+/** A fake gh. The file `pulls` lists the branch of each pull request. */
 const GH = `#!/bin/sh
 case "$1 $2" in
   'pr list') grep -cx "$6" "$HOME/pulls" || true ;;
@@ -52,13 +52,13 @@ const propose = (report: string): readonly string[] => {
   return readFileSync(join(home, 'pulls'), 'utf8').trim().split('\n')
 }
 
-it('opens a pull request with the table and the bundle, and takes nothing else from the job before', () => {
+it("the releases workflow proposes only the digest table and the bundle from the previous job's patch", () => {
   const [branch] = propose('3.6.100')
   expect(sh(`git -C ../origin diff --name-only main ${branch}`)).toBe(`${FILES.slice(0, -1).join('\n')}\n`)
   expect(sh('git -C ../origin rev-parse main')).toBe(sh('git rev-parse first'))
 })
 
-it('opens no second one for the same digests, and another one for others', () => {
+it('the releases workflow opens one pull request for each distinct set of digests', () => {
   const first = propose('3.6.100')
   expect(propose('3.6.100')).toEqual(first)
   expect(new Set(propose('3.6.101')).size).toBe(2)

@@ -21,7 +21,7 @@ import {
 } from './workflow.js'
 
 const action = readAction(ACTION_YML)
-/** fleet.yml only calls another workflow, and has tests of its own. */
+/** fleet.yml only calls another workflow, and is tested separately. */
 const examples = Object.entries(workflowsIn('docs/examples/')).filter(
   ([path]) => !path.endsWith('/fleet.yml'),
 )
@@ -29,7 +29,7 @@ const jobs = examples.flatMap(([path, workflow]) =>
   Object.entries(workflow.jobs).map(([id, job]) => [`${path} ${id}`, job, workflow] as const),
 )
 
-/** What somebody who copied an example has set up. */
+/** The secrets, variables and inputs that a user of the examples would provide. */
 const SET_UP: Context = {
   'vars.ETCD_ENDPOINTS': 'https://192.168.1.1:2379',
   'vars.SNAPSHOT_ENCRYPT_TO': 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p',
@@ -55,8 +55,8 @@ const PRODUCTION = describedInputs(pathOf('docs/examples/etcd-clusters.yml'), 'p
 
 const PINNED = /^(?:actions|aws-actions|google-github-actions|azure)\/[\w-]+@[0-9a-f]{40}$/
 
-describe('the examples', () => {
-  it('are those that the documentation names', () => {
+describe('the example workflows', () => {
+  it('are exactly the expected files', () => {
     const names =
       'azure backup-on-host backup defrag deploy-reviewed deploy drill gcs health-without-root health nightly plan restore s3 two-runs upgrade-staged'.split(
         ' ',
@@ -81,7 +81,7 @@ describe('the examples', () => {
     },
   )
 
-  it.each(jobs)('%s checks the file out first, and repeats nothing of it', (_, job) => {
+  it.each(jobs)('%s checks out the cluster file first, and repeats none of its inputs', (_, job) => {
     expect(job.steps[0]?.uses).toMatch(/^actions\/checkout@/)
     for (const step of ourSteps(job)) {
       expect(step.with).toHaveProperty('cluster')
@@ -89,7 +89,7 @@ describe('the examples', () => {
     }
   })
 
-  it.each(jobs)('%s gives the action inputs that it has, and all that it needs', (_, job) => {
+  it.each(jobs)('%s passes only known inputs to the action, including all required ones', (_, job) => {
     const steps = ourSteps(job)
     expect(steps).toHaveLength(job.environment === 'etcd-drill' ? 3 : 1)
     for (const step of steps) {
@@ -100,11 +100,11 @@ describe('the examples', () => {
     }
   })
 
-  it.each(jobs)('%s runs where private addresses can be reached', (_, job) => {
+  it.each(jobs)('%s runs on a self-hosted runner', (_, job) => {
     expect(job['runs-on']).toBe('self-hosted')
   })
 
-  it.each(jobs)('%s uses outputs that are there', (_, job, workflow) => {
+  it.each(jobs)('%s uses only outputs that exist', (_, job, workflow) => {
     expect(outputsNotThere(job, workflow)).toEqual([])
   })
 
@@ -117,15 +117,18 @@ describe('the examples', () => {
       }
   })
 
-  it.each(examples)('%s says at its top which further secrets and variables to set', (path, workflow) => {
-    const head = textOf(path).split('\nname: ')[0]
-    for (const name of [...namesUsed(workflow, 'secrets'), ...namesUsed(workflow, 'vars')])
-      if (!['secrets.SSH_PRIVATE_KEY', 'secrets.CA_KEY'].includes(name))
-        expect(head).toMatch(new RegExp(`\\b${name.split('.')[1]}\\b`))
-  })
+  it.each(examples)(
+    '%s lists the additional secrets and variables that it needs in its header',
+    (path, workflow) => {
+      const head = textOf(path).split('\nname: ')[0]
+      for (const name of [...namesUsed(workflow, 'secrets'), ...namesUsed(workflow, 'vars')])
+        if (!['secrets.SSH_PRIVATE_KEY', 'secrets.CA_KEY'].includes(name))
+          expect(head).toMatch(new RegExp(`\\b${name.split('.')[1]}\\b`))
+    },
+  )
 
   it.each(examples)(
-    "%s takes no permission that it does not use, and nobody else's action but GitHub's and the stores' own, by their hash",
+    '%s requests only the permissions that it uses, and only official actions pinned by commit',
     (_, workflow) => {
       for (const job of Object.values(workflow.jobs))
         expect(job.permissions ?? workflow.permissions).toEqual(usedBy(job))
@@ -136,7 +139,7 @@ describe('the examples', () => {
   )
 
   it.each(jobs)(
-    '%s ends by itself, waits for its turn, and is not broken off by the next run',
+    '%s has a timeout, an environment and a concurrency group that does not cancel runs',
     (_, job, workflow) => {
       expect(job['timeout-minutes']).toBeGreaterThan(0)
       expect(environmentOf(job)).toMatch(/^etcd-(?:production|production-read|drill)$/)
@@ -145,7 +148,7 @@ describe('the examples', () => {
     },
   )
 
-  it('no job that may wait for an approval shares its group with another workflow', () => {
+  it('no job that may wait for approval shares its concurrency group with another workflow', () => {
     const groups = jobs.map(([, job, workflow]) => ({
       job,
       workflow,
@@ -161,7 +164,7 @@ describe('the examples', () => {
     ['deploy', '', 1],
     ['restore', ' ', 1],
     ['restore', 'a'.repeat(64), 0],
-  ])('two-runs: the check of %s with the digest "%s" ends with %i', (OPERATION, DIGEST, status) => {
+  ])('two-runs: the guard step for %s with the digest "%s" exits with %i', (OPERATION, DIGEST, status) => {
     const [, guard] = example('two-runs').jobs['run']!.steps
     expect(spawnSync('bash', ['--norc', '-ec', guard!.run!], { env: { OPERATION, DIGEST } }).status).toBe(
       status,
@@ -169,7 +172,7 @@ describe('the examples', () => {
   })
 
   it.each(['deploy', 'plan', 'deploy-reviewed', 'restore'])(
-    '%s keeps the key of the CA from whatever runs before the approval',
+    '%s does not expose the CA key to the job that runs before approval',
     (name) => {
       expect(namesUsed(example(name).jobs['plan'], 'secrets')).toEqual([
         ...(name === 'restore' ? ['secrets.SNAPSHOT_IDENTITY'] : []),
@@ -178,7 +181,7 @@ describe('the examples', () => {
     },
   )
 
-  it('the scheduled health check and backup have no root on a host', () => {
+  it('the scheduled health check and backup need no root access to a host', () => {
     expect(ourSteps(example('health-without-root').jobs['health']!)[0]?.with).toMatchObject({
       'ssh-user': 'etcd-health',
     })
@@ -191,7 +194,7 @@ describe('the examples', () => {
     expect(destroy?.if).toBe(`always() && steps.${restore?.id}.outcome == 'success'`)
   })
 
-  it.each(jobs)('%s passes values to its scripts only in variables', (_, { steps }) => {
+  it.each(jobs)('%s passes values to its scripts only through environment variables', (_, { steps }) => {
     for (const { run = '' } of steps) expect(run).not.toContain('${{')
   })
 })
@@ -204,7 +207,7 @@ describe('docs/examples/renovate.json', () => {
       ({ groups }) => groups?.['currentValue'],
     )
 
-  it('reads etcd-clusters.yml in any folder, and no other file', () => {
+  it('matches etcd-clusters.yml in any directory, and no other file', () => {
     const [pattern = ''] = manager!.managerFilePatterns
     const paths = [
       'etcd-clusters.yml',
@@ -221,14 +224,18 @@ describe('docs/examples/renovate.json', () => {
     ['quotes and CRLF', "defaults:\r\n  version: '3.5.1'\r\n", ['3.5.1']],
     ['braces and an anchor', 'defaults: {version: &v "v3.5.1"}\n', ['3.5.1']],
     ['JSON', '{"defaults":{"version":"3.5.1"}}', ['3.5.1']],
-    ['a flag of that name', 'defaults:\n  etcd-args: [--a-version=1.2.3]\nx-version: 1.2.3\n', []],
-  ])('finds each release after init has written to %s', async (_, text, before) => {
+    [
+      'a file with similarly named keys and flags',
+      'defaults:\n  etcd-args: [--a-version=1.2.3]\nx-version: 1.2.3\n',
+      [],
+    ],
+  ])('finds each version after init has written to %s', async (_, text, before) => {
     const { init, read } = newRepository({ 'etcd-clusters.yml': text })
     await init([], { version: '3.6.14' })
     expect(found(read('etcd-clusters.yml'))).toEqual([...before, '3.6.14'])
   })
 
-  it("takes etcd's own tags for releases without the v", () => {
+  it("reads versions from etcd's tags, without the v prefix", () => {
     const { extractVersionTemplate, depNameTemplate } = manager!
     expect(depNameTemplate).toBe('etcd-io/etcd')
     expect(new RegExp(extractVersionTemplate).exec('v3.6.14')?.groups).toEqual({ version: '3.6.14' })
@@ -244,7 +251,7 @@ interface RenovateConfig {
   }[]
 }
 
-/** The permissions that the commands of a job take. */
+/** Returns the permissions that the commands of a job need. */
 function usedBy(job: Job): Readonly<Record<string, string>> {
   const commands = JSON.stringify(job.steps)
   return {
@@ -272,12 +279,12 @@ describe('outputsNotThere', () => {
     ['steps.etcd.outputs.plan-kind', 'steps.plan.outputs.plan-kind', ['steps.plan.outputs.plan-kind']],
     ['needs.plan.outputs.digest', 'needs.plan.outputs.sha', ['needs.plan.outputs.sha']],
     ['"needs":"plan"', '"needs":[]', ['needs.plan.outputs.kind', 'needs.plan.outputs.digest']],
-  ])('sees %s written as %s', (from, to, names) => {
+  ])('detects %s misspelled as %s', (from, to, names) => {
     expect(wrong(from, to)).toEqual(names)
   })
 })
 
-/** Outputs that a job uses and that neither a step of it nor a job it needs has. */
+/** Returns the outputs that a job uses but that none of its steps or needed jobs provides. */
 function outputsNotThere(job: Job, workflow: Workflow): readonly string[] {
   const needed = [job.needs ?? []].flat()
   return [

@@ -33,26 +33,29 @@ const runStep = ({ run = '' }: Step, env: object, results: Readonly<Record<strin
   return { status, stdout, outputs: readFileSync(files.GITHUB_OUTPUT, 'utf8') }
 }
 
-describe('the workflow for fleets', () => {
+describe('the fleet workflow', () => {
   const jobs = Object.entries(fleet.jobs)
   const waves = jobs.filter(([id]) => id.startsWith('wave-'))
 
-  it.each(jobs)('%s runs the action of its own commit, with inputs and outputs that it has', (_, job) => {
-    const ours = job.steps.filter(({ uses }) => uses === './.etcd-deploy')
-    for (const step of ours) {
-      expect(INPUT_NAMES).toEqual(expect.arrayContaining(Object.keys(step.with ?? {})))
-      const before = job.steps.slice(0, job.steps.indexOf(step))
-      expect(before.find((other) => other.with?.['path'] === '.etcd-deploy')?.with).toMatchObject({
-        repository: '${{ job.workflow_repository }}',
-        ref: '${{ job.workflow_sha }}',
-      })
-      const used = namesUsed(job, `steps.${step.id}.outputs`).map((name) => name.split('.')[3])
-      expect(Object.keys(action.outputs)).toEqual(expect.arrayContaining(used))
-    }
-    for (const { run = '' } of job.steps) expect(run).not.toContain('${{')
-  })
+  it.each(jobs)(
+    "%s runs the action from the workflow's own commit, with known inputs and outputs",
+    (_, job) => {
+      const ours = job.steps.filter(({ uses }) => uses === './.etcd-deploy')
+      for (const step of ours) {
+        expect(INPUT_NAMES).toEqual(expect.arrayContaining(Object.keys(step.with ?? {})))
+        const before = job.steps.slice(0, job.steps.indexOf(step))
+        expect(before.find((other) => other.with?.['path'] === '.etcd-deploy')?.with).toMatchObject({
+          repository: '${{ job.workflow_repository }}',
+          ref: '${{ job.workflow_sha }}',
+        })
+        const used = namesUsed(job, `steps.${step.id}.outputs`).map((name) => name.split('.')[3])
+        expect(Object.keys(action.outputs)).toEqual(expect.arrayContaining(used))
+      }
+      for (const { run = '' } of job.steps) expect(run).not.toContain('${{')
+    },
+  )
 
-  it('can give an operation every input that cannot stand in the file', () => {
+  it('can pass every input that is not allowed in the cluster file', () => {
     const given = Object.keys(stepOf('each', 'operation').with ?? {})
     expect(INPUT_NAMES.filter((name) => !isFileKey(name) && !['reports', ...given].includes(name))).toEqual(
       [],
@@ -62,7 +65,7 @@ describe('the workflow for fleets', () => {
     )
   })
 
-  it('passes on no empty value for an input that has a default, which the action would refuse', () => {
+  it('never passes an empty value for an input with a default, which the action would reject', () => {
     const mayBeEmpty = Object.entries(takes.inputs).filter(
       ([, input]) => !('default' in input || input.required),
     )
@@ -70,7 +73,7 @@ describe('the workflow for fleets', () => {
     expect(mayBeEmpty.filter(([name]) => DEFAULTS.get(name))).toEqual([])
   })
 
-  it('starts each wave after the one before, with its own clusters, and lets it finish', () => {
+  it('runs the waves in order, each with its own clusters and without fail-fast', () => {
     expect(waves).toHaveLength(5)
     waves.forEach(([, job], at) => {
       expect(job).toMatchObject({
@@ -84,7 +87,7 @@ describe('the workflow for fleets', () => {
     expect(fleet.jobs['overview']?.needs).toEqual(Object.keys(fleet.jobs).slice(0, -1))
   })
 
-  it('is called by the example with inputs and secrets that it has', () => {
+  it('is called by the example with known inputs and secrets', () => {
     const { jobs: calls } = parse(textOf('docs/examples/fleet.yml')) as {
       jobs: { fleet: { uses: string; with: object; secrets: object } }
     }
@@ -94,7 +97,7 @@ describe('the workflow for fleets', () => {
   })
 })
 
-describe('the course of a fleet', () => {
+describe('the validation step of the fleet workflow', () => {
   const course = (env: object) =>
     runStep(stepOf('clusters', 'course'), { CLUSTER: 'a', APPROVAL: 'approve-etcd', ...env })
 
@@ -119,14 +122,14 @@ describe('the course of a fleet', () => {
     expect(course(env)).toEqual({ status: 1, stdout: expect.stringContaining(words) as string, outputs: '' })
   })
 
-  it('has no limit of waves for what changes no cluster', () => {
+  it('does not limit the number of waves for a read-only operation', () => {
     expect(course({ OPERATION: 'plan-defrag', WAVE_6: 'z' }).outputs).toBe(
       'is-change=false\nfirst=plan-defrag\n',
     )
   })
 })
 
-describe('the plans of a fleet', () => {
+describe('the step of the fleet workflow that collects plans', () => {
   const [A, B] = ['a'.repeat(64), 'b'.repeat(64)]
   const list = (second?: string) =>
     runStep(
@@ -139,13 +142,13 @@ describe('the plans of a fleet', () => {
     ['none', false],
     ['change', true],
     ['bootstrap', true],
-  ])('gives each cluster its own digest; with one of kind %s, asking is %s', (kind, asks) => {
+  ])("outputs each cluster's digest; with a plan of kind %s, has-changes is %s", (kind, asks) => {
     expect(list(`${kind} ${B} Some words\n`).outputs).toBe(
       `digests=${JSON.stringify({ 'eu.1': A, us: B })}\nhas-changes=${asks}\n`,
     )
   })
 
-  it.each([undefined, '  \n', 'blocked  Some words\n'])('goes no further if a plan is %j', (text) => {
+  it.each([undefined, '  \n', 'blocked  Some words\n'])('fails if a plan is %j', (text) => {
     expect(list(text)).toMatchObject({
       status: 1,
       stdout: expect.stringContaining('::error::The plan of us has not arrived.') as string,

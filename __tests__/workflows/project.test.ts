@@ -3,18 +3,18 @@ import { parse } from 'yaml'
 import { textOf, workflowsIn } from './workflow.js'
 
 const workflows = Object.entries(workflowsIn('.github/workflows/'))
-/** Files with steps: the workflows, and the action that some of them share. */
+/** All files with steps: the workflows and their shared action. */
 const paths = [...workflows.map(([path]) => path), '.github/actions/set-up/action.yml']
 const jobs = workflows.flatMap(([path, { jobs: all }]) =>
   Object.entries(all).map(([id, job]) => [`${path} ${id}`, job] as const),
 )
 
 describe("the project's own workflows", () => {
-  it.each(workflows)('%s has no permission but where a job asks for it', (_, workflow) => {
+  it.each(workflows)('%s grants no permissions at the top level', (_, workflow) => {
     expect(workflow.permissions).toEqual({})
   })
 
-  it.each(paths)('%s pins each action by commit, and says which release that is', (path) => {
+  it.each(paths)('%s pins each action by commit, with its version in a comment', (path) => {
     const uses = textOf(path)
       .split('\n')
       .filter((line) => /^\s*(- )?uses: (?!\.\/)/.test(line))
@@ -22,7 +22,7 @@ describe("the project's own workflows", () => {
     for (const line of uses) expect(line).toMatch(/uses: [\w-]+\/[\w/-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/)
   })
 
-  it('names one commit for each action', () => {
+  it('pin each action to the same commit everywhere', () => {
     const pins = paths.flatMap(
       (path) => textOf(path).match(/[\w-]+\/[\w-]+(?:\/[\w-]+)?@[0-9a-f]{40}/g) ?? [],
     )
@@ -32,20 +32,20 @@ describe("the project's own workflows", () => {
     expect(new Set(commits).size).toBe(new Set(commits.map((line) => line.split(' ')[0])).size)
   })
 
-  it.each(jobs)('%s ends by itself, and leaves no token in the checkout', (_, job) => {
+  it.each(jobs)('%s has a timeout, and does not persist credentials in the checkout', (_, job) => {
     expect(job['timeout-minutes']).toBeTruthy()
     for (const step of job.steps.filter(({ uses }) => uses?.startsWith('actions/checkout@')))
       expect(step.with?.['persist-credentials']).toBe(false)
   })
 
   it.each(jobs.filter(([, { steps }]) => steps.some(({ run }) => run?.includes('script/test'))))(
-    '%s checks out the whole history, which has the older releases',
+    '%s checks out the full history, which contains the older releases',
     (_, { steps }) => {
       expect(steps.find(({ uses }) => uses?.startsWith('actions/checkout@'))?.with?.['fetch-depth']).toBe(0)
     },
   )
 
-  it('gives write access to the contents only where a reviewer can be asked, or no code of the project runs', () => {
+  it('grant write access to contents only to jobs that can require a review or that run no project code', () => {
     const writers = jobs.filter(([, job]) => job.permissions?.['contents'] === 'write')
     expect(writers.map(([name, { environment }]) => [name, environment])).toEqual([
       ['.github/workflows/etcd-releases.yml propose', undefined],
@@ -54,7 +54,7 @@ describe("the project's own workflows", () => {
     expect(JSON.stringify(writers[0]?.[1].steps)).not.toMatch(/script\/|\bnp[mx] |\bnode |"\.\//)
   })
 
-  it('updates no dependency in its first week', () => {
+  it('let Dependabot wait at least a week before updating a dependency', () => {
     const { updates } = parse(textOf('.github/dependabot.yml')) as {
       updates: readonly {
         readonly 'package-ecosystem': string
@@ -85,16 +85,16 @@ interface Form {
   }[]
 }
 
-describe('the form for bugs', () => {
+describe('the bug report form', () => {
   const form = parse(textOf('.github/ISSUE_TEMPLATE/bug.yml')) as Form
   const field = (id: string) => form.body.find((part) => part.id === id)
 
-  it('insists on the failure sentence, the versions and the workflow', () => {
+  it('requires the error message, the versions and the workflow step', () => {
     const required = form.body.filter(({ validations }) => validations?.required).map(({ id }) => id)
     expect(required).toEqual(['failure', 'action', 'etcd', 'system', 'step'])
   })
 
-  it('takes the report, and nothing before somebody looked for secrets', () => {
+  it('has a field for the report, and requires a check for secrets', () => {
     expect(field('report')?.type).toBe('textarea')
     expect(field('secrets')?.attributes.options).toEqual([expect.objectContaining({ required: true })])
   })

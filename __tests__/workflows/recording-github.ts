@@ -10,7 +10,7 @@ interface Post {
   readonly state?: 'closed'
 }
 
-/** Installs recording-gh-api.sh as `gh` in a directory. Paths are those of the API below octo/clusters. */
+/** Installs recording-gh-api.sh as `gh` in a directory. API paths are relative to octo/clusters. */
 export const recordingGitHub = (directory: string) => {
   const at = (name: string): string => join(directory, name)
   mkdirSync(directory, { recursive: true })

@@ -30,7 +30,7 @@ afterEach(() => rmSync(home, { recursive: true }))
 const CHANGELOG =
   '# Changelog\n\n## Unreleased\n\n## [1.0.1] - 2027-01-04\n\n- Two.\n\n## 1.0.0\n\n- One.\n\n## 1.1.0\n'
 
-/** Pushes a commit with this version to main, and returns it. */
+/** Pushes a commit with this version to main, and returns its hash. */
 const push = (version: string, changelog = CHANGELOG): string => {
   writeFileSync(at('work/package.json'), JSON.stringify({ version }))
   writeFileSync(at('work/CHANGELOG.md'), changelog)
@@ -88,13 +88,13 @@ describe('the release workflow', () => {
     expect([tags(), notesOf('v1.0.1')]).toEqual([{ v1: patch, 'v1.0.0': first, 'v1.0.1': patch }, '- Two.\n'])
   })
 
-  it('finishes a run that failed after the release was made', () => {
+  it('resumes a run that failed after creating the release', () => {
     const commit = push('1.0.0')
     expect([release(commit, { GH_FAILS: 'api' }).passed, tags()]).toEqual([false, { 'v1.0.0': commit }])
     expect([release(commit).passed, tags()]).toEqual([true, { v1: commit, 'v1.0.0': commit }])
   })
 
-  it('explains a refusal only if a workflow changed on main, and then releases the newer commit', () => {
+  it('explains a rejected release only if a workflow changed on main, and then releases the newer commit', () => {
     const refused = { GH_FAILS: 'release create' }
     const tested = push('1.0.0')
     push('1.0.0')
@@ -113,15 +113,15 @@ describe('the release workflow', () => {
     expect(tags()).toEqual({ v1: newer, 'v1.0.0': older, 'v1.0.1': newer })
   })
 
-  it.each(['1.1.0', '1.2.0'])('fails before the tests if the changelog says nothing about %s', (version) => {
+  it.each(['1.1.0', '1.2.0'])('fails before the tests if the changelog has no entry for %s', (version) => {
     const log = `CHANGELOG.md says nothing about ${version}: write what changed below "## ${version}"\n`
     expect([release(push(version)), tags()]).toEqual([{ passed: false, log }, {}])
   })
 
-  it('leaves a version with a suffix alone', () =>
+  it('does not release a pre-release version', () =>
     expect([release(push('2.0.0-rc.1')), tags()]).toEqual([{ passed: true, log: '' }, {}]))
 
-  it("would release this project's version", () => {
+  it('can release the current version of this project', () => {
     const { version } = JSON.parse(textOf('package.json')) as { version: string }
     const commit = push(version, textOf('CHANGELOG.md'))
     expect([release(commit).passed, tags()]).toEqual([true, { v1: commit, [`v${version}`]: commit }])

@@ -39,7 +39,7 @@ export interface Workflow {
   readonly jobs: Readonly<Record<string, Job>>
 }
 
-/** How the examples name this action. */
+/** The reference with which the examples use this action. */
 export const OUR_ACTION = 'your-org/etcd-deploy@v1'
 
 const ROOT = new URL('../../', import.meta.url)
@@ -47,7 +47,7 @@ const ROOT = new URL('../../', import.meta.url)
 export const textOf = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8')
 export const pathOf = (path: string): string => fileURLToPath(new URL(path, ROOT))
 
-/** The workflows of a folder, by their path in the repository. */
+/** Returns the workflows in a directory, keyed by their path in the repository. */
 export const workflowsIn = (folder: string): Readonly<Record<string, Workflow>> =>
   Object.fromEntries(
     readdirSync(new URL(folder, ROOT))
@@ -63,7 +63,7 @@ export const environmentOf = ({ environment }: Job): string | undefined =>
 /** The steps of a job that use this action. */
 export const ourSteps = (job: Job): readonly Step[] => job.steps.filter(({ uses }) => uses === OUR_ACTION)
 
-/** What expressions may name, by the whole name: `secrets.CA_KEY`, `needs.plan.outputs.digest`. */
+/** The values available to expressions, keyed by full name, such as `secrets.CA_KEY`. */
 export type Context = Readonly<Record<string, string>>
 
 const FUNCTIONS = {
@@ -101,7 +101,9 @@ export const filledIn = (text: string, context: Context): string =>
 export const inputsOf = (step: Step, context: Context): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.entries(step.with ?? {}).map(([name, text]) => [name, filledIn(text, context)]))
 
-/** Whole names below `root` that any expression in this part of a workflow uses: `vars` gives `vars.ETCD_HOSTS`. */
+/**
+ * Returns the full names under `root` that expressions in `part` use, such as `vars.ETCD_HOSTS` for `vars`.
+ */
 export const namesUsed = (part: unknown, root: string): readonly string[] => {
   const inExpressions = (text: string): readonly string[] =>
     [...text.matchAll(new RegExp(`(?<![\\w.-])${root}\\.[\\w.-]+`, 'g'))].map(([name]) => name)
