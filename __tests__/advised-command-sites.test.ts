@@ -1,4 +1,4 @@
-/** Finds every use of the `shell` tag in src/, and checks what a user gets who pastes that command. */
+/** Finds every use of the `shell` tag in src/, and checks what happens when a user pastes the command. */
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -69,9 +69,9 @@ const printedAt80Columns = async (error: unknown): Promise<string> => {
   return printed.join('\n')
 }
 
-it('finds the commands in the source', () => expect(SITES.length).toBeGreaterThan(100))
+it('finds the advised commands in the source', () => expect(SITES.length).toBeGreaterThan(100))
 
-it('follows no command with a character that a shell would add to its last argument', () => {
+it('no advised command is followed by a character that a shell would add to its last argument', () => {
   expect(SITES.filter(({ textAfter }) => /^[^ ;)"]/.test(textAfter))).toEqual([])
 })
 

@@ -22,7 +22,7 @@ describe('an advised command', () => {
     )
   })
 
-  it('stays on one line if a value has a line end', () => {
+  it('stays on one line if a value contains a line break', () => {
     expect(shell`rm ${'/a\nreboot'}`).toBe("rm '/a{U+000A}reboot'")
   })
 

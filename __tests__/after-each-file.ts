@@ -1,5 +1,6 @@
 import { afterAll } from 'vitest'
 import { removeFiles } from './pki/openssl.js'
 
-// Run for each test file. What a fixture registers itself would hold for the first file alone, as files share what was imported.
+// Runs for each test file. A hook that a fixture registered itself would apply only to the first file,
+// because test files share their imports.
 afterAll(removeFiles)

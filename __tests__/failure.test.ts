@@ -9,8 +9,8 @@ const facts = {
   next: 'check the host',
 }
 
-describe('a failure in words', () => {
-  it('is a sentence with all that is known', () => {
+describe('the text of a Failure', () => {
+  it('is one sentence with all its facts', () => {
     expect(errorSentence(new Failure(facts))).toBe(
       'etcd-1 (root@10.0.0.1:22): could not run etcdctl: the SSH connection is lost; it was not started; check the host.',
     )
@@ -22,7 +22,7 @@ describe('a failure in words', () => {
     [new Error('read ECONNRESET'), 'read ECONNRESET'],
     [new Error('It ended.'), 'It ended'],
     ['x', 'unexpected failure: x'],
-  ])('is a clause of another one: what and why alone', (error, clause) => {
+  ])('has only what failed and why when it is used as a clause', (error, clause) => {
     expect(errorClause(error)).toBe(clause)
   })
 })

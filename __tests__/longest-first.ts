@@ -2,10 +2,10 @@ import { relative } from 'node:path'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import recorded from './seconds.json'
 
-/** How long the slow test files took, by path. `script/test --record` writes it. */
+/** The durations of the slow test files, by path. `script/test --record` writes them. */
 const SECONDS: Readonly<Record<string, number>> = recorded
 
-/** Begins the files that took longest first: a long one that is begun last is waited for by idle workers. */
+/** Starts the longest files first, so that idle workers do not wait for a long file at the end. */
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const took = ({ moduleId }: TestSpecification): number =>

@@ -14,8 +14,8 @@ const github = {
   RUNNER_TOOL_CACHE: '/runner/tools',
 }
 
-describe('the place of a run', () => {
-  it('is the job of a runner on GitHub', () => {
+describe('detectPlace', () => {
+  it('reads the run URL, the actor and the directories on GitHub', () => {
     expect(detectPlace('github', { ...github, SSH_AUTH_SOCK: '/agent' })).toEqual({
       runUrl: 'https://github.com/org/repo/actions/runs/4242',
       actor: 'octocat',
@@ -26,7 +26,7 @@ describe('the place of a run', () => {
     })
   })
 
-  it('has the page of Forgejo, which counts runs otherwise', () => {
+  it('uses the run number in the run URL on Forgejo', () => {
     const { runUrl } = detectPlace('github', {
       ...github,
       FORGEJO_ACTIONS: 'true',
@@ -35,7 +35,7 @@ describe('the place of a run', () => {
     expect(runUrl).toBe('https://f.test/org/repo/actions/runs/7')
   })
 
-  it('has no page where the runner tells none', () => {
+  it('has no run URL if the runner provides none', () => {
     expect(detectPlace('github', {}).runUrl).toBe('')
   })
 
@@ -49,9 +49,9 @@ describe('the place of a run', () => {
     ['Woodpecker', { CI_PIPELINE_URL: 'https://w/1', CI_PIPELINE_AUTHOR: 'bob' }, 'https://w/1', 'bob'],
     ['Drone', { DRONE_BUILD_LINK: 'https://d/1', DRONE_COMMIT_AUTHOR: 'cid' }, 'https://d/1', 'cid'],
     ['Jenkins', { BUILD_URL: 'https://j/1', BUILD_USER_ID: 'dan', USER: 'jenkins' }, 'https://j/1', 'dan'],
-    ['a person', { USER: 'eve' }, '', 'eve'],
+    ["a user's shell", { USER: 'eve' }, '', 'eve'],
   ]
-  it.each(elsewhere)('is that of %s', (_, env, runUrl, actor) => {
+  it.each(elsewhere)('reads the run URL and the actor from %s', (_, env, runUrl, actor) => {
     expect(detectPlace('command-line', { HOME: '/home/u', ...env })).toEqual({
       runUrl,
       actor,
@@ -69,12 +69,12 @@ describe('the place of a run', () => {
     ['command-line', { JENKINS_URL: 'https://j' }, process.cwd()],
     ['command-line', { CI: '' }, undefined],
     ['command-line', { ETCD_DEPLOY_RESULTS_DIR: '/out' }, '/out'],
-  ] as const)('has a folder for results on %s with %j: %s', (system, env, resultsDir) => {
+  ] as const)('chooses the results directory on %s with %j: %s', (system, env, resultsDir) => {
     expect(detectPlace(system, { HOME: '/h', ...env }).resultsDir).toBe(resultsDir)
     expect(detectPlace(system, { HOME: '/h', ...env }, '/asked').resultsDir).toBe('/asked')
   })
 
-  it('goes on writing results where a script may read those of an earlier run', () => {
+  it('keeps writing results to a directory that has those of an earlier run, because a script may read them', () => {
     const folder = mkdtempSync(join(tmpdir(), 'place-'))
     const resultsOf = (env = {}, asked = '') =>
       detectPlace('command-line', { HOME: '/h', ...env }, asked, folder).resultsDir
@@ -93,7 +93,7 @@ describe('the place of a run', () => {
     }
   })
 
-  it('may be moved', () => {
+  it('respects XDG_CACHE_HOME and ETCD_DEPLOY_RESULTS_DIR', () => {
     const place = detectPlace('gitlab', {
       HOME: '/h',
       XDG_CACHE_HOME: '/cache',

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it } from 'vitest'
 
-/** What a file imports for more than its types, at once or later. */
+/** Matches static and dynamic imports, except type-only ones. */
 const IMPORTED = /^(?:import|export) (?!type )[^'=]*'([^']+)'$|\bimport\([^']*'([^']+)'/gm
 
-/** Returns the packages that the bundle of a file has in it. */
+/** Returns the packages that the bundle of an entry file contains. */
 const packagesOf = (entry: string): readonly string[] => {
   const [files, packages] = [new Set([entry]), new Set<string>()]
   for (const file of files) {

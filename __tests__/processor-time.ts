@@ -1,4 +1,6 @@
-/** Returns the milliseconds that the processor spends on some work. Unlike the clock's, they do not grow on a busy machine. */
+/**
+ * Returns the CPU time of some work in milliseconds. Unlike wall time, it does not grow on a busy machine.
+ */
 export const processorMs = (work: () => unknown): number => {
   const began = process.cpuUsage()
   work()

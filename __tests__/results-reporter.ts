@@ -3,22 +3,22 @@ import { relative } from 'node:path'
 import type { Reporter, SerializedError, TestModule, TestState } from 'vitest/node'
 import { IS_LONG_RUN } from './long.js'
 
-/** Of one failure, so that many fit in what is kept of a log. */
+/** The limit for one failure, so that many fit into a truncated log. */
 const MAX_CHARACTERS = 700
 
-/** What a run of vitest came to. */
+/** The results of one vitest run. */
 export interface Results {
   readonly passed: number
   readonly failed: number
-  /** Without the long cases that a short run leaves out. */
+  /** Excludes the long tests that a short run omits. */
   readonly skipped: number
-  /** A line for each failure: of tests, and of what is set up for several of them, which leaves those only skipped. */
+  /** One line for each failure, including failed suite setups, whose tests only count as skipped. */
   readonly failures: readonly string[]
-  /** How long each file took, by its path. */
+  /** The duration of each file, by path. */
   readonly seconds: Readonly<Record<string, number>>
 }
 
-/** Writes the results into the file that RESULTS_FILE names, for the summary of script/test. */
+/** Writes the results to the file in RESULTS_FILE, for the summary of script/test. */
 export default class ResultsReporter implements Reporter {
   async onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): Promise<void> {
     const count = (state: TestState): number =>
@@ -56,7 +56,7 @@ const failuresIn = (module: TestModule): readonly string[] => {
   ]
 }
 
-/** The first lines of a message may be a log's first lines, and its last ones what came of it: both are shown. */
+/** Shortens a long message in the middle: it may start with a log and end with the result. */
 const lineOf = (where: string, { message }: SerializedError): string => {
   const said = message.trim().replaceAll(/\s*\n\s*/g, ' | ')
   const half = MAX_CHARACTERS / 2

@@ -1,5 +1,5 @@
 import { configureGlobal } from 'fast-check'
 
-// Property tests try the same cases in every run, so that a change is never blamed for a rare case that was there before. SEED=1 script/test tries
-// others; script/fuzz and script/simulate try many.
+// Property tests use the same cases in every run, so a rare existing bug is never blamed on a change. `SEED=1
+// script/test` uses other cases, and script/fuzz and script/simulate run many.
 configureGlobal({ seed: Number(process.env['SEED'] ?? 20261224) })

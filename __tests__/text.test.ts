@@ -39,7 +39,7 @@ describe('visible', () => {
     ['\ud800x', '{U+D800}x'],
   ])('shows %j as %j', (text, shown) => expect(visible(text)).toBe(shown))
 
-  it('leaves nothing unseen, changes nothing twice, and keeps JSON', () => {
+  it('escapes every invisible character, is idempotent, and keeps JSON valid', () => {
     fc.assert(
       fc.property(foreign, (text) => {
         const shown = visible(text)
@@ -50,10 +50,10 @@ describe('visible', () => {
     )
   })
 
-  it('takes time in proportion to the text', () => {
+  it('takes time linear in the length of the text', () => {
     const took = (size: number): number => {
       const text = [' ', '\n', '#', '##', ':'].map((part) => part.repeat(size)).join('\r')
-      // Time on the processor, the best of a few: this machine may be busy with other work.
+      // Uses the lowest CPU time of several attempts, because the machine may be busy.
       const tries = [1, 2, 3].map(() => {
         const began = process.cpuUsage()
         inert(text)
@@ -62,7 +62,7 @@ describe('visible', () => {
       return Math.min(...tries)
     }
     took(1000)
-    // Sixteen times the text: far less than 256 times the time. What takes few milliseconds cannot be compared.
+    // Quadratic growth would take 256 times as long for 16 times the text. Times under 10 ms are too noisy.
     expect(took(800_000)).toBeLessThan(64 * Math.max(took(50_000), 10))
   })
 })
@@ -77,7 +77,7 @@ describe('visibleLine', () => {
 })
 
 describe('inert', () => {
-  /** As actions/runner and .NET read a log: lines end at CR, LF and CRLF; blanks before `::` do not count. */
+  /** Reads a log like actions/runner: lines end at CR, LF or CRLF, and whitespace before `::` is ignored. */
   const obeyed = (log: string): boolean =>
     log.split(/\r\n|\r|\n/).some((line) => /^[\s\u0085]*::/.test(line) || /##\w*\[/.test(line))
 
@@ -90,7 +90,7 @@ describe('inert', () => {
     ['http://[::1]:2379 a::b ## [', 'http://[::1]:2379 a::b ## ['],
   ])('shows %j as %j', (text, shown) => expect(inert(text)).toBe(shown))
 
-  it('leaves no command in any text', () => {
+  it('leaves no workflow command in any text', () => {
     fc.assert(
       fc.property(foreign, (text) => !obeyed(inert(text))),
       { numRuns: 1000 },

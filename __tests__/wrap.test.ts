@@ -31,9 +31,9 @@ it.each([
   '\nDo this? [y/N] ',
   'a   b  c',
   '',
-])('does not change %j', async (text) => expect(await wrapped(text)).toBe(text))
+])('does not wrap %j', async (text) => expect(await wrapped(text)).toBe(text))
 
-it('keeps every word, and fits the terminal', async () => {
+it('wrapping keeps every word, and fits the terminal', async () => {
   const wrap = await wrapperFor(TERMINAL, {})
   const words = fc.array(fc.stringMatching(/^[a-d/]{1,40}$/), { maxLength: 40, size: 'max' })
   fc.assert(
@@ -52,7 +52,7 @@ it.each([
   ['a terminal without a width', { isTTY: true, columns: 0 }, {}],
 ])('does not wrap for %s', async (_, stream, env) => expect((await wrapperFor(stream, env))(LONG)).toBe(LONG))
 
-it('masks secrets first, and decides for each stream', async () => {
+it('masks secrets before wrapping, and wraps only the stream that is a terminal', async () => {
   let written = ''
   const stream = (more: object) =>
     ({ ...more, write: (text: string) => (written += text) }) as unknown as NodeJS.WriteStream

@@ -14,7 +14,7 @@ beforeEach(() => {
   return () => rmSync(directory, { recursive: true })
 })
 
-it('a resumed run measures only the unfinished parts, and keeps a missed limit', async () => {
+it('a resumed benchmark measures only the unfinished parts, and remembers a missed limit', async () => {
   const first = openCheckpoint(file, CONDITIONS, false)
   await first('within its limit', measuring(false))
   await expect(first('roll', () => Promise.reject(new Error('interrupted')))).rejects.toThrow('interrupted')
@@ -25,7 +25,7 @@ it('a resumed run measures only the unfinished parts, and keeps a missed limit',
   expect(await third('roll', measuring([99]))).toEqual([12])
 })
 
-it('a new run replaces all parts of the previous one', async () => {
+it('a new benchmark replaces all parts of the previous one', async () => {
   const first = openCheckpoint(file, CONDITIONS, false)
   await first('health', measuring(1))
   await first('roll', measuring(1))
@@ -33,19 +33,19 @@ it('a new run replaces all parts of the previous one', async () => {
   expect(await openCheckpoint(file, CONDITIONS, true)('roll', measuring(3))).toBe(3)
 })
 
-it('a new run that finished no part does not resume from the previous one', async () => {
+it('a new benchmark that finished no part does not resume from the previous one', async () => {
   await openCheckpoint(file, CONDITIONS, false)('roll', measuring(1))
   openCheckpoint(file, CONDITIONS, false)
   expect(await openCheckpoint(file, CONDITIONS, true)('roll', measuring(2))).toBe(2)
 })
 
-it('refuses to resume under other conditions, and names each one', async () => {
+it('a benchmark refuses to resume under other conditions, and lists each difference', async () => {
   await openCheckpoint(file, CONDITIONS, false)('roll', measuring(1))
   expect(() => openCheckpoint(file, { bundle: 'def', members: [3] }, true)).toThrow(
     'bundle was "abc" and is now "def"; members was [1,3] and is now [3]. Omit --resume',
   )
 })
 
-it('refuses to resume if no run was saved', () => {
+it('a benchmark refuses to resume if no run was saved', () => {
   expect(() => openCheckpoint(file, CONDITIONS, true)).toThrow(`${file}: it does not exist`)
 })

@@ -10,7 +10,9 @@ afterEach(async () => {
   for (const close of closing.splice(0).reverse()) await close()
 })
 
-/** A server that does `serve` with each connection, behind a proxy, and a client that is connected to it. */
+/**
+ * Starts a server that calls `serve` for each connection, and returns a client connected through the proxy.
+ */
 const behindProxy = async (serve: (socket: Socket) => void, rttMs = RTT): Promise<Socket> => {
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     socket.on('error', () => undefined)
@@ -38,7 +40,7 @@ const read = async (socket: Socket, length: number): Promise<Buffer> => {
   return Buffer.concat(pieces)
 }
 
-it('lets an answer come a round trip after its question, and the first one after another round trip for the connection', async () => {
+it('the delay proxy adds one round trip to each reply, and one more for connecting', async () => {
   const started = performance.now()
   const client = await behindProxy((socket) => socket.pipe(socket))
   client.write('one')
@@ -50,9 +52,9 @@ it('lets an answer come a round trip after its question, and the first one after
   expect(performance.now() - asked).toBeGreaterThanOrEqual(RTT)
 })
 
-it('has many pieces under way at once: a delay is no limit to how much goes through', async () => {
+it('the delay proxy does not limit throughput', async () => {
   const client = await behindProxy((socket) => socket.pipe(socket), 1000)
-  // One after the other they would take far longer than a test may.
+  // Delayed one after the other, these writes would exceed the test's timeout.
   for (let piece = 0; piece < 300; piece++) {
     client.write('x')
     await sleep(5)

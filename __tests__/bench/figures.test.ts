@@ -14,11 +14,11 @@ test.each<[readonly number[], number, string]>([
   [[1.26, 0.5, 2], 1, '1.3 (0.5-2.0)'],
   [[7], 0, '7'],
   [[], 0, '–'],
-])('%j with %i digits is shown as %s', (values, digits, shown) => {
+])('the spread of %j with %i digits is shown as %s', (values, digits, shown) => {
   expect(spread(values, digits)).toBe(shown)
 })
 
-it('compares values of one round with each other', () => {
+it('ratios compares the values of the same round', () => {
   expect(ratios([10, 30, 5], [20, 10])).toEqual([0.5, 3])
 })
 
@@ -29,7 +29,7 @@ test.each<[readonly number[], ReturnType<typeof verdict>]>([
   [[1, 1, 1, 1, 1], 'inconclusive'],
   [[1.01, 1.2, 1.1, 1.3], 'too few rounds'],
   [[], 'too few rounds'],
-])('ratios of %j: %s', (found, told) => {
+])('the benchmark ratios %j are rated as %s', (found, told) => {
   expect(verdict(found)).toBe(told)
 })
 
@@ -38,12 +38,12 @@ test.each<[readonly number[], boolean]>([
   [[1.01, 1.2, 1.1, 1.3, 1.02], false],
   [[0.5, 0.5, 0.5, 0.5, 0.5], false],
   [[2, 2], false],
-])('ratios of %j are a regression: %s', (found, expected) => {
+])('the benchmark ratios %j are a regression: %s', (found, expected) => {
   expect(isRegression(found)).toBe(expected)
 })
 
 describe('the slope', () => {
-  it('is that of the nearest line', () => {
+  it('is that of the best-fit line', () => {
     const points = [
       { x: 0, y: 695 },
       { x: 50, y: 1738 },
@@ -52,7 +52,7 @@ describe('the slope', () => {
     expect(slope(points)).toBeCloseTo(21.66)
   })
 
-  it('is none where there is one place alone', () => {
+  it('is NaN for a single point', () => {
     expect(slope([{ x: 5, y: 1 }])).toBeNaN()
   })
 })

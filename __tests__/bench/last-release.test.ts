@@ -7,9 +7,9 @@ import { lastRelease } from '../../bench/last-release.js'
 
 it.each([
   ['the newest tag', ['v1.0.0', 'v1.1.0', ''], 'v1.1.0'],
-  ['not the one that is being released', ['v1.0.0', 'v1.1.0'], 'v1.0.0'],
-  ['neither a major version nor a candidate', ['v1.0.0', 'v1', 'v1.1.0-rc.1', ''], 'v1.0.0'],
-  ['a commit before the first tag', ['', 'v0.1.0'], '186cb438'],
+  ['not the tag of the current commit', ['v1.0.0', 'v1.1.0'], 'v1.0.0'],
+  ['neither a major version tag nor a release candidate', ['v1.0.0', 'v1', 'v1.1.0-rc.1', ''], 'v1.0.0'],
+  ['the built-in fallback commit if there is no earlier tag', ['', 'v0.1.0'], '186cb438'],
 ])('the last release is %s', (_, tagOfEachCommit, expected) => {
   const folder = mkdtempSync(join(tmpdir(), 'last-release-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))

@@ -63,37 +63,37 @@ const result: Result = {
 const tables = tablesOf(result)
 const rowsOf = (text: string): readonly string[] => text.split('\n').slice(2)
 
-describe('a table', () => {
-  it('has the ratio to the bare tools round by round', () => {
+describe('the benchmark tables', () => {
+  it('show the ratio to the bare tools, computed per round', () => {
     expect(rowsOf(tables.floor)).toEqual([
       '| run with nothing to change | 3 | 1.00 (0.90-1.20) | 0.60 (0.50-0.90) | 2.00 (1.00-2.00) |',
     ])
   })
 
-  it('has a row for each number of members, without what was delayed', () => {
+  it('have a row for each cluster size, without the delayed runs', () => {
     expect(rowsOf(tables.members)).toEqual([
       '| 3 | – | 1.00 (0.90-1.20) | – | 1.00 (0.90-1.20) | 45 (40-50) |',
       '| 1 | – | – | – | 1.00 (0.90-1.20) | downtime |',
     ])
   })
 
-  it('has the slope as the number of round trips', () => {
+  it('derive the number of round trips from the slope over the delay', () => {
     expect(rowsOf(tables.delay)).toEqual(['| run with nothing to change | 0.70 | 2.70 | 20 |'])
   })
 
-  it('sums the writes of our rolls', () => {
+  it("sum the writes during our bundle's rolling upgrades", () => {
     expect(rowsOf(tables.database)).toEqual([
       '| 500 | 21.00 (20.00-22.00) | 15.00 (10.00-20.00) | 1.55 (1.10-2.00) | 3.00 (1.00-5.00) | 200 (100-300) | 21 | 3 | 0 |',
     ])
   })
 
-  it('has each change of members beside the same by hand', () => {
+  it('compare each membership change with the manual procedure', () => {
     expect(rowsOf(tables.changes)).toEqual([
       '| add a member | 7.00 (6.00-8.00) | 3.50 (3.00-4.00) | 2.00 (2.00-2.00) | 50 (40-60) | 30 |',
     ])
   })
 
-  it('compares bundles where there was another one', () => {
+  it('compare with another bundle if one was measured', () => {
     expect(rowsOf(tables.against)).toEqual([
       '| rolling upgrade, soak 0, 3 members | 1.00 (0.90-1.20) | 0.50 (0.45-0.60) | 2.00 (2.00-2.00) | too few rounds | 102 / 119 | 45 / 70 |',
       '| roll with a big database | 21.00 (20.00-22.00) | 40.00 | 0.50 | too few rounds | – | 200 / 900 |',
@@ -101,7 +101,7 @@ describe('a table', () => {
   })
 })
 
-it('names the cases that have become slower', () => {
+it('the benchmark lists the cases that have become slower', () => {
   const [fast, slow] = [
     [100, 101, 102, 103, 104],
     [130, 128, 135, 131, 133],
@@ -112,7 +112,7 @@ it('names the cases that have become slower', () => {
   expect(slower.map(({ title }) => title)).toEqual(['run with nothing to change, 3 members', 'add a member'])
 })
 
-it('makes no headline of a benchmark without three members', () => {
+it('the README headline requires a benchmark with three members', () => {
   const page = textOf('README.md')
   expect(() => withHeadline(page, { ...result, measured: [] }, 'en')).toThrow('with three members')
 })

@@ -15,7 +15,7 @@ const first = (number: number, seed = 'a', only: readonly string[] = []): readon
   return Array.from({ length: number }, () => chains.next().value)
 }
 
-/** The inputs that no operation of the campaign changes in a workflow, by the reason. */
+/** The inputs that no campaign operation changes, grouped by the reason. */
 const UNCHANGED = {
   'say how hosts are reached, or where files come from':
     'cluster config reports endpoints ssh-user ssh-port ssh-private-key ssh-passphrase sudo-password ssh-certificate ssh-known-hosts ssh-host-key-checking ssh-jump ' +
@@ -38,7 +38,7 @@ describe('the operations of the campaign', () => {
       new Set(OPERATION_WORDS.filter((word) => !word.startsWith('plan'))),
     ))
 
-  it('change every input that a running cluster takes up', () => {
+  it('change every input that affects a running cluster', () => {
     const changed = new Set(all.flatMap(({ inputs = [] }) => inputs))
     const { inputs } = parse(readFileSync('action.yml', 'utf8')) as { inputs: object }
     expect(
@@ -53,34 +53,34 @@ describe('the operations of the campaign', () => {
   })
 })
 
-describe('the chains of a seed', () => {
-  // A chain has eleven pairs, and the last few come late.
+describe('the operation chains generated from a seed', () => {
+  // A chain has eleven pairs, and it takes many chains to cover the last few pairs.
   const chains = first(Math.ceil(OPERATION_NAMES.length ** 2 / 8))
   const steps = chains.flatMap((chain) => chain.steps)
   const share = <T>(all: readonly T[], holds: (one: T) => unknown) => all.filter(holds).length / all.length
 
-  it('are the same each time, and others for another seed', () => {
+  it('are reproducible, and differ for another seed', () => {
     expect(first(2)).toEqual(chains.slice(0, 2))
     expect(first(1, 'b')[0]!.steps.map(({ operation }) => operation)).not.toEqual(
       chains[0]!.steps.map(({ operation }) => operation),
     )
   })
 
-  it('have every ordered pair of operations', () => {
+  it('cover every ordered pair of operations', () => {
     const pairs = chains.flatMap(({ steps }) =>
       steps.slice(1).map(({ operation }, at) => `${steps[at]!.operation} ${operation}`),
     )
     expect(new Set(pairs).size).toBe(OPERATION_NAMES.length ** 2)
   })
 
-  it('have every size and fault, authentication in a third, and another next job in a third', () => {
+  it('cover every size and fault, use authentication in a third, and change the next job in a third', () => {
     expect(new Set(chains.map(({ members }) => members))).toEqual(new Set([1, 2, 3, 4, 5]))
     expect(new Set(steps.flatMap(({ fault }) => fault ?? []))).toEqual(new Set(Object.keys(FAULTS)))
     expect(share(chains, ({ hasAuthentication }) => hasAuthentication)).toBeCloseTo(1 / 3, 0.7)
     expect(share(steps, ({ next }) => next !== 'same')).toBeCloseTo(1 / 3, 1)
   })
 
-  it('have only the names that they are narrowed to', () => {
+  it('contain only the selected operations, faults, forms and versions', () => {
     const narrow = first(20, 'a', ['move', 'grow', 'killed', 'own', '3.6'])
     const names = narrow.flatMap(({ form, minor, steps }) => [
       form,
@@ -91,12 +91,12 @@ describe('the chains of a seed', () => {
   })
 })
 
-describe('a chain that does harm', () => {
+describe('shrinking a chain that violates an invariant', () => {
   const chain = { ...first(1)[0]!, ballastMb: 200, hasAuthentication: true }
   const [cause, last] = [chain.steps[2]!, chain.steps.at(-1)!]
   const doesHarm = ({ steps }: Chain) => Promise.resolve(steps.some(({ seed }) => seed === cause.seed))
 
-  it('is shortened to the steps that it needs', async () => {
+  it('keeps only the steps that reproduce the violation', async () => {
     const shortest = await shorten(chain, doesHarm, () => false)
     expect(shortest).toMatchObject({ ballastMb: 0, hasAuthentication: false })
     expect(shortest.steps).toEqual(
@@ -104,7 +104,7 @@ describe('a chain that does harm', () => {
     )
   })
 
-  it('keeps the commands that its faults have hit, and loses the faults that never came', () => {
+  it('keeps the points at which faults hit, and drops the faults that never triggered', () => {
     const step = { operation: 'grow', fault: 'killed', next: 'same', seed: 's' } as const
     const played = { operation: 'grow', runs: 1, seconds: 1 } as const
     const hit = { fault: 'killed', point: 'start etcd #2' } as const
@@ -125,11 +125,11 @@ describe('a chain that does harm', () => {
     })
   })
 
-  it('stays as it is once the time is over', async () =>
+  it('leaves the chain unchanged once the time is up', async () =>
     expect(await shorten(chain, doesHarm, () => true)).toBe(chain))
 })
 
-it('each safety rule can be taken out of the bundle', async () => {
+it('each safety rule can be removed from the bundle', async () => {
   const edited = Object.keys(RULES).reduce((bundle, rule) => without(rule, bundle), await readBundle())
   for (const text of edited.values()) expect(() => new Script(text)).not.toThrow()
   expect(() => without('gate', new Map())).toThrow('the bundle has no')

@@ -11,39 +11,39 @@ import { tally, upperBound } from '../../campaign/tally.js'
 
 const at = (...revisions: bigint[]) => revisions.map((revision) => ({ key: `k${revision}`, revision }))
 
-it('revisions must rise, and may leap', () => {
+it('the revision checker requires increasing revisions, and allows gaps', () => {
   judgeOrder('revision', at(1n, 2n, 1_000_000_002n))
   for (const all of [at(1n, 3n, 2n), at(1n, 1n)])
     expect(() => judgeOrder('revision', all)).toThrow('not above')
 })
 
-it('a watch must have each event, and each once', async () => {
+it('the watch checker requires each event exactly once', async () => {
   await judgeWatch({ watched: at(1n, 2n) }, ['k2'], 0)
   await expect(judgeWatch({ watched: at(1n, 3n) }, ['k2'], 0)).rejects.toThrow('k2')
   await expect(judgeWatch({ watched: at(1n, 2n, 2n) }, ['k2'], 0)).rejects.toThrow('out of order')
 })
 
-it('a diagnosis may lack the database only if it says so', () => {
+it('a diagnosis may omit the database only if it lists it as not checked', () => {
   const reports = (diagnosis: object) => reportsUnreadDatabase({ report: { diagnosis } })
   expect(reports({ unchecked: ['what fills the database: etcd-1: the SSH connection is lost'] })).toBe(true)
   expect(reports({ unchecked: ['the metrics of etcd-1'] })).toBe(false)
   expect(reports({ database: {}, unchecked: [] })).toBe(false)
 })
 
-describe('the quorum', () => {
+describe('the quorum checker', () => {
   const seen = (down: string, longestGapMs = 0) => ({ downTogether: new Set(down.split(' ')), longestGapMs })
 
-  it('allows one member to be down at a time, and hosts that come or go', () => {
+  it('allows one member to be down at a time, plus hosts that join or leave', () => {
     judgeQuorum(seen('1 2 3 1,4'), [1, 2, 3])
     judgeQuorum(seen('1', 60_000), [1])
   })
 
-  it.each([seen('1 1,3'), seen('1', 60_000)])('is lost with %o', (one) =>
+  it.each([seen('1 1,3'), seen('1', 60_000)])('reports a lost quorum for %o', (one) =>
     expect(() => judgeQuorum(one, [1, 2, 3])).toThrow('no fault explains it'),
   )
 })
 
-it('a history has the calls of one cluster, and the unanswered writes that it has read', () => {
+it('a history has the calls of one cluster, and the unacknowledged writes that were read later', () => {
   const [read, unread] = ['1', '2'].map((value) => ({ isWrite: true, value, begin: 0 }))
   const [old, restored] = [
     { isWrite: false, value: '1', begin: 1, end: 2, clusterId: 'a' },
@@ -53,7 +53,7 @@ it('a history has the calls of one cluster, and the unanswered writes that it ha
   expect(historiesOf([read!, unread!, failedRead, old, restored])).toEqual([[old, read], [restored]])
 })
 
-it("messages have the bytes of protobuf's guide to its encoding", () => {
+it("the protobuf codec matches the examples in protobuf's encoding guide", () => {
   const bytes = Buffer.from('089601120774657374696e671a03089601', 'hex')
   expect(encode({ 1: 150n, 2: 'testing', 3: { 1: 150n } })).toEqual(bytes)
   const message = decode(bytes)
@@ -61,16 +61,16 @@ it("messages have the bytes of protobuf's guide to its encoding", () => {
   expect(() => decode(bytes.subarray(0, 8))).toThrow('cut off')
 })
 
-describe('the sum of campaigns', () => {
+describe('the summary of campaign results', () => {
   it.each([
     [0, 300, 0.00994],
     [1, 100, 0.04656],
     [5, 5, 1],
-  ])('bounds the rate for %i harms in %i operations', (harms, operations, rate) =>
+  ])('bounds the failure rate for %i violations in %i operations', (harms, operations, rate) =>
     expect(upperBound(harms, operations)).toBeCloseTo(rate, 4),
   )
 
-  it('is kept apart for each product', () => {
+  it('is separate for each product', () => {
     const steps = [{ operation: 'grow', runs: 1, seconds: 5 }] as const
     const harm = { judge: 'watch', what: 'an event' } as const
     const text = tally([

@@ -1,4 +1,6 @@
-/** Plans every request of the corpus through the real member discovery, and describes each result in a line. */
+/**
+ * Plans every request of the corpus with the real member discovery, and describes each result in one line.
+ */
 import { type Desired, stayingAndLeavingMembers } from '../../src/cluster/desired.js'
 import type { AdvisedRun } from '../../src/failure.js'
 import { readInputs } from '../../src/inputs/read.js'
@@ -28,7 +30,7 @@ interface Result {
 export interface PlannedRequests {
   /** A line for each request: its plan, then the advised run of each refusal and that run's plan. */
   readonly text: string
-  /** The members that each request has found, by its name. */
+  /** The members found for each request, keyed by the request's name. */
   readonly members: ReadonlyMap<string, Result['members']>
 }
 
@@ -94,7 +96,7 @@ const planRequest = async (texts: Texts, recording: Recording, hosts: RecordedSe
   return { members, text: `${digest.slice(0, 12)} ${outline(plan, desired, recording)}` }
 }
 
-/** Lists the stages of each step with the numbers of their hosts, and `...` if the plan ends open. */
+/** Lists the stages of each step with the numbers of their hosts, and `...` if the plan is open-ended. */
 const outline = (plan: ReadyPlan, desired: Desired, { addresses }: Recording): string => {
   const numberOf = (member: string): string => {
     const host = stayingAndLeavingMembers(desired).find(({ name }) => name === member)?.ssh.host

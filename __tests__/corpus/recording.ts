@@ -1,4 +1,4 @@
-/** The stored form of a cluster's state: everything that its hosts replied while the corpus was planned. */
+/** A cluster's recorded state: all replies of its hosts while the corpus was planned. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'

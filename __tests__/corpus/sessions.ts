@@ -1,4 +1,4 @@
-/** SSH sessions that answer from a recording. With real sessions behind them, they add what it lacks. */
+/** SSH sessions that answer from a recording. If they wrap real sessions, they record missing replies. */
 import { Duplex } from 'node:stream'
 import { askLoopback } from '../../src/observe/loopback.js'
 import { type CommandResult, type HostSession, OpenFailure } from '../../src/ssh/port.js'
@@ -31,7 +31,7 @@ export const recordedSessions = (
     return {
       member,
       target: `root@${host}:22`,
-      // No script is part of the request, so that a recording survives changes that keep its output.
+      // The key omits the script, so a recording survives script changes that keep the output.
       run: async (command) =>
         withCurrentClock(
           await reply([command.label, command.args?.map(withoutScript), command.stdin], (session) =>
@@ -84,7 +84,7 @@ const tryToConnect = async (session: HostSession, address: string, port: number)
   }
 }
 
-/** Returns the response to a GET, or an empty string. Of the metrics, only etcd's own gauges and counters stay. */
+/** Returns the response to a GET, or an empty string. For metrics, keeps only etcd's gauges and counters. */
 const httpResponse = async (session: HostSession, address: string, port: number, path: string) => {
   const ask = askLoopback({ ...session, metricsUrl: `http://${address}:${port}` })
   const reply = await ask({ path, timeoutMs: 10_000 })

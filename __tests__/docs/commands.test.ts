@@ -15,7 +15,7 @@ const commandsIn = (text: string): readonly string[] =>
 const wordsOf = (command: string): readonly string[] =>
   [...command.matchAll(/(?:"[^"]*"|'[^']*'|\S)+/g)].slice(1).map(([word]) => word.replaceAll(/["']/g, ''))
 
-/** What the program would complain of, but for values. */
+/** Returns the problems that the CLI would report, ignoring the values of flags. */
 const problemsOf = (command: string): readonly string[] => {
   const { asksFor, faults, flags } = parseProgramArguments(wordsOf(command))
   const known = [...INPUT_NAMES, ...(asksFor === 'init' ? Object.keys(INIT_FLAGS) : [])]
@@ -31,19 +31,19 @@ describe('commands in the documentation', () => {
     .filter((path) => !path.startsWith('docs/develop/'))
     .flatMap((path) => commandsIn(textOf(path)).map((command) => [path, command] as const))
 
-  it('are there, where somebody needs them most too', () => {
+  it('are found in the emergency and CLI pages', () => {
     const pages = commands.map(([path]) => path)
     expect(pages).toEqual(
       expect.arrayContaining(['docs/emergency.md', 'docs/emergency.zh-CN.md', 'docs/cli.md']),
     )
   })
 
-  it.each(commands)('%s: %s', (_path, command) => {
+  it.each(commands)('are valid in %s: %s', (_path, command) => {
     expect(problemsOf(command)).toEqual([])
   })
 })
 
-it('every command of script/ and of package.json that a page names is there', () => {
+it('every script/ and npm command that the documentation mentions exists', () => {
   const { scripts } = JSON.parse(textOf('package.json')) as { scripts: object }
   const known = new Set([
     ...projectFiles().map((path) => path.split('/', 2).join('/')),
@@ -61,17 +61,17 @@ it('every command of script/ and of package.json that a page names is there', ()
   expect(named.filter(({ command }) => !known.has(command))).toEqual([])
 })
 
-describe('the check itself', () => {
+describe('the checker of documented commands', () => {
   it('reads code, including indented blocks, but no prose', () => {
     const page = 'etcd-deploy has `etcd-deploy plan`.\n\n  ```sh\n  etcd-deploy health --json | jq .\n  ```\n'
     expect(commandsIn(page)).toEqual(['etcd-deploy health --json', 'etcd-deploy plan'])
   })
 
   it.each([
-    ['an operation', 'etcd-deploy upgrade --hosts a', 'unknown operation'],
-    ['a flag', 'etcd-deploy health --host a', 'host'],
-    ['a stray word', 'etcd-deploy health a b', 'has an unexpected argument'],
-  ])('finds %s that is not known', (_what, command, problem) => {
+    ['an unknown operation', 'etcd-deploy upgrade --hosts a', 'unknown operation'],
+    ['an unknown flag', 'etcd-deploy health --host a', 'host'],
+    ['a stray argument', 'etcd-deploy health a b', 'has an unexpected argument'],
+  ])('detects %s', (_what, command, problem) => {
     expect(problemsOf(command).join()).toContain(problem)
   })
 })

@@ -4,7 +4,7 @@ import { readPage, slugOf, type Page } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
 import { RELEASED_REFERENCES } from './released-references.js'
 
-/** Links of a page that lead nowhere: to a file that is not in the project, or to a heading that is not in its page. */
+/** Returns the links of a page whose target file or heading does not exist. */
 const brokenLinks = (
   path: string,
   pages: ReadonlyMap<string, Page>,
@@ -33,11 +33,11 @@ describe('the documentation', () => {
   const pages = projectPages()
   const files = new Set(projectFiles())
 
-  it.each([...pages.keys()])('%s: every relative link and every anchor leads somewhere', (path) => {
+  it.each([...pages.keys()])('%s: every relative link and anchor resolves', (path) => {
     expect(brokenLinks(path, pages, files)).toEqual([])
   })
 
-  it('is linked: every page of docs/ can be come to from README.md', () => {
+  it('has a path of links from README.md to every page in docs/', () => {
     const reached = new Set(['README.md'])
     for (const path of reached) {
       for (const link of pages.get(path)?.links ?? []) {
@@ -50,19 +50,19 @@ describe('the documentation', () => {
   })
 })
 
-describe('what a page names in backticks', () => {
+describe('file paths in the developer documentation', () => {
   const files = new Set(projectFiles())
   const matches = (text: string, pattern: RegExp): readonly string[] =>
     [...text.matchAll(pattern)].map(([, found = '']) => found)
 
-  /** Returns the tests in a table's last column, "Tests", which names them without folder and ending. */
+  /** Returns the tests in a table's last column, "Tests", which omits their directory and extension. */
   const testsShownIn = (text: string): readonly string[] =>
     matches(text, /\| Tests \|\n((?:\|.*\n)+)/g)
       .flatMap((rows) => matches(rows, /\|([^|\n]*)\|$/gm))
       .flatMap((cell) => matches(cell, /`([^`]+)`/g))
       .map((name) => (name.startsWith('script/') ? name.split(' ')[0]! : `__tests__/${name}.test.ts`))
 
-  it.each(['architecture', 'decisions', 'threats'])('docs/develop/%s.md: the files are there', (name) => {
+  it.each(['architecture', 'decisions', 'threats'])('exist for docs/develop/%s.md', (name) => {
     const text = textOf(`docs/develop/${name}.md`)
     const named = [...testsShownIn(text), ...matches(text, /`((?:[\w.-]+\/)+[\w.-]+\.(?:ts|sh|json|mjs))`/g)]
     expect(named.length).toBeGreaterThan(5)
@@ -70,7 +70,7 @@ describe('what a page names in backticks', () => {
   })
 })
 
-describe('references in messages, inputs and workflows', () => {
+describe('references to the documentation in messages, inputs and workflows', () => {
   const pages = projectPages()
   const files = new Set(projectFiles())
   const resolves = (reference: string): boolean => {
@@ -98,7 +98,7 @@ describe('references in messages, inputs and workflows', () => {
   })
 })
 
-describe('the check itself', () => {
+describe('the link checker', () => {
   const of = (texts: Readonly<Record<string, string>>): readonly string[] => {
     const pages = new Map(Object.entries(texts).map(([path, text]) => [path, readPage(text)]))
     return brokenLinks('docs/a.md', pages, new Set(['docs/a.md', 'docs/b.md', 'docs/c/x.yml', 'README.md']))
@@ -115,7 +115,7 @@ describe('the check itself', () => {
     ])
   })
 
-  it('takes files, folders, headings and addresses, and looks at no code', () => {
+  it('accepts files, directories, headings and URLs, and ignores code', () => {
     const links =
       '# Up\n[x](b.md) [y](b.md#what-it-does-1) [z](#up) [f](c) [g](../README.md) [h](https://example.org/#x)\n`[no](gone)`\n```\n[no](gone)\n# no\n```\n'
     const other = '## What it does\n## What it does\n'
@@ -136,7 +136,7 @@ describe('the check itself', () => {
     ['When a run stops, and how it goes on', 'when-a-run-stops-and-how-it-goes-on'],
     ['`deploy` & [links](x.md)', 'deploy--links'],
     ['从文档到输入（对照表）', '从文档到输入对照表'],
-  ])('knows the anchor of "%s"', (heading, anchor) => {
+  ])('computes the anchor of "%s"', (heading, anchor) => {
     expect(slugOf(heading)).toBe(anchor)
   })
 })

@@ -1,14 +1,14 @@
-/** What this project's checks need to know of a Markdown page. */
+/** The parts of a Markdown page that the documentation tests check. */
 export interface Page {
-  /** Ids that a link can lead to, as GitHub gives them to headings, and those of HTML anchors. */
+  /** Link targets: the IDs that GitHub gives to headings, and HTML anchors. */
   readonly anchors: ReadonlySet<string>
-  /** Targets of links and pictures outside of code, as written. */
+  /** The targets of links and images outside code, as written. */
   readonly links: readonly string[]
   readonly blocks: readonly CodeBlock[]
 }
 
 export interface CodeBlock {
-  /** What stands behind the opening fence: `yaml`, `sh` or nothing. */
+  /** The language after the opening fence, such as `yaml` or `sh`. May be empty. */
   readonly language: string
   readonly text: string
 }
@@ -36,7 +36,7 @@ const anchorsOf = (prose: string): ReadonlySet<string> => {
   return anchors
 }
 
-/** Lower case, without punctuation, a dash for each blank; letters of every script stay. */
+/** GitHub's slug: lower case, no punctuation, a hyphen for each space. Letters of all scripts are kept. */
 export const slugOf = (heading: string): string =>
   heading
     .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')

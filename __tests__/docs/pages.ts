@@ -5,7 +5,7 @@ import { type Page, readPage } from './markdown.js'
 
 const ROOT = resolve(import.meta.dirname, '../..')
 
-/** Files of the project, those that are not committed yet too, by their path from its root. */
+/** Returns the project's files, including uncommitted ones, relative to its root. */
 export const projectFiles = (): readonly string[] =>
   execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard', '-z'], { cwd: ROOT })
     .toString()
@@ -14,7 +14,7 @@ export const projectFiles = (): readonly string[] =>
 
 export const textOf = (path: string): string => readFileSync(resolve(ROOT, path), 'utf8')
 
-/** Every Markdown page of the project by its path. */
+/** Returns every Markdown page of the project, keyed by path. */
 export const projectPages = (): ReadonlyMap<string, Page> =>
   new Map(
     projectFiles()

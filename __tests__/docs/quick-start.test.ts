@@ -11,12 +11,12 @@ import { environmentOf, type Context, example, inputsOf, namesUsed, ourSteps } f
 import { projectPages, textOf } from './pages.js'
 import { commandsOf, firstCluster, firstFile, workflowsOn } from './quick-start.js'
 
-/** Folders with other programs named openssl, such as LibreSSL's and 1.1.1's, to be tried as well; separated by colons. */
+/** Colon-separated directories with other openssl binaries to test, such as LibreSSL or OpenSSL 1.1.1. */
 const OTHER_OPENSSL = (process.env['ETCD_DEPLOY_OPENSSL'] ?? '')
   .split(delimiter)
   .filter((folder) => folder !== '')
 
-/** Pages with the commands that create the secrets, and with the first file that uses them. */
+/** The pages with the commands that create the secrets, and with the first cluster file that uses them. */
 const PAGES = ['docs/manual-setup.md', 'docs/manual-setup.zh-CN.md']
 const shells = ['sh', 'bash', 'zsh'].filter((shell) => spawnSync(shell, ['-c', 'exit']).status === 0)
 const cases = PAGES.flatMap((path) =>
@@ -56,18 +56,18 @@ describe.each(cases)('the commands in %s, in an empty repository, with %s', (pat
   })
   afterAll(() => rmSync(root, { recursive: true }))
 
-  it('make a CA that signs, with each extension once and without a word against it', () => {
+  it('create a CA that passes validation without warnings', () => {
     const check = checkAuthority(made('ca.pem'), made('ca-key.pem'), new Date())
     expect(check).toMatchObject({ problems: [], warnings: [] })
     expect(check.authority).toBeDefined()
   })
 
-  it('make keys that nobody else may read', () => {
+  it('create keys that only their owner can read', () => {
     for (const name of ['ca-key.pem', 'etcd-deploy'])
       expect((statSync(join(keys, name)).mode & 0o777).toString(8)).toBe('600')
   })
 
-  it.each(['plan', 'deploy'])('set all that the job %s uses, in the environment that it names', (id) => {
+  it.each(['plan', 'deploy'])('set every secret that the job %s uses, in its environment', (id) => {
     const job = example('deploy').jobs[id]!
     const there = join(github, environmentOf(job) ?? '.repository')
     const names = namesUsed(job, 'secrets')
@@ -82,7 +82,7 @@ describe.each(cases)('the commands in %s, in an empty repository, with %s', (pat
     expect(problemsIn({ ...defaults, ...described, ...inputsOf(step!, context) }, {}, new Date())).toEqual([])
   })
 
-  it('go to the hosts of the first file', () => {
+  it("contact the hosts in the page's first cluster file", () => {
     const hosts = firstCluster(path)['hosts']!.split('\n')
     expect(calls()).toEqual([
       ...hosts.map((host) => `ssh-copy-id -f -i etcd-deploy.pub root@${host}`),
@@ -92,17 +92,20 @@ describe.each(cases)('the commands in %s, in an empty repository, with %s', (pat
 })
 
 describe('the commands of the quick start', () => {
-  it.each(PAGES)('%s: can be pasted into any shell: no comments, which zsh takes for words', (path) => {
-    expect(
-      commandsOf(path)
-        .split('\n')
-        .filter((line) => /(?:^|\s)#/.test(line)),
-    ).toEqual([])
-    for (const shell of shells) {
-      const { status, stderr } = spawnSync(shell, ['-n', '-c', commandsOf(path)])
-      expect([shell, status, stderr.toString()]).toEqual([shell, 0, ''])
-    }
-  })
+  it.each(PAGES)(
+    '%s: can be pasted into any shell, and have no comments, which zsh treats as arguments',
+    (path) => {
+      expect(
+        commandsOf(path)
+          .split('\n')
+          .filter((line) => /(?:^|\s)#/.test(line)),
+      ).toEqual([])
+      for (const shell of shells) {
+        const { status, stderr } = spawnSync(shell, ['-n', '-c', commandsOf(path)])
+        expect([shell, status, stderr.toString()]).toEqual([shell, 0, ''])
+      }
+    },
+  )
 
   it('are the same in both languages, and so is the workflow', () => {
     const [english, chinese] = PAGES.map((path) => commandsOf(path))
@@ -121,7 +124,7 @@ describe('the commands of the quick start', () => {
     },
   )
 
-  it('run on a runner that can reach the hosts, and no page sends anybody to one that cannot', () => {
+  it('use no GitHub-hosted runner in any example with private addresses', () => {
     for (const [path, { blocks }] of projectPages())
       for (const { text } of blocks)
         if (/192\.168\.|\b10\.\d+\./.test(text))
@@ -138,7 +141,7 @@ it('the Chinese README has the setup commands and the three workflows of the Eng
   expect(chinese).toBe(english)
 })
 
-/** Options that only the tools of one system know. */
+/** Options that are not portable. */
 const NOT_EVERYWHERE: readonly (readonly [RegExp, why: string])[] = [
   [
     /-addext/,
@@ -149,7 +152,7 @@ const NOT_EVERYWHERE: readonly (readonly [RegExp, why: string])[] = [
 ]
 
 it.each([...projectPages().keys()])(
-  '%s: what it has people run on their own machine runs on macOS',
+  "%s: the commands for the user's own machine use no options that macOS lacks",
   (path) => {
     const text = textOf(path)
     for (const [pattern, why] of NOT_EVERYWHERE) {

@@ -4,7 +4,7 @@ import type { Workflow } from '../workflows/workflow.js'
 import { readPage } from './markdown.js'
 import { textOf } from './pages.js'
 
-/** Texts in fences of that language, in the order of the page. */
+/** Returns the code blocks in one language, in page order. */
 export const blocksOf = (path: string, language: string): readonly string[] =>
   readPage(textOf(path)).blocks.flatMap((block) => (block.language === language ? [block.text] : []))
 

@@ -5,7 +5,7 @@ import { projectPages, textOf } from './pages.js'
 
 const USES = 'your-org/etcd-deploy@v1'
 
-/** Every mapping in a YAML value that is a step with this action. */
+/** Returns every step in a YAML value that uses this action. */
 const stepsOf = (value: unknown): readonly Record<string, unknown>[] => {
   if (Array.isArray(value)) return value.flatMap(stepsOf)
   if (typeof value !== 'object' || value === null) return []
@@ -15,7 +15,7 @@ const stepsOf = (value: unknown): readonly Record<string, unknown>[] => {
   return [...own, ...Object.values(map).flatMap(stepsOf)]
 }
 
-/** What is wrong with the steps in a piece of YAML that use this action. */
+/** Returns the problems of the steps in a YAML text that use this action. */
 const problemsOf = (text: string, inputs: ReadonlySet<string>): readonly string[] => {
   const documents = parseAllDocuments(text)
   if ('empty' in documents) return ['holds nothing']
@@ -50,32 +50,36 @@ describe('workflows in the documentation', () => {
     page.blocks.filter(({ language }) => /^ya?ml$/.test(language)).map(({ text }) => [path, text] as const),
   )
 
-  it('are there in both languages', () => {
+  it('are found in both READMEs', () => {
     const withAction = blocks.filter(([, text]) => text.includes(USES)).map(([path]) => path)
     expect(withAction).toEqual(expect.arrayContaining(['README.md', 'README.zh-CN.md']))
   })
 
-  it.each(blocks)('%s: can be read, and gives this action what it takes', (_path, text) => {
+  it.each(blocks)('%s: parse, and pass valid inputs to this action', (_path, text) => {
     expect(problemsOf(text, inputs)).toEqual([])
   })
 })
 
-describe('the check itself', () => {
+describe('the checker of documented workflows', () => {
   it.each([
     [
-      'an input that is not there',
+      'an unknown input',
       `- uses: ${USES}\n  with: { operation: health, hosts: a, host: b }`,
       'host is no input',
     ],
-    ['a missing one', `- uses: ${USES}\n  with: { hosts: a, ca-cert: b }`, 'ca-key is missing'],
+    ['a missing input', `- uses: ${USES}\n  with: { hosts: a, ca-cert: b }`, 'ca-key is missing'],
     [
-      'another name',
+      'a wrong action name',
       '- uses: me/etcd-deploy@v1\n  with: { operation: health, hosts: a }',
       'uses me/etcd-deploy@v1, not',
     ],
-    ['nowhere to work', `- uses: ${USES}\n  with: { operation: health }`, 'neither hosts nor endpoints'],
+    [
+      'a step without hosts or endpoints',
+      `- uses: ${USES}\n  with: { operation: health }`,
+      'neither hosts nor endpoints',
+    ],
     ['broken YAML', '- uses: [\n', 'Flow sequence'],
-  ])('finds %s', (_name, text, problem) => {
+  ])('detects %s', (_name, text, problem) => {
     expect(problemsOf(text, inputs).join()).toContain(problem)
   })
 })

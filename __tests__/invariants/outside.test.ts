@@ -17,7 +17,7 @@ const written = (who: string): Written => ({
   longestGap: { ms: 30, why: '' },
 })
 
-/** Ten answers of a member, one each 100 ms, of which those at the places in `down` did not come. */
+/** Returns ten samples of a member, 100 ms apart. Those at the indexes in `down` got no answer. */
 const samplesOf = (member: number, down: readonly number[] = []): readonly Sample[] =>
   Array.from({ length: 10 }, (_, at) => ({
     at: at * 100,
@@ -26,7 +26,7 @@ const samplesOf = (member: number, down: readonly number[] = []): readonly Sampl
       : { id: `m${member}`, cluster: 'c', leader: 'm2', version: '3.5.30', revision: BigInt(100 + at) },
   }))
 
-/** A roll that went well: one member after the other, the leader (2) last. */
+/** A successful rolling change: one member at a time, the leader (2) last. */
 const well = (): Seen => {
   const free = written('free')
   const pinned = MEMBERS.map((member) => written(`pinned ${member}`))
@@ -51,11 +51,11 @@ const saying = (member: number, at: number, more: object): readonly Sample[] =>
     index === at ? { ...sample, said: { ...sample.said!, ...more } } : sample,
   )
 
-test('a roll that went well breaks no invariant', () => {
+test('a successful rolling change violates no invariant', () => {
   expect(brokenInvariants(well())).toEqual([])
 })
 
-test('a member may stay down to the end, and restart while another one is slow to answer, as long as it is alone', () => {
+test('one member may stay down until the end if no other is down at the same time', () => {
   const seen = well()
   expect(
     brokenInvariants({ ...seen, samples: instead(seen.samples, 2, samplesOf(2, [6, 7, 8, 9])) }),
@@ -84,19 +84,19 @@ test.each<[string, (seen: Seen) => Partial<Seen>, readonly string[]]>([
     ['a write of the client that fails over failed: free/7: all refused'],
   ],
   [
-    'the client that fails over hardly wrote',
+    'the failover client wrote too little',
     ({ free }) => ({ free: { ...free, acknowledged: free.acknowledged.slice(0, 19) } }),
     ['the client that fails over wrote 19 times: too few to tell'],
   ],
   [
-    'the client of one member hardly wrote',
+    'the client of one member wrote too little',
     ({ pinned }) => ({
       pinned: instead(pinned, 1, { ...pinned[1]!, acknowledged: pinned[1]!.acknowledged.slice(0, 4) }),
     }),
     ['the client of member 1 wrote 4 times: too few to tell'],
   ],
   [
-    'an acknowledged write is missing in one member',
+    'one member is missing an acknowledged write',
     (seen) => ({ kept: without(seen, 1, 'free/7') }),
     ['member 1 lost free/7'],
   ],
@@ -119,7 +119,7 @@ test.each<[string, (seen: Seen) => Partial<Seen>, readonly string[]]>([
     ['member 2 lost free/9'],
   ],
   [
-    'a client is told an older revision',
+    'a client receives an older revision',
     ({ free }) => ({
       free: {
         ...free,
@@ -129,12 +129,12 @@ test.each<[string, (seen: Seen) => Partial<Seen>, readonly string[]]>([
     ['a client saw revisions go back from 104 to 103'],
   ],
   [
-    'a member tells an older revision after its restart',
+    'a member reports an older revision after its restart',
     ({ samples }) => ({ samples: instead(samples, 0, saying(0, 5, { revision: 50n })) }),
     ['member 0 told revisions that go back from 104 to 50'],
   ],
   [
-    'a member comes back with another id',
+    'a member comes back with another ID',
     ({ samples }) => ({ samples: instead(samples, 1, saying(1, 9, { id: 'new' })) }),
     ['member 1 told 2 member ids'],
   ],
@@ -144,7 +144,7 @@ test.each<[string, (seen: Seen) => Partial<Seen>, readonly string[]]>([
     ['members told 2 cluster ids'],
   ],
   [
-    'the watch slept through the restarts',
+    'the sampler missed the restarts',
     () => ({ samples: MEMBERS.map((member) => samplesOf(member)) }),
     ['members were restarted and none was seen down: the watch sees nothing'],
   ],
@@ -154,16 +154,16 @@ test.each<[string, (seen: Seen) => Partial<Seen>, readonly string[]]>([
     ['members 0 and 1 were down at the same time, for 100 ms'],
   ],
   [
-    'one goes down while another one has not come back',
+    'a member goes down before another one has come back',
     ({ samples }) => ({ samples: instead(samples, 0, samplesOf(0, [5, 6, 7, 8, 9])) }),
     ['members 0 and 2 were down at the same time, for 200 ms'],
   ],
   [
-    'the leader goes first',
+    'the leader is restarted first',
     () => ({ restarted: [2, 0, 1] }),
     ['member 2 led and was not the last one to be restarted, which was 1'],
   ],
-])('is seen: %s', (_, doctored, expected) => {
+])('the invariant checker reports a violation if %s', (_, doctored, expected) => {
   const seen = well()
   expect(brokenInvariants({ ...seen, ...doctored(seen) })).toEqual(expected)
 })

@@ -2,35 +2,35 @@ import type { RunResult } from '../../lab/runner.js'
 import type { Sample } from '../e2e/support/sampler.js'
 import type { Acknowledged, Written } from '../e2e/support/writers.js'
 
-/** What was seen from outside while something was done to a cluster. Members are told apart by their place, from 0. */
+/** What clients observed while a cluster was changed. Members are identified by their index, from 0. */
 export interface Outside {
-  /** Of the writer that fails over. */
+  /** The results of the writer that fails over between members. */
   readonly free: Written
-  /** Of the writers that know one member each. */
+  /** The results of the writers that each use one member. */
   readonly pinned: readonly Written[]
-  /** By member. */
+  /** The status samples of each member. */
   readonly samples: readonly (readonly Sample[])[]
-  /** What each member had afterwards of all that the writers wrote, by key. */
+  /** The written keys that each member had afterwards. */
   readonly kept: readonly ReadonlyMap<string, Acknowledged>[]
 }
 
-/** The same, while a run rolled it. */
+/** The observations of a rolling change, with the result of its run. */
 export interface Seen extends Outside {
   readonly result: Pick<RunResult, 'exitCode' | 'errors' | 'outputs'>
-  /** The member that led when it began. */
+  /** The leader at the start of the run. */
   readonly leader: number
-  /** Members whose etcd was started anew meanwhile, in the order of their starts. */
+  /** The members whose etcd was restarted, in order. */
   readonly restarted: readonly number[]
 }
 
-/** Fewer writes, and a watch has not seen enough to say that nothing was wrong. */
+/** With fewer writes, there is too little evidence to pass. */
 const MIN_WRITES = { free: 20, pinned: 5 } as const
 
-/** The invariants of a roll that went well which this one breaks, a sentence each; empty where it kept them all. */
+/** Returns one sentence for each violated invariant of a successful rolling change. */
 export const brokenInvariants = (seen: Seen): readonly string[] =>
   INVARIANTS.flatMap((invariant) => invariant(seen))
 
-/** The invariants among them that hold whatever became of the run. */
+/** Checks only the invariants that must hold even if the run failed. */
 export const brokenSafety = (seen: Outside): readonly string[] =>
   SAFETY.flatMap((invariant) => invariant(seen))
 
@@ -57,7 +57,7 @@ const enoughWasWritten: Invariant = ({ free, pinned }) =>
     return length >= least ? [] : [`the client ${who} wrote ${length} times: too few to tell`]
   })
 
-/** A write that was tried twice may have been done twice; the one that counts is not older than the acknowledged one. */
+/** A retried write may be applied twice, so the stored revision may be newer than the acknowledged one. */
 const noWriteWasLost: SafetyLaw = ({ free, pinned, kept }) =>
   [free, ...pinned].flatMap(({ acknowledged }) =>
     acknowledged.flatMap(({ key, value, revision }) =>
@@ -115,7 +115,10 @@ const noTwoWereDown: SafetyLaw = ({ samples }) => {
   )
 }
 
-/** From the first question that went without an answer to the next answer: one that waits for its etcd to serve belongs to it. */
+/**
+ * Returns the intervals from the first unanswered sample to the next answered one. A sample that waits for
+ * etcd to serve counts as part of the downtime.
+ */
 export const downtimes = (samples: readonly Sample[]): readonly { from: number; to: number }[] =>
   samples.flatMap(({ at, said }, index) =>
     said !== undefined || (index > 0 && samples[index - 1]!.said === undefined)

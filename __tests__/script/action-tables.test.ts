@@ -7,12 +7,12 @@ const yaml = file('action.yml')
 const chinese = readTranslation(file('docs/action.zh-CN.yml'))
 const SECTIONS = ['inputs', 'outputs'] as const
 
-it.each(SECTIONS)('every one of the %s stands below a title, and so comes into a table', (section) => {
+it.each(SECTIONS)('all %s in action.yml are under a heading, so that they appear in a table', (section) => {
   expect(Object.values(readGroups(yaml, section)).flat()).toEqual(Object.keys(readAction(yaml)[section]))
 })
 
 describe('docs/action.zh-CN.yml', () => {
-  it.each(SECTIONS)('has a text for every one of the %s, and for every title', (section) => {
+  it.each(SECTIONS)('translates all %s and their headings', (section) => {
     const groups = readGroups(yaml, section)
     expect(Object.keys(groups).filter((title) => chinese.titles[title] === undefined)).toEqual([])
     expect(
@@ -22,7 +22,7 @@ describe('docs/action.zh-CN.yml', () => {
     ).toEqual([])
   })
 
-  it('has no blank between Chinese characters, as a line that is broken there leaves one', () => {
+  it('has no space between Chinese characters, which a line break would insert', () => {
     const texts = SECTIONS.flatMap((section) => Object.values(chinese[section]))
     expect(
       texts.filter((text) => /[\u3000-\u9fff\uff00-\uffef] +[\u3000-\u9fff\uff00-\uffef]/.test(text)),
@@ -30,7 +30,7 @@ describe('docs/action.zh-CN.yml', () => {
   })
 })
 
-describe('the tables', () => {
+describe('the generated input and output tables', () => {
   const page =
     '<!-- inputs: made from action.yml by script/generate -->\n<!-- /inputs -->\n<!-- outputs: made from action.yml by script/generate -->\n<!-- /outputs -->'
   const action = [
@@ -48,7 +48,7 @@ describe('the tables', () => {
     '  c: { description: C. }',
   ].join('\n')
 
-  it('have a row for each name under the title it stands below', () => {
+  it('have a row for each name under its heading', () => {
     const made = withTables(page, action)
     expect(made).toContain(
       '### One\n\n| Input | Default | Description |\n| --- | --- | --- |\n| `a` | `x` | First \\| line and more. |',
@@ -60,7 +60,7 @@ describe('the tables', () => {
     expect(withTables(made, action)).toBe(made)
   })
 
-  it('are in English where a translation has no text', () => {
+  it('fall back to English if a translation is missing', () => {
     const made = withTables(page, action, {
       heads: { inputs: ['输入', '默认值', '说明'], outputs: ['输出', '内容'] },
       titles: { One: '一' },
@@ -71,7 +71,7 @@ describe('the tables', () => {
     expect(made).toContain('### Two\n\n| 输入 | 默认值 | 说明 |\n| --- | --- | --- |\n| `b` |  | B. |')
   })
 
-  it('need their markers and their titles', () => {
+  it('fail to generate without their markers or headings', () => {
     expect(() => withTables('', 'inputs:\n  # T\noutputs:\n')).toThrow('there is no <!-- inputs')
     expect(() => readGroups('inputs:\n  a: {}\n', 'inputs')).toThrow('a stands before the first title')
   })

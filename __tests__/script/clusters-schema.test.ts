@@ -23,14 +23,14 @@ describe('the schema of etcd-clusters.yml', () => {
     ...['sok: 1s', 'ca-key: a', 'confirm: a', 'wave: 0', 'soak: ~', 'hosts: { a: b }'].map(
       (line) => [false, `clusters: { a: { ${line} } }`] as const,
     ),
-  ])('says %s, as the program does, of %j', (isValid, text) => {
+  ])('agrees with the parser that validity is %s for %j', (isValid, text) => {
     expect([validate(parse(text)), parseClustersFile('f', text).problems.length === 0]).toEqual([
       isValid,
       isValid,
     ])
   })
 
-  it('offers the words of exactly those inputs that take one of a few', () => {
+  it('lists the allowed values of exactly the inputs that are enumerations', () => {
     const restore = { ...deploy, operation: 'restore', 'restore-from': 'latest' }
     const offered = FILE_KEYS.flatMap((name) => {
       const problems = problemsIn({ ...restore, [name]: 'zzzzzz' }).join('\n')

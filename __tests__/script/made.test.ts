@@ -9,7 +9,7 @@ const yaml = file('action.yml')
 const { inputs, outputs } = readActionAsRunner(yaml)
 
 describe('node24/action.yml', () => {
-  it('differs from action.yml in the runtime and the way to the programs, and in nothing else', () => {
+  it('differs from action.yml only in the runtime and the paths of the bundles', () => {
     const [old, made] = [yaml.split('\n'), file('node24/action.yml').split('\n')]
     expect(made).toHaveLength(old.length)
     expect(made.flatMap((line, at) => (line === old[at] ? [] : [`${old[at]} -> ${line}`]))).toEqual([
@@ -36,7 +36,7 @@ describe('the GitLab component', () => {
   const [job] = Object.values(jobs as Record<string, Job>)
   const handed = Object.keys(inputs).filter((name) => offered[name] !== undefined)
 
-  it('has every input of action.yml with its default, but for texts of several lines', () => {
+  it('has every input of action.yml with its default, except secrets and ssh-known-hosts', () => {
     const missing = Object.keys(inputs).filter((name) => !handed.includes(name))
     expect(missing.sort()).toEqual([...SECRET_INPUTS, 'ssh-known-hosts'].sort())
     for (const name of handed) expect(offered[name]?.default).toBe(inputs[name]?.default ?? '')
@@ -47,7 +47,7 @@ describe('the GitLab component', () => {
     expect(Object.keys((spec as Template).spec)).toEqual(['inputs'])
   })
 
-  it('hands each of them over as the variable of its own', () => {
+  it('passes each input in its ETCD_DEPLOY_ variable', () => {
     const valueOf = (name: string): string | undefined => {
       const variable = job?.variables[variableOf(name)]
       return typeof variable === 'object' ? variable.value : variable
@@ -55,12 +55,12 @@ describe('the GitLab component', () => {
     for (const name of handed) expect(valueOf(name)).toBe(`$[[ inputs.${name} ]]`)
   })
 
-  it('uses no input that it does not offer, and offers none that it does not use', () => {
+  it('uses exactly the inputs that it declares', () => {
     const used = [...text.matchAll(/\$\[\[ inputs\.([a-z0-9-]+) \]\]/g)].map(([, name]) => name)
     expect([...new Set(used)].sort()).toEqual(Object.keys(offered).sort())
   })
 
-  it('does not let GitLab fill in what the shell of a hook has to', () => {
+  it('does not let GitLab expand the variables in hook commands', () => {
     for (const name of ['BEFORE_MEMBER', 'AFTER_MEMBER'])
       expect(job?.variables[`ETCD_DEPLOY_${name}`]).toMatchObject({ expand: false })
   })

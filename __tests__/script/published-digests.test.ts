@@ -20,7 +20,7 @@ const TODAY = '2027-01-31'
 const digestOf = (release: string, arch: string): string =>
   createHash('sha256').update(`${release} ${arch}`).digest('hex')
 
-/** SHA256SUMS as etcd has it: archives for other systems too. */
+/** Returns a SHA256SUMS file like etcd's, which also lists archives for other systems. */
 const sumsOf = (release: string, archs: readonly string[] = ARCHITECTURES): string =>
   [
     ...archs.map((arch) => [`linux-${arch}.tar.gz`, digestOf(release, arch)]),
@@ -42,7 +42,10 @@ const pinned = (releases: Readonly<Record<string, readonly string[]>>): DigestTa
 
 type Sums = (release: string, count: number) => string | number | undefined
 
-/** Works with an etcd that has these tags, and answers so for each release (undefined: it has no SHA256SUMS). */
+/**
+ * Runs `work` against a fake etcd repository with these tags. `sums` returns each release's SHA256SUMS, or
+ * undefined if there is none.
+ */
 const withEtcd = (
   tags: readonly string[],
   sums: Sums,
@@ -85,8 +88,8 @@ const compare = (
 
 const ALL = ARCHITECTURES
 
-describe('the digests that etcd publishes', () => {
-  it('are added: of new releases, and of further architectures', async () => {
+describe('updating the table of published etcd digests', () => {
+  it('adds new releases and new architectures', async () => {
     const table = pinned({ '3.6.15': ['amd64', 'arm64'], '3.5.33': ALL })
     const tags = ['v3.4.45', 'v3.5.33', 'v3.5.100', 'v3.6.15', 'v3.6.100', 'v3.7.0-rc.0', 'api/v3.6.100']
     const { table: now, report, isRefused } = await compare(table, tags)
@@ -106,14 +109,14 @@ describe('the digests that etcd publishes', () => {
     )
   })
 
-  it('leave the table and its day as they are where nothing is new', async () => {
+  it('leaves the table and its date unchanged if nothing is new', async () => {
     const table = pinned({ '3.6.15': ALL, '3.5.33': ALL })
     const same = await compare(table, ['v3.5.33', 'v3.6.15'])
     expect(same).toMatchObject({ report: '', isRefused: false })
     expect(same.table).toBe(table)
   })
 
-  it('are waited for where a tag has none yet', async () => {
+  it('skips a tag that has no digests yet', async () => {
     const table = pinned({ '3.6.15': ALL })
     const found = await compare(table, ['v3.6.15', 'v3.6.16'], (release) =>
       release === '3.6.16' ? undefined : sumsOf(release),
@@ -122,28 +125,28 @@ describe('the digests that etcd publishes', () => {
     expect(found.report).toBe('')
   })
 
-  it('bring up a minor that no upgrade rule is known for', async () => {
+  it('reports a minor version that has no upgrade rule', async () => {
     const { report } = await compare(pinned({ '3.6.15': ALL }), ['v3.6.15', 'v3.99.0'])
     expect(report).toContain('No upgrade rule is known yet for 3.99.0')
   })
 
   it.each<[string, (release: string) => string | undefined, string]>([
     [
-      'another one than the pinned one',
+      'differs from the published one',
       (release) => sumsOf(release).replace(digestOf('3.6.15', 'arm64'), 'a'.repeat(64)),
       `etcd 3.6.15 for arm64: pinned is \`${digestOf('3.6.15', 'arm64')}\`, published \`${'a'.repeat(64)}\``,
     ],
     [
-      'no longer in the list',
+      'is no longer listed',
       (release) => sumsOf(release, release === '3.6.15' ? ['amd64'] : ALL),
       'etcd 3.6.15 for arm64: pinned is',
     ],
     [
-      'gone with the list',
+      'has lost its SHA256SUMS file',
       (release) => (release === '3.6.15' ? undefined : sumsOf(release)),
       'etcd 3.6.15 for amd64: pinned is',
     ],
-  ])('are refused, and with them all new ones, where one is %s', async (_, sums, said) => {
+  ])('refuses all updates if a pinned digest %s', async (_, sums, said) => {
     const table = pinned({ '3.6.15': ['amd64', 'arm64'], '3.5.33': ALL })
     const found = await compare(table, ['v3.5.33', 'v3.6.15', 'v3.6.16'], sums)
     expect(found.isRefused).toBe(true)
@@ -152,7 +155,7 @@ describe('the digests that etcd publishes', () => {
     expect(found.report).toContain(said)
   })
 
-  it('are asked for again where the server fails, and not compared by halves where it goes on failing', async () => {
+  it('retries after server errors, and fails if they persist', async () => {
     const table = pinned({ '3.6.15': ALL })
     const recovers = await compare(table, ['v3.6.15'], (release, count) =>
       count < 3 ? 503 : sumsOf(release),
@@ -166,7 +169,7 @@ describe('the digests that etcd publishes', () => {
     await expect(compare(table, ['other'])).rejects.toThrow(/has no tag of a release/)
   })
 
-  it('are written into the table as it is in the repository, or not at all', () =>
+  it("writes the table in the repository's format, and not at all after a mismatch", () =>
     withFolder(async (folder) => {
       const path = join(folder, 'table.json')
       const text = (table: unknown): string => `${JSON.stringify(table, undefined, 2)}\n`

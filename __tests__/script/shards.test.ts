@@ -4,8 +4,8 @@ import { folderOf, ROWS, SHARDS, shardsFor } from '../../script/lib/shards.js'
 import { projectFiles } from '../docs/pages.js'
 import { pathOf } from '../workflows/workflow.js'
 
-describe('the shards', () => {
-  it('are all the folders of tests on hosts that no other command runs', () => {
+describe('the test shards', () => {
+  it('cover all end-to-end directories that no other command runs', () => {
     const others = ['smoke', 'kill-points', 'support']
     const entries = readdirSync(pathOf('__tests__/e2e')).filter((name) => !others.includes(name))
     expect([...entries.map((name) => `__tests__/e2e/${name}/`), '__tests__/slow/'].sort()).toEqual(
@@ -13,12 +13,12 @@ describe('the shards', () => {
     )
   })
 
-  it('have no row for paths that are gone', () => {
+  it('have no rule for paths that no longer exist', () => {
     const files = projectFiles()
     expect(ROWS.filter(([paths]) => !files.some((file) => paths.test(file)))).toEqual([])
   })
 
-  it('try every source file on hosts', () => {
+  it('test every source file on hosts', () => {
     const sources = projectFiles().filter((file) => /^src\/.*\.(ts|sh)$/.test(file))
     expect(sources.length).toBeGreaterThan(300)
     expect(sources.filter((file) => shardsFor([file]).every((shard) => shard === 'slow'))).toEqual([])
@@ -57,7 +57,7 @@ describe('the shards', () => {
     [['__tests__/e2e/support/lab.ts'], SHARDS],
     [['lab/lib/host.sh'], SHARDS],
     [['package-lock.json'], SHARDS],
-  ])('for %j are %j', (paths, shards) => {
+  ])('selected for changes to %j are %j', (paths, shards) => {
     expect(shardsFor(paths)).toEqual(shards)
   })
 })

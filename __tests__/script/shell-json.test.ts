@@ -7,7 +7,7 @@ import { SHELLS } from '../host/local-session.js'
 const scripts: Readonly<Record<string, string>> = sh
 
 describe('src/host/sh.json', () => {
-  test.each(SHELLS)('has nothing that $name cannot read', ({ argv: [shell = '', ...flags] }) => {
+  test.each(SHELLS)('has no syntax errors for $name', ({ argv: [shell = '', ...flags] }) => {
     const wrong = Object.entries(scripts).flatMap(([name, input]) => {
       const { status, stderr } = spawnSync(shell, [...flags, '-n'], { input, encoding: 'utf8' })
       return status === 0 && stderr === '' ? [] : [`${name}: ${stderr}`]
@@ -15,17 +15,17 @@ describe('src/host/sh.json', () => {
     expect(wrong).toEqual([])
   })
 
-  it('includes each file that is there to be included, and no other', () => {
+  it('includes every library script, and only those', () => {
     const texts = [...scriptPaths(), ...partPaths()].map(readShell)
     const included = texts.flatMap((text) => [...text.matchAll(/^\s*\. (\S+)$/gm)].map(([, path]) => path))
     expect([...new Set([...included, 'lib/head.sh'])].sort()).toEqual(partPaths().toSorted())
   })
 
-  it('has scripts that need no file beside them on the host', () => {
+  it('has only self-contained scripts', () => {
     expect(Object.keys(scripts).filter((name) => /^\s*\. /m.test(scripts[name] ?? ''))).toEqual([])
   })
 
-  it('tells who reads a script that is kept on the host whose it is', () => {
+  it('identifies etcd-deploy in the header of each script that stays on a host', () => {
     const titled = Object.keys(scripts).filter((name) => scripts[name]?.includes('\n# '))
     expect(titled).toEqual(['revert', 'switch-timer'])
     expect(sh['switch-timer']).toMatch(/^#!\/bin\/sh\n# Left by etcd-deploy /)
@@ -42,23 +42,27 @@ describe('shellScript', () => {
   const made = (text: string): string => shellScript(text, (path) => FILES[path] ?? `no ${path}`)
 
   test.each([
-    ['puts the head first', 'echo\n', 'set -u\necho\n'],
+    ['starts with lib/head.sh', 'echo\n', 'set -u\necho\n'],
     [
-      'leaves comments and empty lines here',
+      'strips comment lines and blank lines',
       '# What.\n\nif x; then\n  # Why.\n  y # z\nfi\n',
       'set -u\nif x; then\n  y # z\nfi\n',
     ],
-    ['includes in place', 'a=1\n. lib/one.sh\none\n', 'set -u\na=1\none() { :; }\none\n'],
+    ['inlines an included file', 'a=1\n. lib/one.sh\none\n', 'set -u\na=1\none() { :; }\none\n'],
     [
-      'includes what is included, once',
+      'inlines a nested include only once',
       '. lib/two.sh\n. lib/one.sh\ntwo\n',
       'set -u\none() { :; }\ntwo() { one; }\ntwo\n',
     ],
     [
-      'keeps a here-document as it is',
+      'leaves a here-document unchanged',
       'cat <<UNIT || x\n[Unit]\n\n# Of systemd.\n. lib/one.sh\nUNIT\n\n# Why.\nx\n',
       'set -u\ncat <<UNIT || x\n[Unit]\n\n# Of systemd.\n. lib/one.sh\nUNIT\nx\n',
     ],
-    ['keeps a title', '#!/bin/sh\n# Whose.\n\n# How.\nx\n', '#!/bin/sh\n# Whose.\nset -u\nx\n'],
+    [
+      'keeps the header comment after a shebang',
+      '#!/bin/sh\n# Whose.\n\n# How.\nx\n',
+      '#!/bin/sh\n# Whose.\nset -u\nx\n',
+    ],
   ])('%s', (_what, text, script) => expect(made(text)).toBe(script))
 })

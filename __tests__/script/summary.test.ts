@@ -16,14 +16,19 @@ describe('the summary of script/test', () => {
       '11 passed, 0 failed, 20 skipped',
       true,
     ],
-    ['fails with a test', [part(false, { passed: 7, failed: 2 })], '7 passed, 2 failed, 0 skipped', false],
     [
-      'fails with a suite that was not set up',
+      'fails if a test fails',
+      [part(false, { passed: 7, failed: 2 })],
+      '7 passed, 2 failed, 0 skipped',
+      false,
+    ],
+    [
+      'fails if the setup of a suite fails',
       [part(false, { skipped: 30 })],
       '0 passed, 1 failed, 30 skipped',
       false,
     ],
-    ['fails with a part that counted nothing', [part(false)], '0 passed, 1 failed, 0 skipped', false],
+    ['fails if a part fails without results', [part(false)], '0 passed, 1 failed, 0 skipped', false],
     [
       'fails if many tests were skipped',
       [part(true, { skipped: 21 })],
@@ -54,7 +59,7 @@ describe('the summary of script/test', () => {
     })
   })
 
-  it('repeats the failures, for whoever has only the end of the log', () => {
+  it('repeats the failures at the end of the log', () => {
     expect(summaryOf([part(false, { failed: 1, failures: ['a.test.ts > b: c'] })]).text).toContain(
       'a.test.ts > b: c',
     )

@@ -26,7 +26,7 @@ test('an unhandled rejection fails the program and prints its cause', () => {
   expect(stderr).toMatch(/^Error: no lab.*disk full/s)
 }, 60_000)
 
-test('every development program installs the handler', () => {
+test('every development program installs the handler for uncaught errors', () => {
   const programs = projectFiles().filter((file) => file.endsWith('.mts'))
   expect(programs).toContain('bench/bench.mts')
   expect(programs.filter((file) => !textOf(file).includes("/uncaught-errors.js'"))).toEqual([])
