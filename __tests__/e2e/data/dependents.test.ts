@@ -159,7 +159,7 @@ describe('units that depend on etcd', () => {
     const { warnings } = await cluster.succeed(cluster.asking({ confirm: '' }))
     expect(await states()).toEqual([STOPPED, STOPPED, STOPPED])
     expect(warnings.filter((one) => one.includes('.service'))).toEqual([
-      expect.stringMatching(new RegExp(`${cluster.name(2)}: .*: db.service$`)),
+      expect.stringMatching(new RegExp(`${cluster.name(2)}: .* systemctl start db.service$`)),
     ])
   })
 })
