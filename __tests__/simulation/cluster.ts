@@ -1,10 +1,9 @@
-import { TurnLedger } from './turns.js'
 import { createHost, entriesOf, isOlder, noteHealth, quorumIn, replicate } from './host.js'
 import { restartsOnRevert, restoreFiles } from './host.js'
 import type { Build, Host } from './host.js'
+import { elect, handOver } from './leadership.js'
 import { foundLife, hasWal, lifeFor, type Life } from './lives.js'
 import { boot, hasParted, notify, part } from './machine.js'
-import { elect, handOver } from './leadership.js'
 import {
   areLinked,
   changeMembers,
@@ -15,6 +14,7 @@ import {
   type Members,
   startRaft,
 } from './raft.js'
+import { TurnLedger } from './turns.js'
 
 export const TICK_MS = 200
 export const AUTO_RESTART_MS = 5_000

@@ -1,4 +1,3 @@
-import { finishTurnsStage, hasTurnsToFinish, withHooks } from './turns.js'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
 import type { RollPolicy, RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { RollFailure } from '../../src/engine/stop.js'
@@ -8,6 +7,7 @@ import { mendDisks } from './lives.js'
 import { CLUSTER_ID } from './look.js'
 import { buildOf, QUIET, randomFrom, type RunOfScenario, type Scenario } from './scenario.js'
 import { type Engine, policyOf, RUNS_TO_CONVERGE, type Simulated } from './simulate.js'
+import { finishTurnsStage, hasTurnsToFinish, withHooks } from './turns.js'
 import { startRun } from './world.js'
 
 const withRules: Engine = (task, policy, world, signal) =>

@@ -1,4 +1,3 @@
-import { finishTurnsStage, withHooks } from './turns.js'
 import type { Engine } from '../../src/engine/engine.js'
 import { createJoinEngine, MEMBER_RULES, removeEngine } from '../../src/engine/members.js'
 import type { RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
@@ -8,6 +7,7 @@ import type { Cluster } from './cluster.js'
 import type { Host } from './host.js'
 import { CLUSTER_ID, peerUrlOf } from './look.js'
 import { isSaved, saveSnapshots, worksOf } from './raft.js'
+import { finishTurnsStage, withHooks } from './turns.js'
 
 /** Stages that change who is a member, what is left of one, or what its next start begins with. */
 const KINDS = [

@@ -1,4 +1,3 @@
-import { simulatedTurnMarkers } from './turns.js'
 import type { ClusterView, ClusterDriver } from '../../src/engine/port.js'
 import type { VerifyCertificate } from '../../src/engine/renew.js'
 import { NO_EXIT_REASON } from '../../src/etcd/exit-reason.js'
@@ -13,6 +12,7 @@ import { membership } from './membership.js'
 import { provePair } from './pairs.js'
 import { worksOf } from './raft.js'
 import type { RunOfScenario } from './scenario.js'
+import { simulatedTurnMarkers } from './turns.js'
 
 /** A call that had its effect. */
 export interface Done {

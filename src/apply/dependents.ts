@@ -1,9 +1,9 @@
 /** Sees that the units which were stopped or restarted with etcd run again. Asks no host that has none. */
 import { shell } from '../advised-command.js'
 import { STATE_DIR } from '../cluster/places.js'
+import { DEPENDENTS_DOWN } from '../engine/end-of-turn.js'
 import type { Engine } from '../engine/engine.js'
 import { thenRunAgain } from '../engine/stop.js'
-import { DEPENDENTS_DOWN } from '../engine/end-of-turn.js'
 import { Failure, listOfProblems } from '../failure.js'
 import { forgetDependents, resumeDependents } from '../host/dependents.js'
 import type { Site } from '../host/site.js'

@@ -1,10 +1,10 @@
 // The hooks around a member's change, and the last steps of its turn. A run also takes those steps for the
 // turns that an earlier run left unfinished.
 
-import { watchForCrashes } from './crash-gate.js'
 import { shell } from '../advised-command.js'
 import { canAdvanceTurn } from '../cluster/roll/turn.js'
 import { errorClause, retryAfter } from '../failure.js'
+import { watchForCrashes } from './crash-gate.js'
 import { requireNoEarlierRegression, requireReopenedPort } from './regression-gate.js'
 import { cancelledBefore, causeFacts, rollFailure, wordsForTask } from './stop.js'
 import { recordSoakPassed, recordTurnBegun, recordTurnEnded, soakMember } from './turn-marker.js'

@@ -1,4 +1,3 @@
-import { soakMember } from './turn-marker.js'
 import type { RollPhase } from '../cluster/roll/phase.js'
 import { timeForDatabase } from '../cluster/sizes.js'
 import { errorSentence } from '../failure.js'
@@ -12,6 +11,7 @@ import {
   type RollTask,
 } from './port.js'
 import { cancelledBefore, rollFailure, causeFacts, waitLonger } from './stop.js'
+import { soakMember } from './turn-marker.js'
 import { oneByOne, changeMemberWithChecks, refuseDowntime, type Act } from './turns.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 import { type WaitResult, waitFor, whyUnhealthy } from './wait.js'

@@ -5,9 +5,9 @@
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
 
-import type { TurnAct, UnfinishedTurn } from '../cluster/roll/turn.js'
 import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll/phase.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
+import type { TurnAct, UnfinishedTurn } from '../cluster/roll/turn.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/status/answers.js'
 import type { HashPace, KeysHash } from '../cluster/status/divergence.js'

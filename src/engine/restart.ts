@@ -1,10 +1,9 @@
 /** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
-import { soakMember } from './turn-marker.js'
-import { beginTurn, finishTurn } from './end-of-turn.js'
 import { RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import { checkBeforeOutage, DEFRAGMENT_RULES } from './defragment.js'
+import { beginTurn, finishTurn } from './end-of-turn.js'
 import {
   defineEngine,
   type Engine,
@@ -15,6 +14,7 @@ import {
 } from './engine.js'
 import type { ClusterView, RollResult, Verdict } from './port.js'
 import { cancelledBefore, causeFacts, rollFailure, type Stop, thenRunAgain, wordsForTask } from './stop.js'
+import { soakMember } from './turn-marker.js'
 import { type Act, actBetweenGates, refuseDowntime } from './turns.js'
 import { findMember } from './view.js'
 import { whyUnhealthy } from './wait.js'

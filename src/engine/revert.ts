@@ -3,7 +3,6 @@
 // the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
 
 import { ROLLED_ENTRY } from '../cluster/roll/history.js'
-import { pendingSoak, recordSoakPassed } from './turn-marker.js'
 import { minorOf } from '../cluster/version.js'
 import { errorSentence, errorClause, withoutStop } from '../failure.js'
 import { formatDuration } from '../time/format.js'
@@ -17,6 +16,7 @@ import {
   type MemberView,
 } from './port.js'
 import { rollFailure, type RollFailure, cancelledBefore } from './stop.js'
+import { pendingSoak, recordSoakPassed } from './turn-marker.js'
 import { isHostUnreachable, findMember } from './view.js'
 import { waitFor, whyUnhealthy } from './wait.js'
 import {

@@ -1,6 +1,10 @@
 // Members take turns in one place: restarts, defragmentation and membership changes all go through
 // `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
+import { errorClause, runOf } from '../failure.js'
+import { count } from '../text.js'
+import { formatDuration } from '../time/format.js'
+import { requireNoCrash, watchForCrashes } from './crash-gate.js'
 import {
   beginTurn,
   DEPENDENTS_DOWN,
@@ -8,10 +12,6 @@ import {
   finishEarlierTurns,
   finishTurn,
 } from './end-of-turn.js'
-import { errorClause, runOf } from '../failure.js'
-import { count } from '../text.js'
-import { formatDuration } from '../time/format.js'
-import { requireNoCrash, watchForCrashes } from './crash-gate.js'
 import { withMembershipCheck } from './old-members.js'
 import { PASSED, type Verdict, type ClusterView, type Successor, refusalFacts } from './port.js'
 import {

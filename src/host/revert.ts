@@ -1,14 +1,14 @@
-import type { TurnMarker } from '../cluster/roll/turn.js'
-import { turnMarkerText } from './turn-marker.js'
 import { shell } from '../advised-command.js'
 import type { Layout } from '../cluster/desired.js'
 import { STORE } from '../cluster/places.js'
+import type { TurnMarker } from '../cluster/roll/turn.js'
 import { Failure } from '../failure.js'
 import type { Command } from '../ssh/port.js'
 import { describeHost, runScript } from './refusal.js'
 import { revertUnit, rolledFiles, rollStateDir, ROOTS, lockFailures } from './roll.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
+import { turnMarkerText } from './turn-marker.js'
 
 const SEE_JOURNAL = `see the journal of that host (${shell`journalctl -t etcd-deploy`})`
 

@@ -1,5 +1,4 @@
 /** The stages of `restart` and `reboot`. */
-import { finishTurns } from './finish-turns.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
@@ -28,6 +27,7 @@ import { hostsOfItems, onAllHosts, type VerifyingContext } from '../context.js'
 import { waitingForDependentUnits } from '../dependents.js'
 import { rebootAndWait } from '../reboot.js'
 import { defragmentTask } from '../tasks.js'
+import { finishTurns } from './finish-turns.js'
 
 export interface RestartContext extends VerifyingContext {
   readonly operation: RestartOperation

@@ -4,7 +4,6 @@
  * members allow both names, get certificates with the new name, and then allow only the new name. Each
  * observation shows which step is next.
  */
-import { hasNoOwnWork } from '../step.js'
 import { type Desired, type DesiredCertificates, isGiven, lastFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -29,6 +28,7 @@ import { when } from '../findings.js'
 import { aboutInput, type Finding, type Plan, type RunRemedy } from '../plan.js'
 import { peerCaOn } from '../state/hosts.js'
 import { mostCommon } from '../state/present-members.js'
+import { hasNoOwnWork } from '../step.js'
 import { subjectOfCertificate } from './foreseen-certificate.js'
 
 type Subject = DesiredCertificates['subject']

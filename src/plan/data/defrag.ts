@@ -1,4 +1,3 @@
-import { summariseEarlierTurns } from '../stages/finish-turns.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
@@ -30,6 +29,7 @@ import {
 } from '../plan.js'
 import { membersIn } from '../stage.js'
 import { describeThreshold } from '../stages/defrag.js'
+import { summariseEarlierTurns } from '../stages/finish-turns.js'
 import { NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { isFull, recoversFromNoSpace, estimateDefragGain } from '../state/database.js'

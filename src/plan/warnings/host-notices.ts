@@ -1,12 +1,12 @@
 /** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
-import type { Desired } from '../../cluster/desired.js'
-import type { Observed } from '../../cluster/observed.js'
-import { unfinishedTurnWarnings } from './unfinished-turns.js'
 import { shell } from '../../advised-command.js'
+import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
 import { allStages, type Plan, type StepPlan } from '../plan.js'
 import { membersIn, type Stage } from '../stage.js'
 import { withDependentEffects } from './dependents.js'
+import { unfinishedTurnWarnings } from './unfinished-turns.js'
 
 /** Warns of each marker file that can stop these stages. Only the run compares the health with that file. */
 export const healthBaselineWarnings = (

@@ -1,8 +1,7 @@
-import { sshTurnMarkers } from '../../apply/turn-markers.js'
-import { hookStepOf, runRestoreHook, runTurnHook } from './hooks.js'
 import type { Canary } from '../../apply/canary.js'
 import type { ApplyContext, StageContext } from '../../apply/context.js'
 import { sshDriver } from '../../apply/ssh-driver.js'
+import { sshTurnMarkers } from '../../apply/turn-markers.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -27,6 +26,7 @@ import { clientTls } from '../certificates/client-tls.js'
 import { showLastStart } from '../ending/why-it-failed.js'
 import { type Run, runFor } from '../run.js'
 import { beginCanary } from './canary.js'
+import { hookStepOf, runRestoreHook, runTurnHook } from './hooks.js'
 import { makeMaterials } from './materials.js'
 
 /** The progress text of each phase, shown after the member's name. */

@@ -1,5 +1,4 @@
 /** Plans the next step of a run, shows it, and checks it against what was approved. */
-import { unfinishedTurnWarnings } from '../../plan/warnings/unfinished-turns.js'
 import { randomBytes } from 'node:crypto'
 import type { Observed } from '../../cluster/observed.js'
 import type { Target } from '../../cluster/target.js'
@@ -15,6 +14,7 @@ import { compareWithShown } from '../../plan/steps/compare.js'
 import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import { withHostNotices } from '../../plan/warnings/host-notices.js'
 import { withOrigins } from '../../plan/warnings/origins.js'
+import { unfinishedTurnWarnings } from '../../plan/warnings/unfinished-turns.js'
 import { overviewLines, planDetailLines, planLines } from '../../report/lines.js'
 import { mergeSentences, stageLines } from '../../report/steps.js'
 import type { Run } from '../run.js'
