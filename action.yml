@@ -345,12 +345,13 @@ inputs:
     description: >-
       Shell command to run on the runner before each member is restarted, rebooted, defragmented, added, removed or
       moved, for example to drain a load balancer. The command receives the environment variables `ETCD_DEPLOY_MEMBER`,
-      `ETCD_DEPLOY_ENDPOINT` and `ETCD_DEPLOY_STEP` (`roll`, `reboot`, `defrag`, `join`, `remove`, `move` or `restore`),
-      and times out after 10 minutes. If it fails, the run stops before changing that member.
+      `ETCD_DEPLOY_ENDPOINT`, `ETCD_DEPLOY_VERSION` and `ETCD_DEPLOY_STEP` (`roll`, `reboot`, `defrag`, `join`,
+      `remove`, `move` or `restore`), and times out after 10 minutes. If it fails, the run stops before changing that
+      member.
   after-member:
     description: >-
       Shell command to run after each member is healthy again. It has the same environment and timeout as
-      `before-member`.
+      `before-member`. If it fails or the run stops before it, the next run calls it before changing another member.
   reboot-when:
     description: >-
       Which hosts the `reboot` operation reboots. `needed` selects hosts that report a pending reboot, for example after

@@ -177,9 +177,9 @@ inputs:
   canary: '`true`：在滚动更新期间持续写入一个带租约的 key，并测量最长写入中断时间。'
   before-member: >-
     在每个成员重启、主机重启、碎片整理、加入、移除或迁移之前，在 runner 上执行的 shell 命令，例如从负载均衡器摘除该成员。环境变量中有
-    `ETCD_DEPLOY_MEMBER`、`ETCD_DEPLOY_ENDPOINT` 和 `ETCD_DEPLOY_STEP`（`roll`、`reboot`、`defrag`、`join`、`remove`、`move` 或 `restore`）。最长执行 10
+    `ETCD_DEPLOY_MEMBER`、`ETCD_DEPLOY_ENDPOINT`、`ETCD_DEPLOY_VERSION` 和 `ETCD_DEPLOY_STEP`（`roll`、`reboot`、`defrag`、`join`、`remove`、`move` 或 `restore`）。最长执行 10
     分钟。命令失败时，作业会在改动该成员之前终止。
-  after-member: 与 `before-member` 相同，但在每个成员恢复健康之后执行。
+  after-member: 与 `before-member` 相同，但在每个成员恢复健康之后执行。如果命令失败，或作业在执行它之前终止，下一次运行会先执行它，再改动其他成员。
   reboot-when: >-
     `reboot` 重启哪些主机。`needed`：需要重启的主机，例如内核更新之后。设置了 `before-member` 时，在它执行之后才询问每台主机，因此可以在其中安装更新。`always`：所有主机。
   reboot-timeout: '`reboot` 等待一台主机关机并重新启动的最长时间。超时则本次运行停止。'
