@@ -93,4 +93,10 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     const { stdout } = await run(`. lib/any-machine.sh\nprintf '%s\\n' ${lines} | version_line`)
     expect(stdout).toBe('etcd Version: 3.4.45\n')
   })
+
+  it('skips the protobuf warning of later 3.4 releases when it reads the version', async () => {
+    const lines = `'WARNING: Package "generator" is deprecated.' '\tA future release' '' 'etcd Version: 3.4.45'`
+    const { stdout } = await run(`. lib/any-machine.sh\nprintf '%s\\n' ${lines} | version_line`)
+    expect(stdout).toBe('etcd Version: 3.4.45\n')
+  })
 })

@@ -45,6 +45,10 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
       'invalid value "a" for flag -max-wals: parse error',
       'invalid value "a" for flag --max-wals: parse error',
     ],
+    [
+      'WARNING: Package "generator" is deprecated.\n\tA future release\n\nflag provided but not defined: -old',
+      'flag provided but not defined: --old',
+    ],
   ])('names the flag: %s', async (said, shown) => {
     await expect(tried(`echo '${said}' >&2; echo Usage: >&2; exit 2`)).rejects.toThrow(
       `etcd 3.6.14 rejects the flags that it would be started with: ${shown}; no member was restarted; correct the flag in etcd-args`,

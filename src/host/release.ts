@@ -201,7 +201,9 @@ export const tryFlags = async (
     timeoutMs: 30_000,
   })
   if (code === 0) return
-  const errorLine = stderr.trim().split('\n')[0] || `exit status ${code}`
+  // Later 3.4 releases begin with a warning about a protobuf package.
+  const printed = stderr.replace(/^WARNING: Package .*\n(?:\t.*\n)*/, '')
+  const errorLine = printed.trim().split('\n')[0] || `exit status ${code}`
   // These codes mean that timeout(1) could not start the program, so etcd never saw the flags.
   const execError = code === 126 || code === 127 ? explainExecError(errorLine, folderOf(binary)) : undefined
   if (execError) {
