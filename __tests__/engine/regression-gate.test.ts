@@ -139,7 +139,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
   }
   const STOPPED = { where: 'etcd-2', kinds: ['client-port'] }
 
-  it('stops nothing if after-member reopens it', async () => {
+  it('does not stop the run if after-member reopens it', async () => {
     const { start, markers } = closingPorts()
     expect((await start(portReading(true))).rolled).toEqual(ALL)
     expect(markers.size).toBe(0)
@@ -190,11 +190,11 @@ describe('a roll completes', () => {
     expect(markers.size).toBe(0)
   })
 
-  it('with two reads of each host, and no additional look', async () => {
+  it('with two reads of each host, and no additional observation', async () => {
     let reads = 0
     const { roll, run } = gated(() => portReading(++reads > 0))
     const plain = setUp(['good', 'good', 'good'], undefined, false)
-    // With this interval, a member has always started by the second look.
+    // With this interval, a member has always started by the second observation.
     const policy = { soakMs: 0, pollMs: 1000 }
     await Promise.all([roll({}, policy), plain.go({}, policy)])
     const looks = ({ done }: typeof run) => done.filter(({ name }) => name === 'observe').length
@@ -203,7 +203,7 @@ describe('a roll completes', () => {
   })
 })
 
-describe('an error of a rule on the host', () => {
+describe('an error from a host health rule', () => {
   const withDatabase = (isLost: boolean): HostReading => {
     const unread = { ok: false, reason: 'systemd did not respond' } as const
     const lostFiles = {
@@ -234,14 +234,14 @@ describe('an error of a rule on the host', () => {
     expect(facts.kinds).toEqual(['data-missing'])
   })
 
-  it('does not stop it if it existed before, and rules without signals are logged', async () => {
+  it('does not stop the roll if it existed before, and rules that lack data are logged as skipped', async () => {
     const { roll, run } = gated(() => withDatabase(true))
     expect((await roll()).rolled).toEqual(ALL)
     expect(run.said).toContainEqual(mentioning('skipped', 'disk-full', 'systemd did not respond'))
   })
 })
 
-describe('an error of a rule on the whole cluster', () => {
+describe('an error from a cluster-wide health rule', () => {
   /** Rolls while etcd-3 reports another raft term whenever `differs` holds for etcd-2. */
   const rollWithOtherTerm = (differs: (host: Host, now: number) => boolean) => {
     const { roll, run, cluster } = gated(() => portReading(true))
@@ -263,7 +263,7 @@ describe('an error of a rule on the whole cluster', () => {
     expect(facts.kinds).toEqual(['term'])
   })
 
-  it('does not stop it if it existed before, or passes', async () => {
+  it('does not stop the roll if it existed before or is temporary', async () => {
     expect((await rollWithOtherTerm(() => true)).rolled).toEqual(ALL)
     const briefly = (host: Host, now: number) =>
       isUpdated(host) && now < (host.process?.startedAt ?? 0) + 8000

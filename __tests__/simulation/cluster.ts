@@ -21,8 +21,8 @@ export const AUTO_RESTART_MS = 5_000
 const CLUSTER_VERSION_MS = 4_000
 
 /**
- * A small model of etcd on a few hosts, in virtual time: raft with elections, one independent writer, systemd units, the armed
- * timers of hosts. What breaks an invariant is written down at the tick at which it happens.
+ * A small model of an etcd cluster in virtual time: raft with elections, one independent writer, systemd
+ * units and rollback timers. An invariant violation is recorded at the tick in which it happens.
  */
 export class Cluster {
   readonly hosts: readonly Host[]
@@ -31,13 +31,13 @@ export class Cluster {
   now = 0
   leader: Host | undefined
   term = 1
-  /** Highest entry that the writer was told is safe. */
+  /** The highest log entry that was acknowledged to the writer. */
   acknowledged = 0
-  /** The life that these writes are of. */
+  /** The cluster incarnation to which the acknowledged writes belong. */
   life: Life
   clusterVersion: string
-  strangers = 0 // Added by hand, and never started.
-  /** The member list, without strangers. */
+  strangers = 0 // Members that were added by hand and never started.
+  /** The member list, without `strangers`. */
   listed: Members
   readonly #pids: { next: number } = { next: 100 }
   #electAt = 0
@@ -58,7 +58,10 @@ export class Cluster {
     return quorumIn(this.hosts)
   }
 
-  /** Takes a host out of the member list, or into it, with an id of its own; whoever is out ends by itself, a little later. */
+  /**
+   * Adds a host to the member list with a new ID, promotes it, or removes it. A removed member exits a little
+   * later.
+   */
   seat(host: Host, seat: Host['seat']): void {
     if (host.process?.partsAt !== undefined) this.takeDown(host, 'other', true)
     const isNew = host.seat === 'out'
@@ -71,7 +74,6 @@ export class Cluster {
     if (seat === 'out') part(this, host)
   }
 
-  /** Lets time pass. */
   advance(ms: number): void {
     const end = this.now + ms
     for (let next = (Math.floor(this.now / TICK_MS) + 1) * TICK_MS; next <= end; next += TICK_MS) {
@@ -83,7 +85,7 @@ export class Cluster {
 
   isHealthy(host: Host): boolean {
     const behaviour = host.process?.build.behaviour
-    // Who leads is by definition not behind.
+    // A leader cannot lag.
     const leads = behaviour === 'lags' && this.leader === host
     const serves = behaviour === 'good' || behaviour === 'crashes' || behaviour === 'other-version' || leads
     return host.activeState === 'active' && serves && this.isReady(host)
@@ -101,7 +103,7 @@ export class Cluster {
     )
   }
 
-  /** The guard refuses it where the WAL is gone; systemd does not try again then. */
+  /** The unit's guard refuses to start etcd if the WAL is missing, and systemd then does not retry. */
   start(host: Host): void {
     host.againAt = undefined
     if (host.guarded && !hasWal(host)) {
@@ -116,7 +118,10 @@ export class Cluster {
     startRaft(this, host)
   }
 
-  /** Ends the process. `gracefully`: SIGTERM, whereupon a leader hands over (server/embed/etcd.go Close). */
+  /**
+   * Stops the process. `gracefully` means SIGTERM, on which a leader transfers leadership
+   * (server/embed/etcd.go Close).
+   */
   takeDown(host: Host, by: 'us' | 'other', gracefully: boolean): void {
     if (this.isHealthy(host) || host.downBy === undefined) host.downBy = by
     host.process = undefined
@@ -132,7 +137,7 @@ export class Cluster {
     this.#sample()
   }
 
-  /** What `systemctl restart` does. `blames`: who has it down from then on. */
+  /** Models `systemctl restart`. The resulting downtime is attributed to `blames`. */
   restart(host: Host, by: 'us' | 'other', blames = by): void {
     this.takeDown(host, blames, true)
     if (by === 'us') host.stops++
@@ -141,14 +146,14 @@ export class Cluster {
     this.#sample()
   }
 
-  /** Gives whether it could be moved. */
+  /** Returns whether the transfer succeeded. */
   moveLeader(to: Host): boolean {
     const isMoved = handOver(this, to, this.#voting())
     if (isMoved) this.#notifyAll()
     return isMoved
   }
 
-  /** What the timer does, and `revert`. */
+  /** Rolls the host back, as the rollback timer and `revert` do. */
   putBack(host: Host): void {
     const restarts = restartsOnRevert(host)
     restoreFiles(host)
@@ -172,7 +177,7 @@ export class Cluster {
     this.#sample()
   }
 
-  /** Who has waited for a leader serves from the moment there is one. */
+  /** Members that were waiting for a leader serve as soon as there is one. */
   #notifyAll(): void {
     for (const host of this.hosts) notify(this, host)
   }
@@ -189,7 +194,7 @@ export class Cluster {
       if (host.files.pair === 'refused') return
       if (behaviour === 'amnesia') host.otherWal = true
       else if (host.life === undefined) {
-        // Whoever was added is told to take part in what is there, and founds nothing.
+        // An added member joins the existing cluster and never bootstraps a new one.
         const life =
           host.seat === 'learner' ? (this.leader?.life ?? 'refused') : lifeFor(host, this.hosts, this.now)
         if (life === 'refused') return this.#exit(host)
@@ -202,7 +207,7 @@ export class Cluster {
   }
 
   #exit(host: Host): void {
-    // A member that nobody has confirmed is down by our hand, whatever made it exit; not one that runs what was there before.
+    // Any exit of a process that runs an unconfirmed change is attributed to the run.
     this.takeDown(host, host.kept && host.process?.build === host.files ? 'us' : 'other', false)
     host.activeState = 'activating'
     host.subState = 'auto-restart'

@@ -14,8 +14,8 @@ const withRules: Engine = (task, policy, world, signal) =>
   defragmentEngine(task, policy, world, signal, DEFRAGMENT_RULES)
 
 /**
- * Plays a scenario in which databases are written anew, whatever the builds in it are: runs with faults, then a world that is put
- * right, in which runs have to come to an end.
+ * Simulates a defragmentation and ignores the scenario's builds. First come the runs with faults; then the
+ * cluster is repaired, and fault-free runs must converge.
  */
 export const simulateDefragment = async (
   scenario: Scenario,
@@ -100,7 +100,7 @@ const endOf = async (
   }
 }
 
-/** As a plan would have it; undefined: every member is done. */
+/** Returns the task that a plan would produce, or undefined if every member is done. */
 const taskOf = (
   { hosts, turns }: Cluster,
   isDone: (host: Host) => boolean,

@@ -9,7 +9,7 @@ import { CLUSTER_ID, peerUrlOf } from './look.js'
 import { isSaved, saveSnapshots, worksOf } from './raft.js'
 import { finishTurnsStage, withHooks } from './turns.js'
 
-/** Stages that change who is a member, what is left of one, or what its next start begins with. */
+/** The stages that change the membership, the data of former members, or the raft snapshots. */
 const KINDS = [
   'finish-turns',
   'save-snapshots',
@@ -24,13 +24,13 @@ type Kind = (typeof KINDS)[number]
 
 const isKind = (kind: string): kind is Kind => (KINDS as readonly string[]).includes(kind)
 
-/** What does the work; a test may put something worse in its place. */
+/** The engines and rules that do the work. A test may substitute a broken one. */
 export interface Hands {
   readonly join: Engine<RollResult>
   readonly remove: Engine<RollResult>
   /** The order of stages. */
   readonly stages: readonly Kind[]
-  /** Is this member to be replaced? */
+  /** Returns whether this member must be replaced. */
   readonly isLost: (cluster: Cluster, host: Host) => boolean
 }
 
@@ -59,7 +59,7 @@ const POLICY = {
   allowDowntime: true,
 }
 
-/** What a plan has for the members as they are now, carried out stage by stage. Throws RollFailure. */
+/** Plans for the current members and applies the plan stage by stage. Throws RollFailure. */
 export const carryOut = async (
   { cluster, isWanted, world, signal, version, hooks }: Around,
   { join, remove: removal, stages, isLost }: Hands,
@@ -91,7 +91,7 @@ export const carryOut = async (
     const task: RollTask = { members, act, clusterId: CLUSTER_ID, minorUpgrade: false }
     await engine(task, policy, world, signal, MEMBER_RULES)
   }
-  /** Data preservation, for data that is set aside. */
+  /** Sets data aside, and checks the data preservation invariant. */
   const clear = async (those: readonly Host[]): Promise<void> => {
     for (const host of those) {
       await world.audit(host.name, 'its data are set aside').catch(() => undefined)
@@ -122,7 +122,7 @@ export const carryOut = async (
   const fresh = hosts.filter((host) => isWanted(host) && (host.seat === 'out' || down.includes(host)))
   const going = hosts.filter((host) => !isWanted(host) && host.seat === 'voter' && !down.includes(host))
   const left = hosts.filter((host) => !isWanted(host) && host.life !== undefined)
-  // Where members change, it is done after that: one that is down may be what all the others would wait for.
+  // If the membership changes, snapshots are saved afterwards, because a member that is down may block them.
   const changes = [...down, ...begun, ...fresh, ...going].length > 0
   const finishTurns = (): Promise<void> => {
     const members = hosts
@@ -141,7 +141,7 @@ export const carryOut = async (
     retire: () => clear(left),
   }
   for (const stage of stages) await acts[stage]()
-  // Each run ends with the verdict on the whole cluster, which waits for a while.
+  // Each run ends with a health check of the whole cluster, which waits up to the timeout.
   const until = world.now() + POLICY.timeoutMs
   const isHealthy = (): boolean => hosts.every((host) => host.seat === 'out' || cluster.isHealthy(host))
   while (!isHealthy() && world.now() < until) await world.sleep(POLICY.pollMs)

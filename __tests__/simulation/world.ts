@@ -14,24 +14,24 @@ import { worksOf } from './raft.js'
 import type { RunOfScenario } from './scenario.js'
 import { simulatedTurnMarkers } from './turns.js'
 
-/** A call that had its effect. */
+/** A driver call that took effect. */
 export interface Done {
   readonly name: string
   readonly member: string
   readonly at: number
-  /** The member that led, and whether the run had been cancelled by then. */
+  /** The leader at the time of the call. */
   readonly leader: string
   readonly cancelled: boolean
-  /** Of a look: how many hosts it was to look at closely. */
+  /** For an observation: the number of hosts whose details it requested. */
   readonly closely?: number
 }
 
-/** One run's world: the model, reached over connections that fail, by a runner that may die. */
+/** One run's view of the model, through connections that can fail and a runner that can die. */
 export interface SimulatedRun {
   readonly world: ClusterDriver
   readonly prove: VerifyCertificate
   readonly signal: AbortSignal
-  /** Resolves when the runner dies; the engine is never heard of again. */
+  /** Resolves when the runner dies. The engine's pending call then never returns. */
   readonly died: Promise<'died'>
   readonly done: readonly Done[]
   readonly said: readonly string[]
@@ -39,7 +39,7 @@ export interface SimulatedRun {
 
 const MAX_CALLS = 5_000
 const SLOW_MS = 9_000
-/** Longer than any revert timer runs. */
+/** Longer than any rollback timer. */
 const SUSPENDED_MS = 100_000
 const DEFRAGMENT_MS = 3_000
 
@@ -110,8 +110,8 @@ export const startRun = (
     call(name, member, () => effect(cluster.hosts.find((host) => host.name === member)!))
 
   /**
-   * One voter at a time, for a member that is about to be stopped while it serves: what the last look could show counts, of it and of the others,
-   * as nobody can know what happens while a slow call is on its way.
+   * Checks "one voter at a time" before a serving member is stopped. Only what the last observation could
+   * show counts, because the engine cannot know what happens during a slow call.
    */
   const stops = (host: Host, how = 'restarted'): void => {
     const sick = cluster.hosts.find(
@@ -120,7 +120,7 @@ export const startRun = (
         other.seat === 'voter' &&
         other.unhealthySince !== undefined &&
         other.unhealthySince < lookedAt - 200 &&
-        // That one has become healthy is noted a tick later.
+        // A recovery is recorded one tick late.
         !healthyThen.includes(other.name),
     )
     if (sick && cluster.isHealthy(host) && healthyThen.includes(host.name)) {
@@ -129,8 +129,8 @@ export const startRun = (
   }
 
   /**
-   * Data of one life among members of another, which the last look could show: those had a quorum, and told a member list in which
-   * this one has never been up.
+   * Checks that a member is not started with data from another cluster incarnation, if the last observation
+   * could show that: the others had a quorum, and their member list shows that this member never ran.
    */
   const intoOtherLife = ({ name, life }: Host): void => {
     if (ledThen === undefined || life === undefined || ledThen === life || ledThen.published.has(name)) return
@@ -139,7 +139,7 @@ export const startRun = (
     )
   }
 
-  /** One voter at a time: a change of members counts as one that is down, until somebody has looked at what became of it. */
+  /** One voter at a time: a membership change counts as a member that is down until the next observation. */
   let unsettled = false
   const changes = (what: string): void => {
     if (unsettled)
@@ -147,7 +147,7 @@ export const startRun = (
     unsettled = true
   }
 
-  /** One turn at a time. A repair may go ahead in any case. */
+  /** Checks "one turn at a time". A repair is always allowed. */
   const touches = (member: string): void => {
     const isWhole = cluster.hosts.every(({ name, seat }) => seat === 'out' || healthyThen.includes(name))
     if (isWhole) cluster.violations.push(...cluster.turns.violationsOfTouching(member, hooks))
@@ -237,7 +237,8 @@ export const startRun = (
         intoOtherLife(host)
         touches(member)
         cluster.turns.changed(host)
-        // One that was down at the last look may have come back since, which nobody can know.
+        // A member that was down at the last observation may have recovered since, which the engine cannot
+        // know.
         cluster.restart(host, 'us', healthyThen.includes(host.name) ? 'us' : 'other')
       }),
     disarm: (member, _, turn) =>
@@ -273,7 +274,7 @@ export const startRun = (
     lastWords: (member) => onHost('lastWords', member, () => NO_EXIT_REASON),
     turns: simulatedTurnMarkers(cluster, call),
     hook: async (when, member) => {
-      // A removed member need not be put back.
+      // A removed member does not need to be undrained.
       const hasLeft = cluster.hosts.some(({ name, seat }) => name === member && seat === 'out')
       if (!hooks && when === 'after' && hasLeft) cluster.turns.drained.delete(member)
       if (!hooks) return false

@@ -92,7 +92,7 @@ describe('an unfinished turn', () => {
   it.each([
     ['nothing', changed({})],
     ['a restart', changed({ 2: outdated })],
-  ])('does not void the approval of a plan for %s that was made without hooks', (_, observed) => {
+  ])('does not invalidate the approval of a plan for %s that was made without hooks', (_, observed) => {
     expect(planned(HOOKS, withMarker(observed)).digest).toBe(planned(w.desired, withMarker(observed)).digest)
   })
 })
@@ -132,7 +132,7 @@ describe('the turn of a removal, which another host records', () => {
     expect(recordedTurns(removal('etcd-9', 'dead'))).toMatchObject([{ act: 'remove', host: two }])
   })
 
-  it('does not tell the hook of a removal that never happened', () => {
+  it('is not reported to the hook as a removal if the member was never removed', () => {
     const observed = removal(three, w.cluster.members[2]!.id)
     expect(planned(HOOKS, observed).finished).toEqual([three])
     expect(recordedTurns(observed)).toMatchObject([{ member: three, act: 'roll' }])
