@@ -13,8 +13,8 @@ import { failed, refused } from '../support/refusal.js'
 import { makeToolCache, passed } from '../support/shape.js'
 
 /**
- * A member on host 1, and a blank host 2, with two users who are not root: etcd, whose service somebody has taken over, and mallory, who
- * has an account there.
+ * Host 1 runs a member and host 2 is blank. Two unprivileged users play the attacker: etcd (a compromised
+ * service) and mallory (a local account).
  */
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
@@ -32,12 +32,12 @@ const inputs = async (host: number, more: Readonly<Record<string, string>> = {})
   ...PLACES,
   ...more,
 })
-/** Another one each time: a member that is restarted for it. */
+/** Returns a different setting on each call, so that the member is restarted. */
 const change = (): Record<string, string> => ({ 'etcd-args': `--snapshot-count=${20_000 + 100 * ++changes}` })
 const as = (user: string, line: string, host = 1): Promise<string> =>
   lab.on(host, `setpriv --reuid=${user} --regid=${user} --clear-groups sh -c '${line}'`)
 const started = (): Promise<string> => lab.on(1, 'systemctl show -p ExecMainStartTimestampMonotonic etcd')
-/** Runs until the test is over. */
+/** Runs a command as `user`, and keeps its shell alive until the tests end. */
 const keepAs = (user: string, name: string, line: string): Promise<string> =>
   lab.on(
     1,
@@ -67,7 +67,7 @@ afterAll(async () => {
   await cache?.remove()
 })
 
-test('etcd cannot exchange its own directories, and where it could they are refused before any connection', async () => {
+test('the etcd user cannot replace its own directories, and a wal-dir inside data-dir is refused before connecting', async () => {
   await expect(as('etcd', 'mv /srv/etcd/data /srv/etcd/away')).rejects.toThrow(/Permission denied/)
   await expect(as('etcd', 'ln -s /etc/systemd/system /srv/log/planted')).rejects.toThrow(/Permission denied/)
   const nested = await inputs(1, {
@@ -79,7 +79,7 @@ test('etcd cannot exchange its own directories, and where it could they are refu
   )
 })
 
-test('a bootstrap does not give a directory of the system to etcd by way of a link that etcd has planted', async () => {
+test('a bootstrap refuses data-dir and wal-dir paths where an unprivileged user planted a symlink', async () => {
   await lab.on(2, 'id etcd 2>/dev/null || useradd --system --user-group etcd; mkdir -p /srv/etcd /srv/log')
   await lab.on(2, 'chown etcd: /srv/etcd; chgrp mallory /srv/log; chmod 775 /srv/log')
   await as('etcd', 'ln -s /etc/systemd/system /srv/etcd/data', 2)
@@ -91,7 +91,7 @@ test('a bootstrap does not give a directory of the system to etcd by way of a li
   expect(findings).toContainEqual(unsafe(2, '/srv/log,', 'wal-dir /srv/log/wal', 'drwxrwxr-x, owner root'))
 })
 
-test('a running member is not rolled by ways that others can change, and what is advised does it no harm', async () => {
+test('a rolling change refuses paths that other users can modify, and the advised fixes do not restart etcd', async () => {
   const before = await started()
   // If this test fails half-way, the others still find directories that only root can change.
   const opened = '/srv/etcd /srv/log /opt/kube /etc/kubernetes/ssl /var/lib/etcd-deploy /var/backups/etcd'
@@ -118,7 +118,7 @@ test('a running member is not rolled by ways that others can change, and what is
   const advised = [...failure.matchAll(/chmod a\+x,go-w (\S+) && chown root \1/g)].map(([line]) => line)
   expect(advised).toHaveLength(5)
   for (const line of advised) await lab.on(1, line)
-  // A directory for everybody has no such way out.
+  // No fix is advised for a sticky, world-writable directory.
   await lab.on(1, 'chmod 755 /srv/log')
   expect(await started()).toBe(before)
   passed(await run(await inputs(1, more), cache.options))
@@ -127,8 +127,8 @@ test('a running member is not rolled by ways that others can change, and what is
   )
 })
 
-test('no local user holds up a roll, or a revert, which does not give up', async () => {
-  // As an earlier version leaves it, and as somebody has opened it since.
+test("a local user's file locks cannot block a deploy or a rollback, and a failed rollback is retried", async () => {
+  // Recreate the lock file of an earlier release, and make the state directories world-readable.
   await lab.on(
     1,
     'rm -f /run/etcd-deploy-etcd.lock; touch /run/etcd-deploy-etcd.lock; chmod 644 /run/etcd-deploy-etcd.lock; ' +
@@ -153,7 +153,7 @@ test('no local user holds up a roll, or a revert, which does not give up', async
   await sleep(1000)
   dying.signal('SIGKILL')
   await dying.done.catch(() => undefined)
-  // What it cannot revert for now: a directory is in the way.
+  // A directory in place of ca.pem makes the rollback fail for now.
   await lab.on(1, 'cd /etc/kubernetes/ssl && mv ca.pem /root/ca.pem && mkdir ca.pem')
   await lab.on(1, '! systemctl start etcd-deploy-revert-etcd')
   await until('systemctl is-active --quiet etcd-deploy-revert-etcd-again')
@@ -165,7 +165,7 @@ test('no local user holds up a roll, or a revert, which does not give up', async
   passed(await run(await inputs(1, { operation: 'health' }), cache.options))
 })
 
-test('no local user puts words into the mouth of etcd or of systemd', async () => {
+test('journal entries that a local user forged are not shown as output of etcd or systemd', async () => {
   const id = (await lab.on(1, 'systemctl show -p InvocationID --value etcd')).trim()
   const pid = (await lab.on(1, 'systemctl show -p MainPID --value etcd')).trim()
   const forged = [
@@ -196,7 +196,7 @@ test('no local user puts words into the mouth of etcd or of systemd', async () =
     jumps: [],
   })
   try {
-    // They are in the journal.
+    // Confirm that the forged entries reached the journal.
     await expect
       .poll(() => lab.on(1, 'journalctl --sync; journalctl -b _UID=$(id -u mallory) -o cat'))
       .toContain('1/FORGED')

@@ -25,7 +25,7 @@ const LOSE_LOCK =
   'while [ "$(cat /proc/$pid/comm)" != sshd ] && [ "$(cat /proc/$pid/comm)" != sshd-session ]; do pid=$(cut -d" " -f4 /proc/$pid/stat); done; ' +
   'echo $pid; kill -9 $pid; break; done'
 
-describe('what an attacker, or a mistake, gives', () => {
+describe('malicious or mistaken input', () => {
   beforeAll(async () => {
     lab = await e2eLab()
     await resetHosts(lab)
@@ -33,7 +33,7 @@ describe('what an attacker, or a mistake, gives', () => {
     passed(await go())
   })
 
-  test('flags that open a member, risk its data or end it are refused, all at once, before any connection', async () => {
+  test('reports all unsafe or fatal etcd flags at once, before connecting', async () => {
     const flags = [
       `--listen-client-http-urls=${OPEN}`,
       '--unsafe-no-fsync',
@@ -50,7 +50,7 @@ describe('what an attacker, or a mistake, gives', () => {
     expect(partsOf(result)).toBe('')
   })
 
-  test('a member that runs open is warned of by health and plan, and refused by neither', async () => {
+  test('health and plan warn about a member with an unauthenticated listener, but still pass', async () => {
     onTestFinished(async () => {
       await lab.on(2, `rm -rf ${UNIT}.d; systemctl daemon-reload; systemctl restart etcd`)
       passed(await go({ operation: 'health' }))
@@ -59,7 +59,7 @@ describe('what an attacker, or a mistake, gives', () => {
       2,
       `mkdir -p ${UNIT}.d; printf '[Service]\\nEnvironment=ETCD_LISTEN_CLIENT_HTTP_URLS=${OPEN}\\n' >${DROP_IN}; systemctl daemon-reload; systemctl restart etcd`,
     )
-    // So it is: whoever reaches the port reads and writes.
+    // Confirm that anyone who reaches the port can write.
     const put = async (): Promise<string> => {
       const url = `http://${lab.hosts[1]!.address}:2400/v3/kv/put`
       return (await fetch(url, { method: 'POST', body: '{"key":"eA==","value":"eA=="}' })).text()
@@ -73,7 +73,7 @@ describe('what an attacker, or a mistake, gives', () => {
     }
   })
 
-  test('what a hand-written unit holds is in no plan, report or log', async () => {
+  test('secrets in a hand-edited unit do not appear in the plan, report or log', async () => {
     await lab.on(
       2,
       `cp ${UNIT} /root/unit; sed -i '/^\\[Service\\]/a Environment = "A=1" \\\\\\n  "PASSWORD=hunter2"\\n#Environment=OLD=hunter2\\nExecStartPre=/bin/echo hunter2' ${UNIT}; systemctl daemon-reload; grep -c hunter2 ${UNIT}`,
@@ -91,7 +91,7 @@ describe('what an attacker, or a mistake, gives', () => {
     }
   })
 
-  test('a key in the wrong input is refused and shown nowhere', async () => {
+  test('refuses a private key passed as ssh-user, without printing it', async () => {
     const key = Buffer.from(await readFile(lab.ssh.keyFile)).toString('base64')
     for (const wrong of [key, key.slice(80, 140)]) {
       const { failure, log } = await refused(lab, { ...given, 'ssh-user': wrong }, HOSTS)
@@ -100,7 +100,7 @@ describe('what an attacker, or a mistake, gives', () => {
     }
   })
 
-  test('a passphrase that is a common word tears no output apart', async () => {
+  test('masking a passphrase that is a common word does not corrupt the outputs', async () => {
     const plain = await go({ operation: 'health' })
     for (const word of ['https', 'name']) {
       const result = await go({ operation: 'health', 'ssh-passphrase': word })
@@ -115,7 +115,7 @@ describe('what an attacker, or a mistake, gives', () => {
     }
   })
 
-  test('a lock that is lost in mid-roll ends the run as a cancel would, and the next one goes on', async () => {
+  test('stops a rolling change if a lock is lost, and the next run finishes it', async () => {
     const before = await pids()
     const flag = { 'etcd-args': '--snapshot-count=40000' }
     const started = await start({
@@ -133,7 +133,7 @@ describe('what an attacker, or a mistake, gives', () => {
     expect(failure).toContain(`${named(other)} (root@${lab.hosts[other - 1]!.address}:22)`)
     expect(failure).toContain('no other run')
     expect(log.match(/turn of /g)).toHaveLength(1)
-    // Those whose turn had not come are as they were; the one in hand is finished or reverted.
+    // Only the member whose turn had started may have been restarted.
     const after = await pids()
     for (const host of HOSTS.filter((each) => named(each) !== turn))
       expect(after[host - 1]).toBe(before[host - 1])

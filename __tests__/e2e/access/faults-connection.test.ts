@@ -10,7 +10,7 @@ import { partsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 
-describe('hosts that cannot be reached or do not let us in', () => {
+describe('hosts that are unreachable or refuse the login', () => {
   let lab: Lab
   let address: (host: number) => string
 
@@ -20,11 +20,11 @@ describe('hosts that cannot be reached or do not let us in', () => {
     await blankHosts(lab)
   })
 
-  test('one sentence names a host that is off, one cut off, a wrong host key, a wrong user and a user without sudo', async () => {
+  test('one error lists a powered-off host, an unreachable host, a wrong host key, a wrong user and missing sudo', async () => {
     const inputs = await lab.inputs([1, 2, 3, 4, 5], VERSION)
     onTestFinished(() => blankHosts(lab, [1, 2, 5]))
     await Promise.all([lab.command('kill', '1'), lab.command('cut', '2'), lab.command('user', '5', 'plain')])
-    // What the machine has just learned of the way there would have it wait for an answer.
+    // A cached ARP entry would make the connection wait for its timeout.
     await promisify(execFile)('ip', ['neighbour', 'flush', 'to', address(2)])
     const hosts = [1, 2, 3, `${address(4)} ssh=ghost@${address(4)}`, `${address(5)} ssh=plain@${address(5)}`]
     const result = await refused(
@@ -50,11 +50,11 @@ describe('hosts that cannot be reached or do not let us in', () => {
     expect(of(4)).toContain('ssh-user')
     expect(of(5)).toContain('plain cannot become root')
     expect(of(5)).toContain('"plain ALL=(root) NOPASSWD: ALL"')
-    // Nothing is sent to a host before all of them are there.
+    // No command is sent until all hosts are connected.
     expect(partsOf(result)).toBe('Connect to 5 hosts over SSH')
   })
 
-  test('one host of three that is off is enough to leave the others alone', async () => {
+  test('changes no host if one of three is powered off', async () => {
     const inputs = await lab.inputs([1, 2, 3], VERSION)
     onTestFinished(() => blankHosts(lab, [2]))
     await lab.command('kill', '2')
@@ -64,7 +64,7 @@ describe('hosts that cannot be reached or do not let us in', () => {
     expect(failure).toContain('nothing was changed on any host')
   })
 
-  test('a key that no host takes: says which key was tried, for whom, and what the server takes', async () => {
+  test('reports the key, the user and the accepted login methods if the SSH key is rejected', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-key-'))
     const path = join(folder, 'other')
     try {
@@ -85,7 +85,7 @@ describe('hosts that cannot be reached or do not let us in', () => {
     }
   })
 
-  test('hosts whose sshd forwards nothing or allows few sessions are deployed all the same', async () => {
+  test('deploys to hosts whose sshd forbids forwarding or allows few sessions', async () => {
     const sshd = (host: number, line: string): Promise<string> =>
       lab.on(host, `echo '${line}' >/etc/ssh/sshd_config.d/e2e.conf && systemctl reload ssh`)
     onTestFinished(async () => {
@@ -100,7 +100,7 @@ describe('hosts that cannot be reached or do not let us in', () => {
   })
 })
 
-describe('inputs that cannot be right', () => {
+describe('invalid inputs', () => {
   let lab: Lab
 
   beforeAll(async () => {
@@ -110,7 +110,7 @@ describe('inputs that cannot be right', () => {
   const logins = (host: number): Promise<string> =>
     lab.on(host, 'journalctl --sync; journalctl -q -o cat -u ssh')
 
-  test('everything that is wrong is told at once, and before anything is connected to', async () => {
+  test('reports all problems at once, before connecting', async () => {
     const inputs = await lab.inputs([1, 2, 3, 4], VERSION)
     const before = await Promise.all([logins(1), logins(2), readFile(lab.mirror.logFile, 'utf8')])
     const known = (inputs['ssh-known-hosts'] ?? '').split('\n')
@@ -142,7 +142,7 @@ describe('inputs that cannot be right', () => {
     expect(failure).not.toContain((inputs['ca-key'] ?? '').split('\n')[1])
   })
 
-  test('secrets that are not set are named', async () => {
+  test('lists every required secret that is not set', async () => {
     const inputs = await lab.inputs([1], VERSION)
     const { failure } = failed(
       await run({

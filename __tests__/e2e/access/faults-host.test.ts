@@ -14,8 +14,8 @@ describe('hosts that are not ready for a member', () => {
     await blankHosts(lab)
   })
 
-  test('everything that is wrong on all hosts is told at once, before the first change', async () => {
-    // A neighbour that nobody is: packets go and nobody answers, as behind a firewall that drops them.
+  test('reports the problems of all hosts at once, before the first change', async () => {
+    // A bogus ARP entry loses packets silently, like a firewall that drops them.
     const nobody = `${address(1)} lladdr 02:00:00:00:00:01 dev eth0`
     onTestFinished(async () => {
       await lab.on(5, `ip neigh del ${nobody} || true`)

@@ -13,16 +13,16 @@ import { type Mirror, serveArchive } from './mirror.js'
 import { failed, refused, tracesOf } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
 
-/** Nobody has pinned it. */
+/** A version without a pinned checksum. */
 const NO_RELEASE = '3.5.99'
 
-describe('releases that cannot be had or are not what they should be', () => {
+describe('etcd releases that are unavailable or invalid', () => {
   let lab: Lab
   let folder: string
   let where: (host: number) => string
-  /** Inputs for a cluster of one on that host, downloading anew. */
+  /** Returns the inputs for a single-member cluster on a host. */
   let alone: (host: number, more: Record<string, string>) => Promise<Record<string, string>>
-  /** A mirror of our own, where a test says what SHA256SUMS holds. */
+  /** A separate mirror, on which a test controls the content of SHA256SUMS. */
   let mirror: Mirror
 
   beforeAll(async () => {
@@ -41,7 +41,7 @@ describe('releases that cannot be had or are not what they should be', () => {
 
   const fresh = { env: { RUNNER_TOOL_CACHE: '' } }
 
-  test('a mirror that answers 404, 500, half a file, or nothing after a while changes no host; one that stumbles is asked again', async () => {
+  test('changes no host if the download gets a 404 or 500, is truncated or stalls, and retries a flaky mirror', async () => {
     const before = await tracesOf(lab, [1, 2, 3, 5])
     const from = (host: number, fault: string): Promise<Record<string, string>> =>
       alone(host, { 'download-base-url': `${lab.mirror.url}/${fault}` })
@@ -51,7 +51,7 @@ describe('releases that cannot be had or are not what they should be', () => {
       from(2, '500').then((inputs) => run(inputs, fresh)),
       from(3, 'truncate').then((inputs) => run(inputs, fresh)),
       from(4, 'flaky').then((inputs) => run(inputs, fresh)),
-      // It would go on for two minutes, and then say what the others say.
+      // Otherwise it would retry for two minutes, and then fail like the others.
       stalled.sees('no data for 20000 ms').then(() => stalled.signal('SIGKILL')),
     ])
     await stalled.done
@@ -78,7 +78,7 @@ describe('releases that cannot be had or are not what they should be', () => {
   })
 
   test(
-    'an upload over a slow link lets neither the connection nor other commands time out',
+    'an upload over a slow link does not time out the connection or other commands',
     { tags: ['long'] },
     async () => {
       await lab.command('slow', '1', '2mbit')
@@ -86,7 +86,7 @@ describe('releases that cannot be had or are not what they should be', () => {
     },
   )
 
-  test('an archive with another digest than asked for, pinned or listed is not used', async () => {
+  test('refuses an archive whose checksum differs from archive-sha256, the pinned one or SHA256SUMS', async () => {
     const archive = lab.mirror.archives[VERSION]?.file ?? ''
     const digest = await sha256OfFile(archive)
     const wrong = 'f'.repeat(64)
@@ -107,7 +107,7 @@ describe('releases that cannot be had or are not what they should be', () => {
     expect(listed.warnings.join()).toContain('not a forged release')
   })
 
-  test('an archive that cannot be unpacked, run or is of another version leaves no trace of itself, and the right one then does', async () => {
+  test('an archive that cannot be unpacked or run, or has the wrong version, leaves no files and blocks no later deploy', async () => {
     const digest = await sha256OfFile(lab.mirror.archives[VERSION]?.file ?? '')
     mirror.sums(digest)
     const foreign = await repacked(lab, folder, 'foreign', async (etcd) => {
@@ -119,11 +119,11 @@ describe('releases that cannot be had or are not what they should be', () => {
     const corrupt = await repacked(lab, folder, 'corrupt', async (etcd) => {
       const { size } = await stat(etcd)
       const file = await open(etcd, 'r+')
-      // The header is right, and the code is not.
+      // Keep the ELF header and overwrite the code.
       await file.write(Buffer.alloc(1 << 20, 0xff), 0, Math.min(1 << 20, size - 4096), 4096)
       await file.close()
     })
-    // Room enough, as far as bytes go: that it is not is seen before anything is sent.
+    // Enough bytes but too few inodes, which must be detected before the upload.
     await lab.on(
       2,
       'mkdir -p /opt/kube /run/lab && mount -t tmpfs -o size=400M,nr_inodes=7 lab /opt/kube && echo /opt/kube >>/run/lab/mounts',
@@ -162,7 +162,7 @@ describe('releases that cannot be had or are not what they should be', () => {
   })
 })
 
-/** Inputs for the lab's archive with something done to its etcd. */
+/** Repacks the lab's archive with a modified etcd binary, and returns the inputs that use it. */
 const repacked = async (
   lab: Lab,
   folder: string,

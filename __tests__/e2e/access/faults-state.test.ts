@@ -8,7 +8,7 @@ import { type Mirror, serveArchive } from './mirror.js'
 import { failed, refused } from '../support/refusal.js'
 import { etcdctl, passed } from '../support/shape.js'
 
-describe('hosts that others work on, or that hold what is not ours', () => {
+describe('hosts that are locked by another run or already have an etcd', () => {
   let lab: Lab
   let inputs: Record<string, string>
   let mirror: Mirror
@@ -30,7 +30,7 @@ describe('hosts that others work on, or that hold what is not ours', () => {
     hasCluster = true
   }
 
-  test('a second run is refused and told of the first one, which ends well', async () => {
+  test('refuses a concurrent run and reports who holds the lock, while the first run succeeds', async () => {
     hasCluster = false
     await blankHosts(lab)
     const release = mirror.hold()
@@ -57,7 +57,7 @@ describe('hosts that others work on, or that hold what is not ours', () => {
     hasCluster = true
   })
 
-  test('a host that is a member of another cluster brings the others into none', async () => {
+  test('refuses to form a cluster with a host that is a member of another one', async () => {
     await ensureCluster()
     const result = await refused(lab, await lab.inputs([3, 4, 5], VERSION), [3, 4, 5])
     // A member that is only in the member list is named with its ID.
@@ -67,7 +67,7 @@ describe('hosts that others work on, or that hold what is not ours', () => {
     expect(new Set(unlisted)).toEqual(new Set([nameOf(1), nameOf(2)]))
   })
 
-  test('another service name with other data at the same ports is refused', async () => {
+  test('refuses a second service with another data directory on the same ports', async () => {
     await ensureCluster()
     const other = { ...inputs, 'service-name': 'etcd-two', 'data-dir': '/srv/two' }
     const findings = findingsOf(await refused(lab, other, [1, 2, 3]))
@@ -78,7 +78,7 @@ describe('hosts that others work on, or that hold what is not ours', () => {
     }
   })
 
-  test('an etcd that somebody else started is left alone and named', async () => {
+  test('reports an etcd process of another service, and leaves it alone', async () => {
     await blankHosts(lab, [4])
     onTestFinished(() => blankHosts(lab, [4]))
     await lab.on(
@@ -89,10 +89,10 @@ describe('hosts that others work on, or that hold what is not ours', () => {
     expect(findingsOf(result)).toContainEqual(finding('other-etcd', nameOf(4), 'pid ', 'theirs.service'))
   })
 
-  test('no bootstrap goes over the last data of a cluster: running or stopped, with its hosts, with others or alone', async () => {
+  test('never bootstraps over the last copy of the data, whether its member runs or not and whatever hosts lists', async () => {
     await ensureCluster()
     hasCluster = false
-    // Host 1 has no quorum any more, and holds all that was ever written.
+    // Host 1 now has no quorum, and holds the only copy of the data.
     for (const host of [2, 3]) await lab.on(host, 'systemctl stop etcd && rm -rf /var/lib/etcd/*')
     const lastCopy = finding('has-data', nameOf(1), 'keep /var/lib/etcd', 'only copy')
     expect(findingsOf(await refused(lab, inputs, [1, 2, 3]))).toContainEqual(lastCopy)
@@ -109,7 +109,7 @@ describe('hosts that others work on, or that hold what is not ours', () => {
   })
 })
 
-describe('bootstraps that stop half way', () => {
+describe('interrupted bootstraps', () => {
   let lab: Lab
   let inputs: Record<string, string>
   const nameOf = (host: number): string => `etcd-${lab.hosts[host - 1]?.address}`
@@ -121,9 +121,9 @@ describe('bootstraps that stop half way', () => {
     inputs = await lab.inputs([1, 2, 3], VERSION)
   })
 
-  test('members that do not start: status and journal in the log, the others left alone, and the next run goes on', async () => {
+  test('logs the status and journal of a member that fails to start, and the next run resumes without restarting the others', async () => {
     await blankHosts(lab, [1, 2, 3])
-    // What only etcd itself knows to be wrong stops all of them.
+    // A flag that only etcd itself rejects stops all members.
     const flag = failed(await run({ ...inputs, ...FAILS_AT_START }))
     expect(flag.failure).toContain('etcd did not start')
     expect(flag.failure).toContain('journalctl -u etcd')
@@ -131,7 +131,7 @@ describe('bootstraps that stop half way', () => {
     expect(flag.log).toMatch(/systemctl status etcd on etcd-/)
     expect(flag.log).toMatch(new RegExp(`\\| .*${START_FAILURE.source}`))
 
-    // What is wrong on one host stops that one; the flag is right now.
+    // With the flag corrected, a problem on one host stops only that member.
     await lab.on(
       2,
       `mkdir -p /etc/systemd/system/etcd.service.d && printf '[Service]\\nExecStartPre=/bin/sh -c "echo no luck today; exit 3"\\n' >/etc/systemd/system/etcd.service.d/broken.conf`,
@@ -151,12 +151,12 @@ describe('bootstraps that stop half way', () => {
   })
 
   test(
-    'a runner that dies again and again in the middle of it leaves what the next one finishes',
+    'the next run finishes a bootstrap after the runner was killed at several points',
     { tags: ['long'] },
     async () => {
       await blankHosts(lab, [1, 2, 3])
       const killedAt = async (text: string, afterMs = 0): Promise<void> => {
-        // With debug output, each heading is printed when its part begins.
+        // With debug output, each heading is printed when its section begins.
         const started = await start(inputs, { post: false, env: { RUNNER_DEBUG: '1' } })
         await started.sees(text)
         await new Promise((next) => setTimeout(next, afterMs))
@@ -167,7 +167,7 @@ describe('bootstraps that stop half way', () => {
       await killedAt('::group::Bootstrap the cluster', 400)
       await killedAt('starting etcd-')
       await killedAt('::group::Health of every endpoint')
-      // The members have found each other by now: what is written must survive whatever comes.
+      // The cluster has formed by now, so this write must survive the next run.
       const ctl = etcdctl({ url: `https://${lab.hosts[0]?.address}:2379` })
       await lab.on(1, `${ctl} put mine kept`)
       const result = await run(inputs)

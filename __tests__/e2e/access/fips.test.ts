@@ -42,7 +42,7 @@ afterAll(async () => {
 const plan = async (host: number, more: Readonly<Record<string, string>> = {}) =>
   run({ ...(await lab.inputs([host], VERSION)), operation: 'plan', 'ssh-known-hosts': knownHosts, ...more })
 
-test('says that the host may forbid an Ed25519 key, which is in its authorized_keys', async () => {
+test('explains that a FIPS host may forbid an Ed25519 key even though it is in authorized_keys', async () => {
   const { failure } = (await plan(1)).outputs
   expect(failure).toContain('no Ed25519 host key, so it may forbid that type')
   expect(failure).toContain('ssh-keygen -t ecdsa')
@@ -51,23 +51,26 @@ test('says that the host may forbid an Ed25519 key, which is in its authorized_k
 test.each([
   [1, 'ecdsa-sha2-nistp256', 'the $keys of "100%d"'],
   [2, 'ssh-ed25519', "o'brien's 100%d"],
-])('init makes a key for host %i that logs in after its commands: %s in %s', async (host, type, name) => {
-  const keys = join(home, name)
-  const ownKey = join(home, `own ${host}%d`)
-  const cwd = join(home, `repository-${host}`)
-  await mkdir(join(cwd, '.git'), { recursive: true })
-  await copyFile(join(dirname(lab.ssh.keyFile), 'id_rsa'), ownKey)
-  const options = { cwd, env: { PATH: process.env['PATH'], HOME: home } }
-  const flags = {
-    hosts: addressOf(host),
-    'keys-dir': keys,
-    'ssh-private-key': `@../own ${host}%d`,
-    'ssh-known-hosts': knownHosts,
-  }
-  const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
-  const { stdout } = await call(process.execPath, [BUNDLE, 'init', ...words], options)
-  await call('sh', ['-ec', stdout.match(/^ {5}(?!gh )\S.*/gm)!.join('\n')], options)
-  expect(await readFile(join(keys, 'etcd-deploy.pub'), 'utf8')).toMatch(new RegExp(`^${type} `))
-  const result = await plan(host, { 'ssh-private-key': await readFile(join(keys, 'etcd-deploy'), 'utf8') })
-  expect(result.exitCode, shownLog(result)).toBe(0)
-})
+])(
+  'the commands that init prints authorize its new key on host %i (type %s, directory %s)',
+  async (host, type, name) => {
+    const keys = join(home, name)
+    const ownKey = join(home, `own ${host}%d`)
+    const cwd = join(home, `repository-${host}`)
+    await mkdir(join(cwd, '.git'), { recursive: true })
+    await copyFile(join(dirname(lab.ssh.keyFile), 'id_rsa'), ownKey)
+    const options = { cwd, env: { PATH: process.env['PATH'], HOME: home } }
+    const flags = {
+      hosts: addressOf(host),
+      'keys-dir': keys,
+      'ssh-private-key': `@../own ${host}%d`,
+      'ssh-known-hosts': knownHosts,
+    }
+    const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
+    const { stdout } = await call(process.execPath, [BUNDLE, 'init', ...words], options)
+    await call('sh', ['-ec', stdout.match(/^ {5}(?!gh )\S.*/gm)!.join('\n')], options)
+    expect(await readFile(join(keys, 'etcd-deploy.pub'), 'utf8')).toMatch(new RegExp(`^${type} `))
+    const result = await plan(host, { 'ssh-private-key': await readFile(join(keys, 'etcd-deploy'), 'utf8') })
+    expect(result.exitCode, shownLog(result)).toBe(0)
+  },
+)

@@ -5,7 +5,7 @@ import { partsOf } from '../support/findings.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { makeToolCache, shownLog } from '../support/shape.js'
 
-/** A blank host that somebody else has: what it says of itself is to steer the runner, or to keep it busy. */
+/** A compromised blank host, whose replies try to control the runner or to exhaust its CPU. */
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
 
@@ -25,7 +25,7 @@ const plan = async () =>
     cache.options,
   )
 
-test('no text of a unit begins a line of its own in the log, or is a command there', async () => {
+test('control characters in a unit file cannot inject log lines or workflow commands', async () => {
   const steering = '/srv/x\\r::error::steered\\r##[error]z\\033[2J\\r::stop-commands::w'
   await lab.on(
     1,
@@ -41,7 +41,7 @@ test('no text of a unit begins a line of its own in the log, or is a command the
   expect(result.summary).not.toContain('\r')
 })
 
-test('a unit full of blanks keeps no run busy', async () => {
+test('a unit file with very long runs of spaces does not stall a run', async () => {
   const blanks = `$(head -c 200000 /dev/zero | tr "\\\\0" " ")`
   await lab.on(
     1,
@@ -52,6 +52,6 @@ test('a unit full of blanks keeps no run busy', async () => {
   const result = await plan()
   expect(partsOf(result)).toContain('Inspect the hosts')
   expect(result.exitCode).not.toBeNull()
-  // It was more than a minute.
+  // A slow parser takes more than a minute here.
   expect(result.tookMs).toBeLessThan(25_000)
 })

@@ -17,7 +17,10 @@ let inputs: Record<string, string>
 /** The plan for the blank hosts. */
 let planned: RunResult
 
-/** Each host prints in another way: files of the shell, the user's environment, a process that goes on printing; host 3 is reached by sudo. */
+/**
+ * Sources of unexpected output: shell startup files, the user's environment, and a background process. Host 3
+ * is reached through sudo.
+ */
 const NOISE: readonly (readonly [host: number, line: string])[] = [
   [
     1,
@@ -51,7 +54,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await resetHosts(lab, HOSTS)
-  // sshd has to read its files anew.
+  // Make sshd reload its configuration.
   await lab.on(2, SSHD_ANEW)
   await cache.remove()
 })
@@ -60,7 +63,7 @@ const go = (more: Readonly<Record<string, string>> = {}) => run({ ...inputs, ...
 const started = async (): Promise<readonly string[]> =>
   Promise.all(HOSTS.map((host) => lab.on(host, 'systemctl show -p MainPID etcd')))
 
-test('a cluster is planned, made, found as it is and healthy through logins that print', async () => {
+test('plan, deploy and health work when login scripts print output', async () => {
   expect(planned.errors).toEqual([])
   expect(planned.outputs['plan-kind']).toBe('bootstrap')
   const again = await go({ operation: 'plan' })
@@ -72,7 +75,7 @@ test('a cluster is planned, made, found as it is and healthy through logins that
   expect(reportOf(health).verdict?.endpoints.map(({ healthy }) => healthy)).toEqual([true, true, true])
 })
 
-test('a change that fails is taken back there, and said to be', async () => {
+test('a failed change is rolled back and reported when login scripts print output', async () => {
   const before = await started()
   const result = failed(await go(FAILS_AT_START))
   expect(result.failure).toContain('rolled back and is healthy')
@@ -80,7 +83,7 @@ test('a change that fails is taken back there, and said to be', async () => {
   expect(after.filter((pid, index) => pid !== before[index])).toHaveLength(1)
 })
 
-test('an upgrade is rolled and confirmed', async () => {
+test('an upgrade is applied and confirmed when login scripts print output', async () => {
   const { archives } = lab.mirror
   const result = await go({ version: VERSION, 'archive-sha256': archives[VERSION]?.sha256 ?? '' })
   passed(result)

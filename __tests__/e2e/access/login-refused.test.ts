@@ -25,7 +25,7 @@ beforeAll(async () => {
     jumps: [],
   }
 })
-/** Files are reverted; sshd has to read them anew. */
+/** Resetting the host restores sshd's files, which it must then reload. */
 const blank = async (): Promise<void> => {
   await resetHosts(lab, [1])
   await lab.on(1, SSHD_ANEW)
@@ -52,14 +52,14 @@ const sshd = (...lines: readonly string[]): Promise<string> =>
     `printf '%s\\n' ${lines.map((line) => `'${line}'`).join(' ')} >/etc/ssh/sshd_config.d/00-test.conf && sshd -t && ${SSHD_ANEW}`,
   )
 
-/** With a real sshd and a real PAM; the banner must never be taken for an answer. */
-describe('a login is refused', () => {
-  test('for want of a second factor', async () => {
+/** Uses a real sshd and PAM. The banner must never be mistaken for the reason. */
+describe('a refused SSH login', () => {
+  test('reports that the server requires a second factor', async () => {
     await sshd('AuthenticationMethods publickey,keyboard-interactive', 'KbdInteractiveAuthentication yes')
     expect((await refusal('ops')).facts.why).toMatch(/accepted the key .*requires keyboard-interactive/)
   })
 
-  test('while the host boots, and in a maintenance', async () => {
+  test('reports the message in /run/nologin, not the banner', async () => {
     await lab.on(1, "echo 'Back at noon' >/etc/issue.net; echo 'Maintenance until noon' >/run/nologin")
     await sshd('Banner /etc/issue.net')
     const { why, next } = (await refusal('ops')).facts
@@ -69,14 +69,14 @@ describe('a login is refused', () => {
     expect(next).toContain('/run/nologin')
   })
 
-  test('as the account has expired', async () => {
+  test('reports that the account has expired', async () => {
     await lab.on(1, 'chage -E 1 ops')
     const { why, next } = (await refusal('ops')).facts
     expect(why).toMatch(/Your account has expired/)
     expect(next).toContain('chage -E -1 ops')
   })
 
-  test('to an agent with more keys than the server bears', async () => {
+  test('reports that the agent offered more keys than the server allows', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-agent-'))
     const agentSocket = join(folder, 'socket')
     const agent = spawn('ssh-agent', ['-D', '-a', agentSocket], { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -99,8 +99,8 @@ describe('a login is refused', () => {
   })
 })
 
-describe('a login runs no commands', () => {
-  test('as its password has expired', async () => {
+describe('an SSH login that cannot run commands', () => {
+  test('reports that the password has expired', async () => {
     await lab.on(1, 'echo ops:secret | chpasswd && chage -d 0 ops')
     const { what, why, next } = (await refusal('ops')).facts
     expect(what).toContain('runs no commands')
@@ -131,12 +131,12 @@ describe('a login runs no commands', () => {
       /sftp|ForceCommand/,
     ],
     [
-      'a startup file that ends it',
+      'a startup file that exits',
       () => lab.on(1, 'usermod -s /bin/bash ops; echo "echo go away; exit 3" >/home/ops/.bashrc'),
       /exit status 3 .*go away/,
       /startup files/,
     ],
-  ] as const)('but %s', async (_name, prepare, why, next) => {
+  ] as const)('reports the cause: %s', async (_name, prepare, why, next) => {
     await prepare()
     const { facts } = await refusal('ops')
     expect(facts.what).toContain('runs no commands')

@@ -3,12 +3,12 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { basename } from 'node:path'
 
-/** A release mirror in the test's own hands. */
+/** A release mirror that the test controls. */
 export interface Mirror {
   readonly url: string
-  /** What SHA256SUMS says of the archive from now on. */
+  /** Sets the archive's checksum in SHA256SUMS. */
   sums(digest: string): void
-  /** Answers no request for the archive until the function it gives is called. */
+  /** Delays requests for the archive until the returned function is called. */
   hold(): () => void
   close(): void
 }

@@ -11,7 +11,7 @@ import { ca } from '../../inputs/setting.js'
 import { openSshKey } from '../../ssh/keys.js'
 import { failed } from '../support/refusal.js'
 
-/** What a run finds wrong with these inputs; one that is always wrong ends it before any connection. */
+/** Returns the problems reported for these inputs. An invalid version ends the run before it connects. */
 const problemsWith = async (inputs: Readonly<Record<string, string>>): Promise<string> => {
   const good = { hosts: '192.0.2.1', 'ca-cert': ca.certPem, 'ca-key': ca.keyPem, 'ssh-known-hosts': HOST_KEY }
   const result = failed(await run({ ...good, ...inputs, version: 'newest' }))
@@ -22,14 +22,14 @@ const problemsWith = async (inputs: Readonly<Record<string, string>>): Promise<s
 
 const HOST_KEY = '192.0.2.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl'
 
-test('the log is whole, however long it is and however slowly it is read', async () => {
+test('a long log is not truncated when its reader is slow', async () => {
   const hosts = Array.from({ length: 5000 }, (_, index) => `bad!host!${index}`).join('\n')
   const child = spawn(process.execPath, [BUNDLE], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { PATH: process.env['PATH'], HOME: tmpdir(), GITHUB_ACTIONS: 'true', INPUT_HOSTS: hosts },
   })
   const closed = once(child, 'close')
-  // It could have ended by now, with most of what it has to say in no pipe yet.
+  // Give the process time to exit while most of its output is still buffered.
   await sleep(3000)
   const log = await text(child.stdout)
   expect(await closed).toEqual([1, null])
@@ -38,7 +38,7 @@ test('the log is whole, however long it is and however slowly it is read', async
   expect(log).toMatch(/^::error::50\d\d invalid inputs\.%0A.*\(the rest is in the log\)$/m)
 })
 
-describe('what people paste into secrets and lists', () => {
+describe('pasted secrets and lists', () => {
   const forms = [...MANGLINGS, ...MANGLINGS_OF_PEM].filter(([name]) =>
     [
       '\\n for line ends',
@@ -53,13 +53,13 @@ describe('what people paste into secrets and lists', () => {
     ].includes(name),
   )
 
-  test.each(forms)('the keys of SSH and of the CA are understood alike: %s', async (_, mangle) => {
+  test.each(forms)('accepts SSH and CA keys that were pasted with: %s', async (_, mangle) => {
     const [key, caKey] = [mangle(openSshKey('ed25519')), mangle(ca.keyPem)]
     const failure = await problemsWith({ 'ssh-private-key': key, 'ca-key': caKey })
     expect(failure).not.toMatch(/ssh-private-key|ca-key/)
   })
 
-  test('flags on one line are not taken for one value', async () => {
+  test('rejects several etcd flags on one line', async () => {
     for (const [line, said] of [
       ['--snapshot-count=10000 --heartbeat-interval=200', 'contains more than one flag'],
       ['--snapshot-count=10000;--heartbeat-interval=200', 'contains more than one flag'],

@@ -28,7 +28,7 @@ afterAll(() => cache.remove())
 
 const addressOf = (host: number): string => lab.hosts[host - 1]?.address ?? ''
 
-/** Deploys onto host 1 twice, after `prepare` has made it what the test needs. */
+/** Resets host 1, runs `prepare`, and deploys twice. */
 const deploys = async (more: Readonly<Record<string, string>>, prepare: () => Promise<unknown>) => {
   await resetHosts(lab, [1])
   await prepare()
@@ -41,7 +41,7 @@ const deploys = async (more: Readonly<Record<string, string>>, prepare: () => Pr
   })
 }
 
-test('a user with sudo, a key with a passphrase, a login per line', async () => {
+test('deploys as a sudo user set in the hosts line, with a passphrase-protected key', async () => {
   const result = await deploys(
     {
       hosts: `${addressOf(1)} ssh=deployer@${addressOf(1)}:22`,
@@ -56,7 +56,7 @@ test('a user with sudo, a key with a passphrase, a login per line', async () => 
   expect(shownLog(result)).not.toContain(lab.ssh.passphrase)
 })
 
-test('no key at all, if sshd accepts the method "none"', async () => {
+test('deploys without a key if sshd accepts the method "none"', async () => {
   const file = '/etc/ssh/sshd_config.d/00-keyless.conf'
   try {
     await deploys({ 'ssh-user': 'keyless', 'ssh-private-key': '' }, async () => {
@@ -70,7 +70,7 @@ test('no key at all, if sshd accepts the method "none"', async () => {
   }
 })
 
-test('one jump host, and the keys of an ssh-agent', { tags: ['long'] }, async () => {
+test('deploys through a jump host with keys from ssh-agent', { tags: ['long'] }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-agent-'))
   const socket = join(folder, 'socket')
   const agent = spawn('ssh-agent', ['-D', '-a', socket], { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -95,7 +95,7 @@ test('one jump host, and the keys of an ssh-agent', { tags: ['long'] }, async ()
   }
 })
 
-test('two jump hosts in order, the second as another user, and members behind them as one with sudo', async () => {
+test('deploys as a sudo user through two jump hosts with different users', async () => {
   try {
     await lab.command('user', '5', 'passer')
     await deploys(
@@ -117,7 +117,7 @@ test('two jump hosts in order, the second as another user, and members behind th
   }
 })
 
-test('accept-new takes the keys it does not know, says which, and gives the line to keep', async () => {
+test('accept-new accepts an unknown host key, and prints its fingerprint and known_hosts line', async () => {
   const result = await deploys({ 'ssh-host-key-checking': 'accept-new', 'ssh-known-hosts': '' }, () =>
     Promise.resolve(),
   )
@@ -132,7 +132,7 @@ test('accept-new takes the keys it does not know, says which, and gives the line
   expect(warning).toMatch(/^10\.[0-9.]+: accepted host key/)
 })
 
-/** Host 1 drops all that it would send to the machine, so the runner reaches it through other hosts only. */
+/** Host 1 drops its packets to the runner, so it is reachable only through other hosts. */
 const CUT_OFF = (): string => `ip route add blackhole ${lab.bridge}/32`
 const BACK = (): string => `ip route del blackhole ${lab.bridge}/32 2>/dev/null; true`
 

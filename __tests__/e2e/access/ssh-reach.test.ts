@@ -17,7 +17,7 @@ const ca = sshAuthority()
 
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
-/** For one member, on host 1, which lets nobody in by a plain key but the lab itself. */
+/** Inputs for one member on host 1, whose authorized_keys has only the lab's own key. */
 let inputs: Record<string, string>
 let folder: string
 
@@ -53,7 +53,7 @@ const health = async (more: Readonly<Record<string, string>>, env: Readonly<Reco
   return run({ ...inputs, operation: 'health', ...more }, { env: { ...cache.options.env, ...env } })
 }
 
-test('by certificate, through a command that reaches a host which the runner does not', async () => {
+test('deploys with an SSH certificate through a proxy command, to a host that the runner cannot reach', async () => {
   const gateway = `ssh -i ${lab.ssh.keyFile} -o UserKnownHostsFile=${lab.ssh.knownHostsFile} -W %h:%p root@${addressOf(4)}`
   await lab.on(1, `ip route add blackhole ${lab.bridge}/32`)
   try {
@@ -72,11 +72,11 @@ test('by certificate, through a command that reaches a host which the runner doe
   expect(logins).toMatch(new RegExp(`from ${addressOf(4)} .* ED25519-CERT .*ID a test`))
 })
 
-test.each(['rsa', 'ecdsa'] as const)('by a certificate for a key of type %s', async (kind) => {
+test.each(['rsa', 'ecdsa'] as const)('logs in with an SSH certificate for a key of type %s', async (kind) => {
   passed(await health(by(kind)))
 })
 
-test('by a certificate that is in the agent alone, without its plain key', async () => {
+test('logs in with an SSH certificate that the agent holds without its plain key', async () => {
   const socket = join(folder, 'socket')
   const agent = spawn('ssh-agent', ['-D', '-a', socket], { stdio: ['ignore', 'pipe', 'inherit'] })
   try {
@@ -97,7 +97,7 @@ test('by a certificate that is in the agent alone, without its plain key', async
   }
 })
 
-test('a certificate that sshd refuses is told with what it says', async () => {
+test('prints the details of an SSH certificate that sshd rejects', async () => {
   const { outputs } = await health(by('ed25519', ['-n', 'ops']))
   for (const fact of [
     'certificate was not accepted',
@@ -109,7 +109,7 @@ test('a certificate that sshd refuses is told with what it says', async () => {
     expect(outputs['failure']).toContain(fact)
 })
 
-test('a command that never answers ends with a run that is cancelled', async () => {
+test('cancelling the run ends a proxy command that hangs', async () => {
   const started = await start(
     { ...inputs, 'ssh-proxy-command': 'echo %h >&2; exec sleep 98765' },
     { ...cache.options, env: { ...cache.options.env, RUNNER_DEBUG: '1' } },

@@ -1,5 +1,5 @@
 /**
- * Has sshd read its files anew, and returns once it listens with what they say. Systemd counts no start of before against it: tests
- * change its files more often than it lets a service be started.
+ * Restarts sshd, and returns once it listens with the new configuration. `reset-failed` clears systemd's
+ * start limit, which the tests would otherwise exceed.
  */
 export const SSHD_ANEW = 'systemctl reset-failed ssh && systemctl restart ssh'

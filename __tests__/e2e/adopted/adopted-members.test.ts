@@ -73,7 +73,7 @@ stat -c '%a %U:%G' ${placesOn(host).dataDir}`,
 const testMembers = (name: FormName): void => {
   beforeAll(() => layOut(name))
 
-  test('a blank host joins in the layout of the others, and leaves again', async () => {
+  test('adds a blank host with the layout of the other members, and removes it again', async () => {
     const before = await processes(1, 2, 3)
     expect(await change(four)).toContain("to that tool's inventory")
     expect(await voters()).not.toContain('')
@@ -90,7 +90,7 @@ const testMembers = (name: FormName): void => {
     await cluster.expectFilesUnchanged()
   })
 
-  test('a member that lost its disk is replaced under the unit that would bootstrap', async () => {
+  test('replaces a member that lost its disk, although its unit is configured to bootstrap', async () => {
     const [old, ...others] = await voters()
     const layout = await layoutOn(1)
     await loseDisk(1)
@@ -104,7 +104,7 @@ const testMembers = (name: FormName): void => {
 
   for (const hosts of [[1, 2, 3], [2, 3], [3]]) {
     test(
-      `the stopped members ${hosts.join(', ')} are started as they are`,
+      `starts the stopped members ${hosts.join(', ')} without changing them`,
       longUnless(hosts.length === 3),
       async () => {
         const before = await voters()
@@ -118,27 +118,25 @@ const testMembers = (name: FormName): void => {
     )
   }
 
-  test(
-    'a host that was installed again gets its member back, with its name',
-    { tags: ['long'] },
-    async () => {
-      const names = async () => (await cluster.etcdctl('member', 'list')).match(/started, [^,]+/g)?.sort()
-      const before = await names()
-      await loseDisk(3)
-      await blankHosts(lab, [3])
-      await change()
-      expect(await names()).toEqual(before)
-      expect(await layoutOn(3)).toBe(await layoutOn(2))
-    },
-  )
+  test('replaces the member of a reinstalled host under the same name', { tags: ['long'] }, async () => {
+    const names = async () => (await cluster.etcdctl('member', 'list')).match(/started, [^,]+/g)?.sort()
+    const before = await names()
+    await loseDisk(3)
+    await blankHosts(lab, [3])
+    await change()
+    expect(await names()).toEqual(before)
+    expect(await layoutOn(3)).toBe(await layoutOn(2))
+  })
 }
 
 for (const name of CHANGEABLE)
-  describe(`members in the form ${name}`, longUnless(name === 'config-file'), () => testMembers(name))
+  describe(`membership changes in an adopted ${name} cluster`, longUnless(name === 'config-file'), () =>
+    testMembers(name),
+  )
 
 describe('members in containers', { tags: ['long'] }, () => {
   for (const name of UNIFORM.filter((form) => !CHANGEABLE.includes(form))) {
-    test(`are named if they are stopped, and none is added: ${name}`, async () => {
+    test(`reports stopped members and refuses to add one: ${name}`, async () => {
       await layOut(name)
       expect(findingsOf(await cluster.refusal('deploy', four))).toContainEqual(
         finding('changes-container', 'hosts'),
@@ -179,7 +177,7 @@ const killAtEach = async (
   }
 }
 
-describe('the next run goes on after a kill', { tags: ['long'] }, () => {
+describe('the next run resumes a membership change after a kill', { tags: ['long'] }, () => {
   const SET_ASIDE = 'rename the data directory of a removed member'
   const END_FIRST_START = 'remove zzz-etcd-deploy-join.conf'
 
@@ -195,7 +193,7 @@ describe('the next run goes on after a kill', { tags: ['long'] }, () => {
     await killAtEach(leaving(), { [SET_ASIDE]: 'drop' })
   })
 
-  test('while a member is replaced whose unit names only itself', { timeout: 600_000 }, async () => {
+  test('while replacing a member whose initial-cluster lists only itself', { timeout: 600_000 }, async () => {
     await layOut('etcdadm')
     await loseDisk(1)
     await killAtEach({}, { [SET_ASIDE]: 'drop', 'start etcd': 'orphan', [END_FIRST_START]: 'orphan' })
@@ -203,7 +201,7 @@ describe('the next run goes on after a kill', { tags: ['long'] }, () => {
   })
 })
 
-describe('further work on members', { tags: ['long'] }, () => {
+describe('other membership changes in an adopted cluster', { tags: ['long'] }, () => {
   test('a new member gets the release and settings of the drop-in', { timeout: 600_000 }, async () => {
     await layOut('kubespray')
     await cluster.succeed('deploy', { version: '3.5.30', 'etcd-args': '--snapshot-count=4321' })
@@ -232,7 +230,7 @@ describe('further work on members', { tags: ['long'] }, () => {
   })
 
   test(
-    'a lost quorum is never bootstrapped over, and is rebuilt on request',
+    'refuses to bootstrap after quorum loss, and rebuilds with force-new-cluster',
     { timeout: 600_000 },
     async () => {
       await layOut('etcdadm')
@@ -250,7 +248,7 @@ describe('further work on members', { tags: ['long'] }, () => {
     },
   )
 
-  test('moves are refused, and name the input that allows them', async () => {
+  test('refuses to move data, addresses or ports, and advises layout: own', async () => {
     await layOut('kubeasz')
     const moved = (host: number): string => `${addressOf(host)}0 ssh=root@${addressOf(host)}`
     for (const host of [1, 2, 3]) await lab.on(host, `ip address add ${addressOf(host)}0/24 dev eth0`)

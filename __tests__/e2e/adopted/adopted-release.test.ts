@@ -59,7 +59,7 @@ const EDITS: Partial<Record<FormName, readonly [file: string, sed: string]>> = {
 const testReleases = (name: FormName, service: string): void => {
   const [file, sed] = EDITS[name] ?? []
   if (file) {
-    test('an edit that was never applied stops the roll', async () => {
+    test('refuses an upgrade if a configuration file was edited after etcd started', async () => {
       await lab.on(2, `cp -p ${file} /root/before; sed -i '${sed}' ${file}; touch -d '5 seconds' ${file}`)
       const refusal = await cluster.refusal('deploy', { version: VERSION })
       await lab.on(2, `cp -p /root/before ${file}; systemctl daemon-reload`)
@@ -68,7 +68,7 @@ const testReleases = (name: FormName, service: string): void => {
     })
   }
 
-  test('the host of a killed run deletes the drop-in, and starts the old program', () =>
+  test("after a killed upgrade, the host's rollback deletes the drop-in and starts the old binary", () =>
     cluster.underWrites(async () => {
       const host = await killAt('confirm the change')
       expect([await versions(), (await dropIns()).length]).toEqual([
@@ -82,7 +82,7 @@ const testReleases = (name: FormName, service: string): void => {
       expect(await dropIns()).toEqual([])
     }))
 
-  test("a release within the minor is completed after a kill, and the tool's files stay", async () => {
+  test("finishes a patch upgrade after a kill, without changing the other tool's files", async () => {
     const events = await pidsOf('etcd-events')
     await cluster.underWrites(async () => {
       await killAt(`restart ${service}`)
@@ -94,7 +94,7 @@ const testReleases = (name: FormName, service: string): void => {
   })
 
   test(
-    'the next minor comes as planned, stays without version, and can be backed up',
+    'upgrades to the next minor as planned, keeps it when version is omitted, and backs it up',
     { tags: ['long'] },
     async ({ skip }) => {
       skip(missingIn(lab, LATEST.slice(0, 2)).length > 0)
@@ -133,7 +133,7 @@ const testForm = (name: FormName): void => {
 
   if (service) testReleases(name, service)
   else {
-    test('it is neither changed nor, once stopped, bootstrapped over', async () => {
+    test('refuses to upgrade members in containers, or to bootstrap over them when they are stopped', async () => {
       expect(findingsOf(await cluster.refusal('deploy', { version: VERSION }))).toEqual(
         expect.arrayContaining([finding('changes-container', 'version'), finding('runs-in-container')]),
       )
@@ -144,7 +144,7 @@ const testForm = (name: FormName): void => {
 
   if (name === 'kubespray') {
     test(
-      'the events cluster is a run of its own, even while the other one is locked',
+      'upgrades the events cluster separately, even while the main cluster is locked',
       { tags: ['long'] },
       async () => {
         const main = await pidsOf('etcd')
@@ -166,7 +166,7 @@ const testForm = (name: FormName): void => {
 const USUAL: readonly FormName[] = ['kubespray', 'static-pod']
 
 for (const name of UNIFORM)
-  describe(`the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))
+  describe(`versions of an adopted ${name} cluster`, longUnless(USUAL.includes(name)), () => testForm(name))
 
 test('a destroyed cluster is restored with the release that it had', async () => {
   const one = await adopt(lab, 'etcdadm', [1])

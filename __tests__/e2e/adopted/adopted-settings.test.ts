@@ -102,7 +102,7 @@ const expireIn = async (
 }
 const WEEK_MS = 7 * 86_400_000
 
-/** Returns the fingerprint without the times and checksums of the members' own pairs. */
+/** Returns the fingerprint without the times and checksums of the members' certificates and keys. */
 const apartFromPairs = async (cluster: Adopted, name: string): Promise<string[]> =>
   (await cluster.fingerprint()).split('\n').flatMap((line) => {
     const words = line.split(' ')
@@ -164,7 +164,7 @@ test(
 )
 
 test(
-  'a pair that the peers reject is put back, and listeners follow their inputs',
+  'rolls back a certificate that the peers reject, and applies the listener inputs',
   { tags: ['long'], timeout: TIMEOUT_MS },
   async () => {
     const cluster = await adopt(lab, 'kubeasz')
@@ -191,7 +191,7 @@ test(
 )
 
 test(
-  'a separate CA for peers renews its pairs in a run of its own, and a new CA is refused',
+  'renews peer certificates from a separate CA in a separate run, and refuses an unrelated CA',
   { tags: ['long'], timeout: TIMEOUT_MS },
   async () => {
     const cluster = await adopt(lab, 'etcdadm')

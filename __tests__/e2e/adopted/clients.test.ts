@@ -31,7 +31,7 @@ beforeAll(async () => {
 })
 afterAll(() => blankHosts(lab, HOSTS))
 
-/** Returns the code blocks of the page, filled in as its reader does it. Certificates are in `folder`. */
+/** Returns the page's code blocks with their placeholders filled in. Certificates are in `folder`. */
 const filledPage = (folder: string) => {
   const [root, patroni, app] = [1, 2, 3].map(() => randomBytes(12).toString('hex'))
   const blocksBelow = (heading: string, password = '') =>
@@ -52,7 +52,9 @@ const filledPage = (folder: string) => {
   }
 }
 
-/** Runs the page's commands. The nodes have no systemd: as with `KillMode=process`, only Patroni is stopped. */
+/**
+ * Runs the page's commands. The nodes have no systemd: as with `KillMode=process`, only Patroni is stopped.
+ */
 const restartAsTold = async (patroni: Patroni, commands: string): Promise<void> => {
   for (const [program, ...words] of commands.split('\n').map((line) => line.split(' '))) {
     if (program === 'patronictl') await patroni.patronictl(...words)
@@ -74,7 +76,8 @@ const outcomes = (who: string, atClientPort: string, atPeerPort: string): Texts 
   [`${who}: peer port`]: atPeerPort,
 })
 
-const TITLE = 'Patroni and a gRPC client notice nothing of the way, and nobody else gets in afterwards'
+const TITLE =
+  'enabling TLS and authentication does not disturb Patroni or a gRPC client, and locks others out'
 
 describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () => {
   test.for(LATEST.slice(0, 2))('with etcd %s', { timeout: 900_000 }, async (version, { skip }) => {
@@ -128,7 +131,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
       await underWrites(await preparedApp(), async () => {
         await patroni.setEtcd(page.etcd3)
         await restartAsTold(patroni, page.restart)
-        // The same tries get in while the cluster is open, so they can fail at the end.
+        // The same attempts succeed while the cluster is open, so their failure at the end is meaningful.
         expect.soft(await tryWaysIn()).toEqual({
           ...outcomes('plain HTTP', 'served', 'turned away'),
           ...outcomes('no certificate', 'turned away', 'turned away'),

@@ -11,7 +11,7 @@ beforeAll(async () => {
 })
 afterAll(() => blankHosts(lab))
 
-/** Diagnoses a form that has authentication on, without a password. `timed` members must show their speed. */
+/** Diagnoses a cluster with authentication on, without a password. `timed` members must report disk speed. */
 const expectDiagnosed = async (form: FormName, timed: number): Promise<void> => {
   const cluster = await adopt(lab, form)
   await cluster.etcdctl('put', '/service/shop/leader', 'pg-1')
@@ -25,7 +25,7 @@ const expectDiagnosed = async (form: FormName, timed: number): Promise<void> => 
   expect(diagnosis.unchecked.some((text) => text.includes('disk speed'))).toBe(
     timed < diagnosis.members.length,
   )
-  // These forms have insecure settings, which `health` reports too.
+  // These layouts have insecure settings, which `health` reports too.
   expect(lastingCausesIn(diagnosis).filter((kind) => kind !== 'settings')).toEqual([])
   await cluster.expectFilesUnchanged()
 }
@@ -38,4 +38,6 @@ test.for<[FormName, number]>([
   ['auto-tls', 3],
   ['static-pod', 3],
   ['docker', 0],
-])('diagnose reads the form %s', { tags: ['long'] }, ([form, timed]) => expectDiagnosed(form, timed))
+])('diagnose reads an adopted %s cluster', { tags: ['long'] }, ([form, timed]) =>
+  expectDiagnosed(form, timed),
+)

@@ -16,7 +16,7 @@ beforeAll(async () => {
 })
 afterAll(() => blankHosts(lab, [1]))
 
-test('continued lines, blanks around = and specifiers are no edits, and a real edit is one', async () => {
+test('line continuations, spaces around = and systemd specifiers are not reported as edits, but a real edit is', async () => {
   const cluster = await adopt(lab, 'by-hand', [1])
   await lab.on(
     1,
@@ -39,7 +39,7 @@ systemctl daemon-reload; systemctl restart etcd3`,
   expect(kindsOf(edited)).toEqual(['edited-since-start'])
   expect(edited.failure).toMatch(/ETCD_SNAPSHOT_COUNT \(\/etc\/etcd\/\S+\.env, line 3\)/)
 
-  // No process shows the paths of a stopped member.
+  // A stopped member has no process to read the expanded paths from.
   await lab.on(1, 'systemctl stop etcd3')
   await cluster.succeed('deploy')
 }, 300_000)

@@ -1,4 +1,4 @@
-/** Every operation on the forms that packages, guides and installers of databases leave. */
+/** Runs every operation on the layouts that packages, guides and database installers create. */
 import { mkdtemp } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -49,7 +49,7 @@ const testForm = (name: FormName): void => {
     cluster = await adopt(lab, name)
   })
 
-  test('the first plan is empty, the first deploy changes nothing, and it is healthy', async () => {
+  test('the first plan is empty, the first deploy changes nothing, and health passes', async () => {
     const { outputs, warnings } = await cluster.succeed('plan')
     expect(outputs['plan-kind']).toBe('none')
     const same = { healthy: 'true', 'cluster-id': cluster.clusterId }
@@ -63,14 +63,14 @@ const testForm = (name: FormName): void => {
     await cluster.expectFilesUnchanged()
   })
 
-  test('init writes a workflow with an empty plan, which names a CA only if there is one', async () => {
+  test('init writes a workflow with an empty plan, and mentions CA secrets only if the cluster has a CA', async () => {
     const { stdout, workflow } = await init()
     expect(stdout).toContain('its plan is empty')
     for (const text of [stdout, workflow]) expect(/CA_CERT|CA_KEY/.test(text)).toBe(tls === undefined)
   })
 
   if (tls !== undefined && !isSingle) {
-    test('layout: own is refused for its lack of a CA', async () => {
+    test('refuses layout: own because the cluster has no CA', async () => {
       const refusal = await cluster.refusal('plan', { layout: 'own', 'ca-cert': cluster.ca.certificate })
       expect(new Set(kindsOf(refusal))).toEqual(
         new Set([tls === 'auto' ? 'layout-without-ca' : 'layout-with-plain-http']),
@@ -79,7 +79,7 @@ const testForm = (name: FormName): void => {
   }
 
   if (advertisesNames) {
-    test('its addresses stand for its names, and others are refused with the names', async () => {
+    test('accepts the addresses of advertised host names in hosts, and lists the names for other addresses', async () => {
       const { hosts = '' } = await lab.inputs(members, VERSION)
       expect((await cluster.succeed('plan', { hosts })).outputs['plan-kind']).toBe('none')
       await cluster.succeed('health', { hosts })
@@ -92,7 +92,7 @@ const testForm = (name: FormName): void => {
   }
 
   if (tls === 'auto') {
-    test('health warns of a certificate that expires, and says how etcd makes a new one', async () => {
+    test('health warns about an expiring auto-TLS certificate, and explains how to regenerate it', async () => {
       const restart = async (script: string) => {
         await cluster.stop([2])
         await lab.on(2, script)
@@ -126,19 +126,19 @@ const testForm = (name: FormName): void => {
     await cluster.expectFilesUnchanged()
   })
 
-  test('it gets another release', async () => {
+  test('upgrades etcd', async () => {
     await change({ version: VERSION })
     const status = await cluster.etcdctl('endpoint', 'status')
     expect(status.split(`, ${VERSION},`)).toHaveLength(members.length + 1)
   })
 
-  test('it gets a setting', async () => {
+  test('changes a setting', async () => {
     await change({ 'etcd-args': '--snapshot-count=7777' })
     for (const host of members)
       expect(await lab.on(host, 'journalctl -u etcd -o cat | grep -c snapshot-count.:7777')).not.toBe('0\n')
   })
 
-  test('it gets new members', async () => {
+  test('adds members', async () => {
     const hosts = isSingle ? [1, 2, 3] : HOSTS
     const { 'ssh-known-hosts': known = '' } = await lab.inputs(hosts, VERSION)
     const grown = {
@@ -159,9 +159,9 @@ const FORMS_TESTED: readonly FormName[] = ['plain-http', 'autobase', 'auto-tls',
 const USUAL: readonly FormName[] = ['auto-tls', 'rpm']
 
 for (const name of FORMS_TESTED)
-  describe(`the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))
+  describe(`an adopted ${name} cluster`, longUnless(USUAL.includes(name)), () => testForm(name))
 
-test('a new cluster and one with a CA need ca-cert', async () => {
+test('requires ca-cert to create a cluster, or to deploy to one that has a CA', async () => {
   const missing = async (inputs: Texts, operation: string) => {
     const { outputs } = await run({ ...inputs, ...NO_CA, operation })
     expect(outputs['failure']).toMatch(/^\d invalid inputs?; nothing was changed on any host/)

@@ -11,7 +11,7 @@ import { makeToolCache, passed, shownLog } from '../support/shape.js'
 const HOSTS = [1, 2, 3]
 const INSTALL = `tar -xzf /root/etcd.tar.gz -C /usr/local/bin --strip-components=1 --no-same-owner --wildcards '*/etcd' '*/etcdctl'`
 
-/** An etcd that somebody else has set up: its settings are in a file, its unit and its data are where nobody would look. */
+/** Sets up an existing etcd with a config file, an unusual unit name and an unusual data directory. */
 const byFile = (address: string, cluster: string): string => `mkdir -p /etc/etcd
 cat >/etc/etcd/main.yml <<END
 name: m-${address}
@@ -33,7 +33,10 @@ systemctl daemon-reload
 systemctl enable -q kv-main
 systemctl start --no-block kv-main`
 
-/** As kubespray has its cluster for events: other ports and directories, an environment file. One of one member is enough here. */
+/**
+ * Like kubespray's events cluster: other ports and directories, and an environment file. One member is enough
+ * here.
+ */
 const EVENTS = `cat >/etc/etcd-events.env <<END
 ETCD_DATA_DIR=/var/lib/etcd-events
 ETCD_NAME=events
@@ -62,7 +65,7 @@ spec:
     - --listen-peer-urls=https://127.0.0.1:2380
 END`
 
-describe('etcds that others have on the hosts', () => {
+describe('existing etcd installations on the hosts', () => {
   let lab: Lab
   let inputs: Record<string, string>
   let cache: Awaited<ReturnType<typeof makeToolCache>>
@@ -71,7 +74,7 @@ describe('etcds that others have on the hosts', () => {
   const all = (line: string): Promise<readonly string[]> =>
     Promise.all(HOSTS.map((host) => lab.on(host, line)))
   const sums = (dir: string) => all(`find ${dir} -type f | sort | xargs sha256sum`)
-  /** Both refuse, for the same reasons, and nothing is touched; returns the findings. */
+  /** Checks that plan and deploy refuse for the same reasons and change nothing. Returns the findings. */
   const refuse = async (asked: Readonly<Record<string, string>>) => {
     const plan = await run({ ...asked, operation: 'plan' }, cache.options)
     expect(plan.exitCode, shownLog(plan)).toBe(1)
@@ -86,7 +89,7 @@ describe('etcds that others have on the hosts', () => {
     finding('other-etcd', nameOf(host), ...facts)
   const otherEtcdOnAll = (...facts: readonly string[]): unknown =>
     expect.arrayContaining(HOSTS.map((host) => otherEtcd(host, ...facts)))
-  /** What a finding has to say about the cluster that the hosts begin with. */
+  /** What a finding must mention about the existing cluster. */
   const KV_MAIN = ["this member's address", 'kv-main.service', '/srv/kv/main', '/etc/etcd/main.yml']
 
   beforeAll(async () => {
@@ -112,13 +115,13 @@ describe('etcds that others have on the hosts', () => {
     await blankHosts(lab)
   })
 
-  test('a cluster without TLS that runs under another unit, by a file, stays as it is', async () => {
+  test('adopts a plain HTTP cluster with another unit name and a config file, without changes', async () => {
     const result = await run({ ...inputs, version: '', 'archive-sha256': '', 'certificate-key': '' })
     expect([result.exitCode, result.outputs['changed']], shownLog(result)).toEqual([0, 'false'])
     expect(result.log).toContain('the network without TLS')
   })
 
-  test('a backup of it is proven by a restore, although it has no certificate', async () => {
+  test('verifies a backup by restoring it, although the cluster has no certificates', async () => {
     const asked = { operation: 'backup', 'snapshot-verify': 'restore', version: '', 'archive-sha256': '' }
     const result = await run({ ...inputs, ...asked, 'ca-cert': '', 'ca-key': '', 'certificate-key': '' })
     onTestFinished(async () => void (await all('rm -rf /var/backups/etcd /var/lib/etcd-deploy')))
@@ -126,14 +129,14 @@ describe('etcds that others have on the hosts', () => {
     expect(result.log).toContain('had the same data')
   })
 
-  test('it is named and left running if the inputs ask for another service', async () => {
+  test('reports the existing cluster and leaves it running if service-name differs', async () => {
     expect(await refuse({ ...inputs, 'service-name': 'etcd' })).toEqual(
       otherEtcdOnAll(...KV_MAIN, 'leave it running'),
     )
     expect(await all('systemctl is-active kv-main')).toEqual(['active\n', 'active\n', 'active\n'])
   })
 
-  test('the same cluster stopped is found by its units, and its data stay', async () => {
+  test('finds a stopped cluster by its units, and keeps its data', async () => {
     await all('systemctl stop kv-main')
     const before = await sums('/srv/kv/main')
     const facts = [
@@ -147,7 +150,7 @@ describe('etcds that others have on the hosts', () => {
     expect(await sums('/srv/kv/main')).toEqual(before)
   })
 
-  describe('once that cluster has no units any more', () => {
+  describe('after the units of the existing cluster were removed', () => {
     beforeAll(async () => {
       await all(
         'systemctl disable -q --now kv-main; rm /etc/systemd/system/kv-main.service; systemctl daemon-reload',
@@ -155,7 +158,7 @@ describe('etcds that others have on the hosts', () => {
       await all('rm /etc/etcd/main.yml')
     })
 
-    test('its data is found in a usual place, on one host alone', async () => {
+    test('finds leftover data in a common directory on a single host', async () => {
       await lab.on(2, 'mkdir -p /data && cp -a /srv/kv/main /data/etcd')
       onTestFinished(async () => void (await lab.on(2, 'rm -r /data/etcd')))
       const findings = await refuse(inputs)
@@ -163,7 +166,7 @@ describe('etcds that others have on the hosts', () => {
       expect(findings).toContainEqual(finding('no-data', nameOf(1), '/var/lib/etcd', 'no action'))
     })
 
-    test('a static pod, whose container runs or not', async () => {
+    test('finds a static pod, whether or not its container runs', async () => {
       await lab.on(3, POD)
       const remove =
         'systemctl stop cri-containerd-abc.scope; rm -rf /etc/kubernetes/manifests /var/lib/etcd-pod'
@@ -182,7 +185,7 @@ describe('etcds that others have on the hosts', () => {
       )
     })
 
-    describe('and ours is founded beside a cluster for events', () => {
+    describe('with a new cluster created next to an events cluster', () => {
       const eventsPids = () => all('systemctl show -P MainPID etcd-events')
       let pids: readonly string[]
       let first: RunResult
@@ -193,7 +196,7 @@ describe('etcds that others have on the hosts', () => {
         passed(first)
       })
 
-      test('that one is named and left alone, and ours stays as asked for', async () => {
+      test('reports the events cluster without restarting it, and a second deploy changes nothing', async () => {
         for (const host of HOSTS) {
           expect(shownLog(first)).toMatch(
             new RegExp(`${nameOf(host)}: also on this host: etcd-events.service .*/var/lib/etcd-events`),
@@ -206,7 +209,7 @@ describe('etcds that others have on the hosts', () => {
         expect(await eventsPids()).toEqual(pids)
       })
 
-      test('data-dir changed by mistake on healthy members is said to be where it is', async () => {
+      test('refuses a changed data-dir, and reports the directory in use', async () => {
         const mistaken = { ...inputs, 'data-dir': '/data/etcd' }
         const remedy = 'set data-dir to /var/lib/etcd'
         const running = await refuse(mistaken)
@@ -218,7 +221,7 @@ describe('etcds that others have on the hosts', () => {
         expect(await refuse(mistaken)).toContainEqual(otherEtcd(1, remedy))
       })
 
-      test('another service-name on the stopped cluster is told the right one', async () => {
+      test('refuses another service-name for a stopped cluster, and reports the right one', async () => {
         await all('systemctl stop etcd')
         const remedy = 'set service-name to etcd, data-dir to /var/lib/etcd'
         expect(await refuse({ ...inputs, 'service-name': 'kv', 'data-dir': '/data/etcd' })).toEqual(

@@ -1,4 +1,6 @@
-/** Every operation on a cluster whose hosts differ in service, user, directories, client port and settings. */
+/**
+ * Every operation on a cluster whose hosts differ in service, user, directories, client port and settings.
+ */
 import type { X509Certificate } from 'node:crypto'
 import { once } from 'node:events'
 import { connect } from 'node:tls'
@@ -93,7 +95,9 @@ const served = (): Promise<readonly X509Certificate[]> => {
   )
 }
 
-/** Stops members at once. A leader would wait for seconds to hand over to one that is stopping too. */
+/**
+ * Kills members first: a leader would wait for seconds to transfer leadership to a member that also stops.
+ */
 const stop = (hosts: readonly number[]) =>
   onEach('systemctl kill -s KILL $service; systemctl stop $service', hosts)
 
@@ -126,13 +130,13 @@ test('the first plan is empty, and health finds each member at its port', async 
   )
 })
 
-test('init finds the service of each host, and names none', async () => {
+test('init finds the service of each host, and writes no service-name', async () => {
   const { stdout, file } = await initFor(lab, cluster.inputs['hosts'])
   expect(stdout).toContain('its plan is empty')
   expect(file).not.toContain('service-name')
 })
 
-test('backup proves a snapshot, snapshots lists it, and restore-keys reads it', async () => {
+test('backup verifies a snapshot, snapshots lists it, and restore-keys reads it', async () => {
   await cluster.etcdctl('put', 'keys/a', 'saved')
   const before = await pids()
   const { outputs } = await cluster.succeed('backup', { ...NO_CA, 'snapshot-verify': 'restore' })
@@ -165,7 +169,7 @@ test('defrag shrinks the database in each directory', async () => {
   expect(Math.max(...(await sizes()))).toBeLessThan(300_000)
 })
 
-test('a setting reaches flags, variables and config file alike, while a client writes', async () => {
+test('applies a setting to members configured by flags, variables or a config file, while a client writes', async () => {
   const setting = { 'etcd-args': '--snapshot-count=12345' }
   const before = await memberIds()
   await cluster.underWrites(() => cluster.succeed('deploy', setting))
@@ -176,8 +180,8 @@ test('a setting reaches flags, variables and config file alike, while a client w
   await expectEmptyPlan(setting)
 })
 
-test("a flag that etcd refuses is reverted, and the journal is that of the member's own unit", async () => {
-  // The leader is restarted last, so another member than the first one fails.
+test("rolls back a flag that etcd rejects, and shows the journal of the member's own unit", async () => {
+  // The leader is restarted last, so the member that fails is not the first one.
   await cluster.etcdctl('move-leader', (await memberIds())[0]!)
   const units = () => onEach('systemctl cat $service')
   const [pidsBefore, unitsBefore] = await Promise.all([pids(), units()])
@@ -194,10 +198,10 @@ test("a flag that etcd refuses is reverted, and the journal is that of the membe
   await expectEachAtItsPlaces()
 })
 
-test('a staging that fails on one host leaves nothing staged on any', async () => {
+test('removes the staged files from all hosts if staging fails on one', async () => {
   const state = `/var/lib/etcd-deploy/${serviceOn(1)}`
   const before = await pids()
-  // The checks of a plan notice a state folder that is read-only, but not a staging folder.
+  // The plan's checks detect a read-only state directory, but not a read-only staging directory.
   await lab.on(1, `mkdir -p -m 700 /var/lib/etcd-deploy ${state} ${state}/next`)
   await lab.command('readonly', '1', `${state}/next`)
   const result = await cluster.refusal('deploy', { 'etcd-args': '--snapshot-count=777', snapshot: 'never' })
@@ -208,7 +212,7 @@ test('a staging that fails on one host leaves nothing staged on any', async () =
   expect(await pids()).toEqual(before)
 })
 
-test('a stopped member is named with its own unit, and a stopped cluster is started', async () => {
+test('health reports a stopped member with its own unit name, and deploy starts a stopped cluster', async () => {
   const before = await memberIds()
   await cluster.etcdctl('move-leader', before[0]!)
   await cluster.stop([2])
@@ -221,14 +225,14 @@ test('a stopped member is named with its own unit, and a stopped cluster is star
   await expectEachAtItsPlaces()
 })
 
-test('layout: own is refused with what the members differ in', async () => {
+test('refuses layout: own, and lists how the members differ', async () => {
   const refused = await changingNothing(lab, () => cluster.refusal('deploy', { layout: 'own' }))
   expect(findingsOf(refused)).toEqual([
     finding('layout-with-unlike-members', undefined, 'etcd1.service and 443', 'etcd@m2.service and 12379'),
   ])
 })
 
-test('restore makes a new cluster in the places of each member', async () => {
+test("restore creates a new cluster with each member's own paths and ports", async () => {
   await cluster.etcdctl('put', 'whole/a', 'saved')
   const { snapshot = '' } = (await cluster.succeed('backup')).outputs
   await cluster.etcdctl('put', 'whole/a', 'later')
@@ -268,7 +272,7 @@ test('an upgrade to 3.6 finds the raft snapshots in the directory of each member
   await expectEmptyPlan()
 })
 
-test('on 3.6, the first member leaves', async (context) => {
+test('removes the first member on 3.6', async (context) => {
   await reach36(context)
   const hosts = cluster.inputs['hosts']!.replace('\n', ' leave\n')
   const inputs = { hosts, 'allow-even-members': 'true', 'allow-downtime': 'true' }
@@ -280,7 +284,7 @@ test('on 3.6, the first member leaves', async (context) => {
   await expectEmptyPlan(inputs)
 })
 
-test('on 3.6, force-new-cluster rebuilds the cluster from another member than the first', async (context) => {
+test('on 3.6, force-new-cluster rebuilds the cluster from a member other than the first', async (context) => {
   await reach36(context)
   await cluster.etcdctl(`--endpoints=${cluster.clientUrls[1]}`, 'put', 'forced/a', 'kept')
   const confirm = await clusterId()
@@ -296,7 +300,7 @@ test('on 3.6, force-new-cluster rebuilds the cluster from another member than th
 })
 
 // This changes files of the other tool, which the tests above compare.
-test('each pair is renewed in place and without a restart', async () => {
+test('renews each certificate in place, without a restart', async () => {
   const state = () =>
     Promise.all([pids(), onAll(lab, 'find /etc /opt -name "*.key" -printf "%p %m %u\\n" | sort')])
   const [before, old] = await Promise.all([state(), served()])

@@ -11,11 +11,11 @@ import { shownLog } from '../support/shape.js'
 const INSTALL = `mkdir -p /usr/local/bin /srv
 tar -xzf /root/etcd.tar.gz -C /usr/local/bin --strip-components=1 --no-same-owner --wildcards '*/etcd' '*/etcdctl'`
 
-/** Of a member that was healthy once, at the ports that clients know. */
+/** Creates the data of a member that once ran on the default ports. */
 const DATA = `systemd-run --quiet --unit=was-here /usr/local/bin/etcd --data-dir=/srv/was-here
 timeout 60 sh -c 'until /usr/local/bin/etcdctl put a b; do sleep 0.2; done' && systemctl stop was-here`
 
-/** What Docker keeps of a container, in its words and its order, as far as it tells of an etcd. */
+/** Writes Docker's record of a container, reduced to the fields that identify an etcd, in Docker's order. */
 const dockers = (
   id: string,
   name: string,
@@ -27,7 +27,7 @@ END`
 
 const ID = '4f1c9a'.repeat(10)
 
-/** A member of its own, which tells all from a file and listens at ports that nobody would look at. */
+/** Starts a single member that is configured only by a file and listens on unusual ports. */
 const byFile = (address: string): string => `cat >/etc/kv.yml <<END
 name: db-1
 data-dir: /srv/kv
@@ -44,7 +44,7 @@ ExecStart=/usr/local/bin/etcd --config-file /etc/kv.yml
 END
 systemctl daemon-reload && systemctl start etcd-prod`
 
-describe('no cluster is founded over', () => {
+describe('bootstrapping on a host with another etcd', () => {
   let lab: Lab
   let inputs: Record<string, string>
   let address: string
@@ -66,8 +66,8 @@ describe('no cluster is founded over', () => {
 
   test.each([
     ['a volume', '/var/lib/docker/volumes/etcd_data/_data', '/data'],
-    ['a folder of the host', '/home/db/etcd', ''],
-  ])('a stopped container of Docker, which has its data in %s', async (_, source, below) => {
+    ['a host directory', '/home/db/etcd', ''],
+  ])('refuses if a stopped Docker container has data in %s', async (_, source, below) => {
     await on(
       `${DATA}\nmkdir -p ${source} && cp -aT /srv/was-here ${source}${below} && rm -r /srv/was-here\n${dockers(ID, 'etcd1', source)}`,
     )
@@ -84,7 +84,7 @@ describe('no cluster is founded over', () => {
     expect(result.log).not.toContain('secret')
   })
 
-  test('a stopped container of Podman', async () => {
+  test('refuses if a stopped Podman container has data', async () => {
     const config = '/var/lib/containers/storage/overlay-containers/77ab/userdata'
     await on(`${DATA}\nmkdir -p ${config} && mv /srv/was-here /home/pod-data
 echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{"destination":"/data","type":"bind","source":"/home/pod-data"}]}' >${config}/config.json`)
@@ -93,7 +93,7 @@ echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{
     )
   })
 
-  test('an etcd at the same address and other ports, which runs or not', async () => {
+  test('refuses if an etcd uses the same address with other ports, running or stopped', async () => {
     await on(byFile(address))
     const named = { ...inputs, 'service-name': 'etcd' }
     const runs = await refused(lab, named, [1])
@@ -102,14 +102,14 @@ echo '{"process":{"args":["/usr/local/bin/etcd","--data-dir=/data"]},"mounts":[{
     await on('systemctl stop etcd-prod')
     const stopped = await refused(lab, named, [1])
     expect(findingsOf(stopped)).toContainEqual(otherEtcd(...facts, 'inactive', "a member's data"))
-    // Whoever wants another one beside it says so.
+    // An explicit service name and ports allow a second cluster on the host.
     const beside = { 'service-name': 'etcd-two', 'client-port': '22379', 'peer-port': '22380' }
     const plan = await run({ ...inputs, ...beside, operation: 'plan' })
     expect(plan.exitCode, shownLog(plan)).toBe(0)
     expect(shownLog(plan)).toContain('also on this host: etcd-prod.service')
   })
 
-  test('a static pod at other ports, while its kubelet is stopped', async () => {
+  test('refuses if a static pod uses other ports and its kubelet is stopped', async () => {
     await on(`${DATA}\nmkdir -p /etc/kubernetes/manifests && mv /srv/was-here /home/pod-etcd
 cat >/etc/kubernetes/manifests/etcd.yaml <<END
 spec:
@@ -125,7 +125,7 @@ END`)
     )
   })
 
-  test("a config file that a user's process names is read only with that user's rights", async () => {
+  test("reads the config file of a user's process only with that user's permissions", async () => {
     const etcd = '/usr/local/bin/etcd --config-file /tmp/mine.yml'
     await on(`echo 'data-dir: /tmp/mine' >/tmp/mine.yml && echo '${etcd}; true' >/tmp/work && chmod 644 /tmp/mine.yml /tmp/work
 systemd-run --quiet --unit=somebody --uid=daemon sh /tmp/work
@@ -138,7 +138,7 @@ timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`)
     expect(log).not.toContain('/only-for-root')
   })
 
-  test('but a process of any user that is only called etcd stops nothing', async () => {
+  test("is not blocked by a user's process that is merely named etcd", async () => {
     await on(`cp /bin/sleep /tmp/etcd && echo '/tmp/etcd 600' >/tmp/work && chmod 755 /tmp/etcd /tmp/work
 systemd-run --quiet --unit=somebody --uid=daemon sh /tmp/work && timeout 20 sh -c 'until pgrep -x etcd; do sleep 0.1; done'`)
     const plan = await run({ ...inputs, operation: 'plan' })

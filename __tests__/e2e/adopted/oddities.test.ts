@@ -1,4 +1,4 @@
-/** What public templates do that the other forms do not. */
+/** Quirks of public templates that the other layouts lack. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { adopt, type Adopted } from '../support/adopted.js'
@@ -31,7 +31,7 @@ sed -i 's|^User=.*|User=root|; s|=/usr/bin/etcd|=etcd|' /etc/systemd/system/etcd
 })
 afterAll(() => blankHosts(lab, HOSTS))
 
-test('the first plan is empty, and a new member after an upgrade gets etcd where the others have it', async () => {
+test('the first plan is empty, and a member added after an upgrade gets its binary at the same path as the others', async () => {
   expect((await cluster.succeed('plan')).outputs['plan-kind']).toBe('none')
   await cluster.underWrites(() => cluster.succeed('deploy', { version: VERSION }))
   const { hosts = '', 'ssh-known-hosts': known = '' } = await lab.inputs(HOSTS, VERSION)
@@ -53,7 +53,7 @@ test('every plan warns that a restore needs root to own the data directory, and 
   expect((await cluster.succeed('plan')).outputs['plan-kind']).toBe('none')
 })
 
-test('a running member without etcdctl is not taken for one that is down', async () => {
+test('reports a missing etcdctl instead of treating the running member as down', async () => {
   const wish = { version: VERSION, 'etcd-args': '--max-txn-ops=256' }
   await lab.on(2, 'rm /usr/bin/etcdctl /opt/etcd-deploy/etcd/etcdctl')
   expect(findingsOf(await cluster.refusal('plan', wish))).toContainEqual(
@@ -65,7 +65,7 @@ test('a running member without etcdctl is not taken for one that is down', async
   await cluster.succeed('plan', wish)
 })
 
-test('a package that was never configured is found as localhost, as the refusal of its address says', async () => {
+test('advises listing an unconfigured package install as localhost, and then manages it', async () => {
   const single = await adopt(lab, 'rpm')
   await single.stop()
   await lab.on(1, `sed -i '/_URLS=/d' /etc/etcd/etcd.conf; systemctl start etcd`)
@@ -80,7 +80,7 @@ test('a package that was never configured is found as localhost, as the refusal 
   expect(outputs).toMatchObject({ healthy: 'true', version: VERSION })
 })
 
-test('a member that advertises 0.0.0.0 is told what to set, and is then found', async () => {
+test('explains what to set if a member advertises 0.0.0.0, and finds the member afterwards', async () => {
   const single = await adopt(lab, 'rpm')
   const { address } = lab.hosts[0]!
   const restartWith = (...lines: string[]) =>

@@ -26,7 +26,7 @@ const pid = (service = 'etcd') => `$(systemctl show -p MainPID --value ${service
 const runsAs = (service?: string) =>
   onAll(`ps -o user=,args= -p ${pid(service)} | tr -s ' ' | cut -d ' ' -f 1,2`)
 
-/** Returns the settings that each member logged at its last start, without those that a layout is about. */
+/** Returns the settings that each member logged at its last start, except those that depend on the layout. */
 const settings = async (service?: string) =>
   (await onAll(`journalctl -o cat _PID=${pid(service)} | grep -F 'starting an etcd server'`)).map((line) =>
     // etcd's default mode is empty only with a config file. Without a retention it has no effect.
@@ -43,7 +43,7 @@ const expectEmptyPlan = async (cluster: Adopted, more: Record<string, string> = 
 
 for (const name of CHANGEABLE) {
   test(
-    `${name} gets our layout, and keeps its settings`,
+    `layout: own converts a ${name} cluster and keeps its settings`,
     { ...longUnless(name === 'kubespray'), timeout: MINUTES },
     async () => {
       const cluster = await adopt(lab, name)
@@ -89,7 +89,7 @@ test('a stopped member is started before the layout changes', { timeout: MINUTES
 })
 
 test(
-  "both of kubespray's clusters become ours, and one is upgraded with its inherited flags",
+  "layout: own converts both of kubespray's clusters, and upgrades one with its inherited flags",
   { tags: ['long'], timeout: MINUTES },
   async () => {
     const cluster = await adopt(lab, 'kubespray')
@@ -109,7 +109,7 @@ test(
 )
 
 test(
-  'a member that does not start gets its unit, drop-in and owner back, and a killed run is continued',
+  'layout: own rolls back the unit, drop-in and data owner if etcd fails to start, and resumes after a kill',
   { tags: ['long'], timeout: MINUTES },
   async () => {
     const cluster = await adopt(lab, 'etcdadm')
@@ -147,7 +147,7 @@ test(
 
 for (const name of ['debian', 'config-file'] as const) {
   test(
-    `the directories of ${name} serve for a replacement and a restore, and can be left`,
+    `after layout: own, the directories of ${name} work for a replacement and a restore, and can be moved`,
     { tags: ['long'], timeout: MINUTES },
     async () => {
       const cluster = await adopt(lab, name)
@@ -169,7 +169,7 @@ for (const name of ['debian', 'config-file'] as const) {
 }
 
 test(
-  "a destroyed cluster comes back in our layout, although its unit had hidden a package's",
+  "a destroyed cluster is restored with layout: own, although its unit overrode a package's unit",
   { tags: ['long'], timeout: MINUTES },
   async () => {
     const cluster = await adopt(lab, 'debian')
@@ -185,7 +185,7 @@ test(
 )
 
 test(
-  "members keep another tool's names in our layout: beside one that has left, and for force-new-cluster",
+  "layout: own keeps the other tool's member names, after a member has left and for force-new-cluster",
   { timeout: MINUTES },
   async () => {
     const cluster = await adopt(lab, 'kubespray')
@@ -206,7 +206,7 @@ test(
   },
 )
 
-test('a new CA leaves the CA file of Kubernetes as it is', { timeout: MINUTES }, async () => {
+test('CA rotation does not change the CA file of Kubernetes', { timeout: MINUTES }, async () => {
   const cluster = await adopt(lab, 'kubeasz')
   await lab.on(2, 'touch /etc/kubernetes/ssl/kubelet.pem')
   const before = await onAll('cat /etc/kubernetes/ssl/ca.pem')

@@ -14,7 +14,7 @@ const MINUTES = 600_000
 const BY_PORT = { 'client-port': '12379' }
 
 let lab: Lab
-/** Another tool's cluster at the usual places and ports. */
+/** An existing cluster with the default paths and ports. */
 let first: Adopted
 let closeGates = async (): Promise<void> => {}
 let firstPids: readonly string[]
@@ -53,7 +53,7 @@ beforeAll(async () => {
 afterAll(() => blankHosts(lab, HOSTS).then(closeGates))
 
 test(
-  'a second cluster gets places of its own, and keeps what is no longer given',
+  'a second cluster gets its own paths, and keeps settings that are later omitted',
   async () => {
     expect(await unit('etcd-b')).toMatch(
       /\/opt\/etcd-deploy\/etcd-b\/bin\/etcd .*\/etc\/etcd-deploy\/etcd-b\/ca.pem .*=\/var\/lib\/etcd-b /s,
@@ -64,7 +64,7 @@ test(
   MINUTES,
 )
 
-test('places that are left out cost no second look, and no data is read', async () => {
+test('omitted paths need no second round of host facts, and no etcd data is read', async () => {
   const inputs = { ...first.inputs, operation: 'plan', 'service-name': 'etcd-b' }
   const { log, exitCode } = await run(inputs, { env: { RUNNER_DEBUG: '1' } })
   expect(exitCode).toBe(0)
@@ -81,7 +81,7 @@ const ELSEWHERE = {
 const moveElsewhere = () => deploy({ ...BY_PORT, ...ELSEWHERE, 'metrics-urls': 'none' })
 
 test(
-  'a change of places is reverted if it fails, if its run is killed, and after a power loss',
+  'a change of service, user and paths is rolled back after a failure, a killed run or a power loss',
   { tags: ['long'], timeout: MINUTES },
   async () => {
     const state = () =>
@@ -117,7 +117,7 @@ test(
 )
 
 test(
-  'its name, user, programs and certificates change in one rolling restart, once a stopped member is back',
+  'starts a stopped member, then changes service name, user, bin-dir and ca-dir in one rolling restart',
   async () => {
     const before = await pids('etcd')
     await lab.on(3, 'systemctl stop etcd-b')
@@ -139,7 +139,7 @@ test(
 )
 
 test(
-  'two clusters of ours are changed at the same time, each with its own metrics, and a new member gets what the others have',
+  'changes two clusters on the same hosts concurrently, with separate metrics ports, and a replaced member gets the same unit',
   { tags: ['long'], timeout: MINUTES },
   async () => {
     await moveElsewhere()

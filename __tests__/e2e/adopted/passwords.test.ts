@@ -71,7 +71,7 @@ describe.each<[string, FormName, string]>([
   const succeed = (operation: string, more = {}) => cluster.succeed(operation, { ...LOGIN, ...more })
 
   test.for(['health', 'plan', 'deploy', 'backup', 'defrag'])(
-    '%s without them names the inputs',
+    '%s without a login advises setting etcd-user and etcd-password',
     async (operation) => {
       const refused = await cluster.refusal(operation)
       expect(kindsOf(refused)).toEqual(['authentication'])
@@ -180,7 +180,7 @@ describe.each<[string, FormName, string]>([
   })
 })
 
-describe('passwords in a cluster of this action, where the certificates of the members name no user', () => {
+describe('passwords in a cluster that the action created, whose member certificates match no etcd user', () => {
   let inputs: Record<string, string>
   let folder: string
   let urls: string[]
@@ -207,14 +207,14 @@ describe('passwords in a cluster of this action, where the certificates of the m
     return () => rm(folder, { recursive: true })
   })
 
-  test('the gateway serves the certificate without a CN, also during a roll', async () => {
+  test('the gateway accepts a certificate without a CN, also during a rolling restart', async () => {
     await expect((await clientOf('named')).put('/app/x')).rejects.toThrow('CommonName')
     const app = await clientOf('app')
     const { log } = await app.underWrites(() => runTo(0, { 'etcd-args': '--max-txn-ops=256' }))
     expect(log).not.toMatch(/write probe uses etcdctl|No write probe/)
   })
 
-  test('a lost quorum is rebuilt, though nobody can log in without one', async () => {
+  test('rebuilds the cluster after quorum loss, although logins need a quorum', async () => {
     const { outputs } = await runTo(0, { operation: 'health' })
     const app = await clientOf('app')
     await app.put('/app/before/1')
@@ -224,7 +224,7 @@ describe('passwords in a cluster of this action, where the certificates of the m
     expect(await app.keysIn('/app/before/')).toEqual(['/app/before/1'])
   })
 
-  test('it goes to etcd 3.6, and replaces a member there', { tags: ['long'] }, async () => {
+  test('upgrades to etcd 3.6, and then replaces a member', { tags: ['long'] }, async () => {
     const newer = { version: LATEST[1], 'archive-sha256': mirrorDigests(lab) }
     const app = await clientOf('app')
     await app.underWrites(() => runTo(0, newer))
@@ -232,7 +232,7 @@ describe('passwords in a cluster of this action, where the certificates of the m
     await app.underWrites(() => runTo(0, newer))
   })
 
-  test('a restore without the password is refused, and passes with the subject that it advises', async () => {
+  test('refuses a restore without the password, and restores with the advised certificate-subject', async () => {
     const app = await clientOf('app')
     await app.put('/app/saved/1')
     const asItRuns = { version: '', 'archive-sha256': '' }
@@ -254,7 +254,7 @@ describe('passwords in a cluster of this action, where the certificates of the m
   })
 })
 
-test('layout: own is refused while it would lock clients out, and keeps them after its advice', async () => {
+test('refuses layout: own while it would lock clients out, and clients keep access after following the advice', async () => {
   const cluster = await adopt(lab, 'config-file', [1])
   const restartAfter = async (edit: string) => {
     await cluster.stop()
@@ -278,7 +278,7 @@ test('layout: own is refused while it would lock clients out, and keeps them aft
   expect(await app.keysIn('/app/kept/')).toEqual(['/app/kept/1'])
 })
 
-test('from the runner, a password is enough where etcd asks for no certificate', async () => {
+test('health from the runner needs only a password if etcd requires no client certificate', async () => {
   const cluster = await adopt(lab, 'config-file', [1])
   await cluster.stop()
   await lab.on(1, `sed -i '/client-cert-auth/d; /trusted-ca-file/d' /etc/etcd/prod.yml`)

@@ -82,14 +82,14 @@ const operate = async (clusterId: string, etcdctl: LaidOut['etcdctl']): Promise<
 const stopAtEnd = (unit: string): void =>
   onTestFinished(async () => void (await lab.on(1, `systemctl stop ${unit}`)))
 
-/** Further tests for the forms that can show them. */
+/** Additional tests that apply to only one layout. */
 const FURTHER: Partial<Record<FormName, (cluster: () => LaidOut) => void>> = {
   kubespray: (cluster) => {
-    test('the second cluster is meant only if an input says so', async () => {
+    test('selects the events cluster if service-name is set to it', async () => {
       const { outputs } = await succeed('health', { 'service-name': 'etcd-events' })
       expect(outputs['cluster-id']).toBe(cluster().events?.clusterId)
     })
-    test('a lock holds up only its own cluster', async () => {
+    test('a lock blocks only its own cluster', async () => {
       await lab.on(
         1,
         'mkdir -p -m 700 /run/etcd-deploy; systemd-run -q --unit=holder flock /run/etcd-deploy/etcd.lock sleep 600',
@@ -99,7 +99,7 @@ const FURTHER: Partial<Record<FormName, (cluster: () => LaidOut) => void>> = {
       const { outputs } = await succeed('backup', { 'peer-port': '2382' })
       expect(outputs['cluster-id']).toBe(cluster().events?.clusterId)
     })
-    test('an etcd that a user starts is no member, whatever it advertises', async () => {
+    test('ignores an etcd that a user started, whatever it advertises', async () => {
       const peer = `https://${lab.hosts[0]?.address}:2390`
       const etcd = `etcd --data-dir=/tmp/mine --initial-advertise-peer-urls=${peer} --initial-cluster=default=${peer} --listen-peer-urls=http://127.0.0.1:2390 --listen-client-urls=http://127.0.0.1:2389 --advertise-client-urls=http://127.0.0.1:2389`
       // Like a job of cron, it is inside a system service without being its main process.
@@ -111,11 +111,11 @@ timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`,
       stopAtEnd('jobs')
       expect(await refusal('health', { 'peer-port': '2390' })).toContain('no etcd on the hosts matches')
     })
-    test('hosts must be the member list', async () => {
+    test('refuses a backup if hosts omits a member', async () => {
       const hosts = lab.hosts[0]?.address ?? ''
       expect(await refusal('backup', { hosts })).toMatch(/etcd2 \(\S+\) is not in hosts/)
     })
-    test('a program that is missing, or that others could replace, is named', async () => {
+    test('reports an etcdctl that is missing or that another user could replace', async () => {
       await lab.on(1, 'rm /usr/local/bin/etcdctl')
       await lab.on(2, 'chown nobody /usr/local/bin/etcdctl')
       await lab.on(3, 'chmod o+w /usr/local/bin')
@@ -125,7 +125,7 @@ timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`,
     })
   },
   'static-pod': (cluster) => {
-    test("the container's programs have no rights on the host", async () => {
+    test("runs the container's binaries without privileges on the host", async () => {
       const image = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/1/fs'
       const tool = `${image}/usr/local/bin/etcdutl`
       await onAll(`{ echo /bin/sh; ldd /bin/sh | grep -o '/[^ ]*'; } | xargs cp -n -L --parents -t ${image}
@@ -145,7 +145,7 @@ END`)
       ])
         expect(rights).toMatch(line)
     })
-    test('a stopped member is named, and does not prevent a backup', { tags: ['long'] }, async () => {
+    test('reports a stopped member, which does not prevent a backup', { tags: ['long'] }, async () => {
       await cluster().stop([1])
       await cluster().start([2, 3])
       const { failure } = failed(await run({ ...login, operation: 'health', 'health-timeout': '2s' }))
@@ -182,7 +182,7 @@ const testForm = (name: FormName): void => {
 
   FURTHER[name]?.(() => cluster)
 
-  test('a stopped cluster is named as that', async () => {
+  test('reports that the cluster is stopped', async () => {
     await cluster.stop()
     expect(await refusal('plan-backup')).toContain(
       name === 'kubeasz' ? 'the deploy operation starts' : 'the cluster is stopped',
@@ -193,9 +193,9 @@ const testForm = (name: FormName): void => {
 const USUAL: readonly FormName[] = ['kubespray', 'static-pod']
 
 for (const name of FORM_NAMES.filter((form) => !(form in GUIDE_FORMS)))
-  describe(`minimal inputs, in the form ${name}`, longUnless(USUAL.includes(name)), () => testForm(name))
+  describe(`minimal inputs for a ${name} cluster`, longUnless(USUAL.includes(name)), () => testForm(name))
 
-test('minimal inputs, in a cluster of this action with its own places, ports, names and user', async () => {
+test('health, backup and defrag need only hosts and a login for a cluster with custom paths, ports, names and user', async () => {
   await blankHosts(lab, HOSTS)
   expect(await refusal('health')).toContain('no systemd service or container')
   const inputs = {

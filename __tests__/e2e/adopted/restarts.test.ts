@@ -8,7 +8,7 @@ import { shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
 
-test('kubespray: a host with two members reboots, while its sshd first turns users away', async () => {
+test('kubespray: reboots a host with two members, whose sshd refuses logins while it boots', async () => {
   const lab = await e2eLab()
   const cluster = await adopt(lab, 'kubespray')
   const onAll = (line: string) => Promise.all(HOSTS.map((host) => lab.on(host, line)))
@@ -37,11 +37,11 @@ test('kubespray: a host with two members reboots, while its sshd first turns use
   ])
 })
 
-test('an edited config file is applied, unless it names other data', async () => {
+test('restart applies an edited config file, unless it points to another WAL directory', async () => {
   const lab = await e2eLab()
   const cluster = await adopt(lab, 'config-file')
   const file = '/etc/etcd/prod.yml'
-  // A file counts as edited only if it is some seconds younger than the process.
+  // A file counts as edited only if it is some seconds newer than the process.
   const edit = (host: number, line: string) => lab.on(host, `${line}; touch -d '3 seconds' ${file}`)
   await Promise.all(HOSTS.map((host) => edit(host, `sed -i s/4294967296/3000000000/ ${file}`)))
   const result = await cluster.underWrites(() => cluster.succeed('restart'))
@@ -66,7 +66,7 @@ test.for(['motley', 'plain-http'] as const)(
 )
 
 test.for(['plain-http', 'auto-tls'] as const)(
-  '%s: a deploy starts one stopped member, and all',
+  '%s: deploy starts one stopped member, and a fully stopped cluster',
   async (form) => {
     const lab = await e2eLab()
     const cluster = await adopt(lab, form)
@@ -78,7 +78,7 @@ test.for(['plain-http', 'auto-tls'] as const)(
   },
 )
 
-test('members in containers are refused', { tags: ['long'] }, async () => {
+test('reboot refuses members in containers', { tags: ['long'] }, async () => {
   const cluster = await adopt(await e2eLab(), 'static-pod')
   expect(findingsOf(await cluster.refusal('reboot'))).toEqual(HOSTS.map(() => finding('runs-in-container')))
 })

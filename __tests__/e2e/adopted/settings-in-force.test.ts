@@ -1,4 +1,6 @@
-/** A setting that a green run has made is in force, and warnings are about what the members run with. */
+/**
+ * After a successful run its settings are in effect, and warnings describe what the members really run with.
+ */
 import { X509Certificate } from 'node:crypto'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
@@ -20,7 +22,7 @@ const listening = (host = 1): Promise<string> => lab.on(host, 'ss -Htln')
 const saying = ({ warnings }: { warnings: readonly string[] }, text: string): number =>
   warnings.filter((warning) => warning.includes(text)).length
 
-test('plain HTTP beside a variable is warned of, and closed', async () => {
+test('warns about and closes a plain HTTP listener in a flag that also uses a variable', async () => {
   const cluster = await adopt(lab, 'by-hand', [1])
   const { address } = lab.hosts[0]!
   await lab.on(
@@ -39,7 +41,7 @@ test('plain HTTP beside a variable is warned of, and closed', async () => {
   expect((await cluster.succeed('plan', CLOSE)).outputs['plan-kind']).toBe('none')
 }, 300_000)
 
-test('settings in a copied config file are in force, and one that is not fails the run', async () => {
+test('applies settings through a copy of the config file, and fails if they do not take effect', async () => {
   const cluster = await adopt(lab, 'config-file', [1])
   const asked = (quota: number) => ({
     'etcd-args': `--auto-compaction-retention=1h\n--quota-backend-bytes=${quota}`,
@@ -50,7 +52,7 @@ test('settings in a copied config file are in force, and one that is not fails t
   expect(saying(changed, 'can read the metrics')).toBe(1)
   expect(saying(await cluster.succeed('health'), 'can read the metrics')).toBe(1)
 
-  // The service is given another file in the place of the copy, so that etcd never sees what is written there.
+  // Mount an old file over the copy, so that etcd never sees the new settings.
   const folder = '/etc/systemd/system/etcd-prod.service.d'
   await lab.on(
     1,

@@ -23,7 +23,9 @@ systemctl daemon-reload
 systemctl enable -q etcd
 systemctl start --no-block etcd`
 
-/** Files and processes as kubeasz's playbook leaves them: its unit to the letter, one certificate, a key that all can read. */
+/**
+ * Recreates what kubeasz's playbook leaves: its exact unit, one shared certificate, and a world-readable key.
+ */
 const asThePlaybook = async (lab: Lab, version: string): Promise<void> => {
   const addresses = lab.hosts.slice(0, 3).map(({ address }) => address)
   const cluster = addresses.map((address) => `etcd-${address}=https://${address}:2380`).join(',')
@@ -49,7 +51,7 @@ const asThePlaybook = async (lab: Lab, version: string): Promise<void> => {
 }
 
 /** The inputs with which workflows took a cluster over before there was `layout: own`. */
-describe('a cluster that a playbook has made is taken over as it is', () => {
+describe("taking over a cluster that kubeasz's playbook created", () => {
   let lab: Lab
   let cache: Awaited<ReturnType<typeof makeToolCache>>
   let inputs: Record<string, string>
@@ -76,9 +78,9 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
   })
   afterAll(() => cache?.remove())
 
-  test('the plan names what is not as asked, and touches nothing', async () => {
+  test('the plan lists the differences and changes nothing', async () => {
     expect(reportOf(plan).plan?.stages.find(({ kind }) => kind === 'roll')?.items).toHaveLength(3)
-    // What is the same on all hosts is said once.
+    // A difference that all hosts share is printed once.
     expect(plan.log.split(`all 3 hosts: ${PKI}/etcd-key.pem has mode 0644`)).toHaveLength(2)
     for (const difference of [
       'AssertPathExists: (none) -> /var/lib/etcd/member/wal',
@@ -92,7 +94,7 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
     expect(await worldOf(lab, HOSTS)).toEqual(unplanned)
   })
 
-  test('one user is not changed for another on data that is there', async () => {
+  test('refuses to change service-user for existing data', async () => {
     const result = await refused(lab, { ...inputs, 'service-user': 'etcd' }, HOSTS)
     expect(findingsOf(result)).toContainEqual(
       finding('service-user-differs', undefined, 'service-user to root'),
@@ -103,10 +105,10 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
     expect((await refused(lab, { ...inputs, 'ca-key': '' }, HOSTS)).failure).toContain('ca-key is empty')
   })
 
-  test('deploy does what the plan said, under writes that all stay, and after it nothing is left to do', async () => {
+  test('deploy applies the plan without losing a write, and the next plan is empty', async () => {
     const addresses = lab.hosts.slice(0, 3).map(({ address }) => address)
     const client = await outsideClient(lab)
-    // On a busy machine a slow answer does not tell that a member is down.
+    // On a busy machine, a slow answer does not mean that a member is down.
     const writer = startWriter({
       prefix: 'taken over/',
       addresses,
@@ -130,10 +132,10 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
     await settled({ lab, hosts: HOSTS, inputs, options: cache.options }, await worldOf(lab, HOSTS))
   })
 
-  describe('and then', { tags: ['long'] }, () => {
+  describe('after the takeover', { tags: ['long'] }, () => {
     beforeAll(async () => passed(await run(inputs, cache.options)))
 
-    test('a certificate for each member comes without a restart', async () => {
+    test('switches to per-member certificates without a restart', async () => {
       const pids = await Promise.all(HOSTS.map((host) => lab.on(host, 'pidof etcd')))
       passed(await run({ ...inputs, 'certificate-mode': 'per-member' }, cache.options))
       const pems = await Promise.all(HOSTS.map((host) => lab.on(host, `cat ${PKI}/etcd.pem`)))
@@ -141,7 +143,7 @@ describe('a cluster that a playbook has made is taken over as it is', () => {
       expect(await Promise.all(HOSTS.map((host) => lab.on(host, 'pidof etcd')))).toEqual(pids)
     })
 
-    test('the safe form and a newer release come by a roll', async () => {
+    test('applies hardening and an upgrade in a rolling restart', async () => {
       const safe = {
         ...(await lab.inputs(HOSTS, VERSION)),
         hardening: 'true',

@@ -1,4 +1,4 @@
-/** The way from plain HTTP to TLS, in the layouts of other tools. */
+/** Migration from plain HTTP to TLS, in the layouts of other tools. */
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -48,7 +48,7 @@ const expectOnlyTls = async (members: number): Promise<void> => {
   expect(await listedSchemes(overTls(cluster))).toEqual(Array(members).fill('https https'))
 }
 
-/** Returns the inputs for these hosts as the members of a form. */
+/** Returns the inputs that list these hosts as members of a layout. */
 const withHosts = async (form: FormName, hosts: readonly number[]): Promise<Texts> => ({
   hosts: hostLines(lab, form, hosts),
   'ssh-known-hosts': (await lab.inputs(hosts, VERSION))['ssh-known-hosts']!,
@@ -62,13 +62,13 @@ const edit = async (hosts: readonly number[], script: string): Promise<void> => 
   await cluster.start(hosts)
 }
 
-describe('a cluster with a config file', () => {
+describe('enabling TLS on a cluster with a config file', () => {
   const second = (): string => `${lab.hosts[0]!.address}0`
   beforeAll(async () => {
     cluster = await adopt(lab, 'plain-http')
   })
 
-  test('a member that the others cannot reach with TLS is reverted, also in the member list', async () => {
+  test('rolls back a member that its peers cannot reach with TLS, including its entry in the member list', async () => {
     // The first host connects from an address that is in no certificate.
     const routes = lab.hosts
       .slice(1, 3)
@@ -82,7 +82,7 @@ describe('a cluster with a config file', () => {
     await succeed('health')
   })
 
-  test('after a kill and a timed revert it is backed up, and a deploy without tls corrects the list', async () => {
+  test('after a kill and a timed rollback, backup works and a deploy without tls corrects the member list', async () => {
     await change({ 'certificate-sans': second() })
     const before = await listedSchemes(cluster)
     const gates = await openGates(lab, MEMBERS)
@@ -99,7 +99,7 @@ describe('a cluster with a config file', () => {
     expect(await listedSchemes(cluster)).toEqual(before)
   })
 
-  test('both: members use TLS, and clients either', async () => {
+  test('tls: both makes peers use TLS, and serves clients with or without it', async () => {
     const inputs = { tls: 'both', 'certificate-sans': second() }
     const { warnings } = await cluster.underWrites(() => underWrites(overTls(cluster), () => change(inputs)))
     expect(warnings.join()).toContain('tls: only ends that')
@@ -108,7 +108,7 @@ describe('a cluster with a config file', () => {
     expect(new Set(kindsOf(refusal))).toEqual(new Set(['layout-with-plain-http']))
   })
 
-  test('only: the clients are listed, and plain HTTP ends for good', async () => {
+  test('tls: only lists the connected clients, and disables plain HTTP permanently', async () => {
     const { log } = await underWrites(overTls(cluster), () => change({ tls: 'only' }))
     expect(log).toMatch(/Clients connected now \(nothing shows which of them use plain HTTP/)
     expect(log).toContain('refuses plain HTTP from the network')
@@ -118,7 +118,7 @@ describe('a cluster with a config file', () => {
   })
 })
 
-test('one approved run gives a plain cluster TLS and then the own layout', async () => {
+test('one approved run applies both TLS and layout: own to a plain HTTP cluster', async () => {
   cluster = await adopt(lab, 'plain-http', [1])
   const hosts = `${hostLines(lab, 'plain-http', [1])} listen=0.0.0.0`
   const inputs = { ...DOWNTIME, hosts, tls: 'only', layout: 'own' }
@@ -129,7 +129,7 @@ test('one approved run gives a plain cluster TLS and then the own layout', async
   expect((await succeed('plan')).outputs['plan-kind']).toBe('none')
 })
 
-test('3.6 goes the whole way, and keeps the peer URLs over restarts', LONG, async () => {
+test('a 3.6 cluster migrates to tls: only, and keeps its peer URLs across restarts', LONG, async () => {
   cluster = await adopt(lab, 'plain-http')
   await cluster.underWrites(() => change({ version: newestIn(lab), tls: 'both' }))
   await underWrites(overTls(cluster), () => change({ tls: 'only' }))
@@ -141,7 +141,7 @@ test('3.6 goes the whole way, and keeps the peer URLs over restarts', LONG, asyn
   await expectOnlyTls(3)
 })
 
-test('every other operation works at both, with host names', LONG, async () => {
+test('the other operations work with tls: both on a cluster that uses host names', LONG, async () => {
   await blankHosts(lab, HOSTS)
   cluster = await adopt(lab, 'host-names', [1])
   await change({ ...DOWNTIME, tls: 'both', 'certificate-sans': lab.hosts[0]!.address })
@@ -164,7 +164,7 @@ test('every other operation works at both, with host names', LONG, async () => {
 })
 
 test(
-  'a single member behind bash -c closes loopback too, is restored with TLS, and can still grow',
+  'a single member started by bash -c gets TLS on loopback too, is restored with TLS, and can add a member',
   LONG,
   async () => {
     await blankHosts(lab, HOSTS)
@@ -184,29 +184,33 @@ test(
   },
 )
 
-test('JSON clients with passwords go on, also with a name in their certificate', LONG, async () => {
-  cluster = await adopt(lab, 'plain-http', [1])
-  await edit([1], `echo 'enable-grpc-gateway: true' >>/etc/etcd/etcd.yaml`)
-  const user = { name: 'root', password: 'that of root' }
-  await cluster.etcdctl('user', 'add', user.name, `--new-user-password=${user.password}`)
-  await cluster.etcdctl('auth', 'enable')
-  const folder = await mkdtemp(join(tmpdir(), 'client-'))
-  onTestFinished(() => rm(folder, { recursive: true }))
-  const login = { ...DOWNTIME, 'etcd-user': user.name, 'etcd-password': user.password }
-  await change({ ...login, tls: 'both', 'client-certificates': `patroni=${folder}` })
-  const read = (file: string) => readFile(join(folder, file))
-  const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
-  const secure = gatewayClient({ ...user, urls: overTls(cluster).clientUrls, tls })
-  await gatewayClient({ ...user, urls: cluster.clientUrls, tls: {} }).put('/app/plain')
-  await secure.put('/app/both')
-  await change({ ...login, tls: 'only' })
-  expect(await secure.keysIn('/app/')).toEqual(['/app/both', '/app/plain'])
-})
+test(
+  'JSON gateway clients with passwords keep working after enabling TLS, even with a CN in their certificate',
+  LONG,
+  async () => {
+    cluster = await adopt(lab, 'plain-http', [1])
+    await edit([1], `echo 'enable-grpc-gateway: true' >>/etc/etcd/etcd.yaml`)
+    const user = { name: 'root', password: 'that of root' }
+    await cluster.etcdctl('user', 'add', user.name, `--new-user-password=${user.password}`)
+    await cluster.etcdctl('auth', 'enable')
+    const folder = await mkdtemp(join(tmpdir(), 'client-'))
+    onTestFinished(() => rm(folder, { recursive: true }))
+    const login = { ...DOWNTIME, 'etcd-user': user.name, 'etcd-password': user.password }
+    await change({ ...login, tls: 'both', 'client-certificates': `patroni=${folder}` })
+    const read = (file: string) => readFile(join(folder, file))
+    const tls = { ca: await read('ca.crt'), cert: await read('client.crt'), key: await read('client.key') }
+    const secure = gatewayClient({ ...user, urls: overTls(cluster).clientUrls, tls })
+    await gatewayClient({ ...user, urls: cluster.clientUrls, tls: {} }).put('/app/plain')
+    await secure.put('/app/both')
+    await change({ ...login, tls: 'only' })
+    expect(await secure.keysIn('/app/')).toEqual(['/app/both', '/app/plain'])
+  },
+)
 
 test.for([
   ['peers', 'peer-urls\\|^initial-cluster:'],
   ['clients', 'client-urls'],
-])('a cluster with plain HTTP only for %s keeps its other certificate', LONG, async ([port, lines]) => {
+])('tls: only converts a cluster that uses plain HTTP only for %s', LONG, async ([port, lines]) => {
   cluster = await adopt(lab, 'config-file', [1])
   const [url = ''] = cluster.clientUrls
   if (port === 'peers') {

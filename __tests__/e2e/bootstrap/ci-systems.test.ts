@@ -17,13 +17,13 @@ import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { sampleSecrets, secretsSeen } from '../support/secrets.js'
 import { passed } from '../support/shape.js'
 
-/** One member on one host: what is tried here is how a run is told what to do and tells what it did. */
+/** One member is enough: these tests cover how each CI system passes inputs and receives results. */
 const HOST = 4
 const BASE64_LINE = 76
 
 let lab: Lab
 let inputs: Record<string, string>
-/** The file variables and secret files of every system; not where the sampler looks for what we leave. */
+/** Holds file variables and secret files, outside the directories where the sampler looks for leaks. */
 let folder: string
 let clusterId: string
 
@@ -65,7 +65,7 @@ const SYSTEMS: Readonly<Record<string, System>> = {
   GitLab: {
     page: 'https://gitlab.test/-/jobs/7',
     outputsOf: asGitlab,
-    // As its component hands them over: a masked variable, which has to be one line, and variables of type File.
+    // As the GitLab component passes them: a masked variable, which must be one line, and a File variable.
     start: async (texts) => ({
       env: {
         CI: 'true',
@@ -130,7 +130,10 @@ const SYSTEMS: Readonly<Record<string, System>> = {
   },
 }
 
-/** Outputs of such a run that have no value: GitLab takes 20 variables, and one that is not there is as empty to a later job. */
+/**
+ * Outputs that are empty in this run. GitLab allows 20 variables, so they are omitted; later jobs read them
+ * as empty.
+ */
 const EMPTY = [
   'snapshot-sha256',
   'snapshot-revision',
@@ -149,7 +152,7 @@ const EMPTY = [
   'failure',
 ]
 
-/** Prints the secrets of the run in the forms in which they came, line by line and as one. */
+/** Returns a hook that prints the run's secrets: line by line, joined into one line, and in base64. */
 const blabbing = async (): Promise<string> => {
   const both = await fileOf('both', `${inputs['ca-key']}${inputs['ssh-private-key']}`)
   const key = await fileOf('key', inputs['ca-key'] ?? '')
@@ -157,11 +160,11 @@ const blabbing = async (): Promise<string> => {
 }
 
 for (const [name, { start, outputsOf, page }] of Object.entries(SYSTEMS)) {
-  // Woodpecker hands settings over as Drone does.
+  // Woodpecker passes settings as Drone does.
   const options = longUnless(name !== 'Woodpecker')
 
   test(
-    `${name}: rolls a member, and hands over outputs, summary and test report without a secret`,
+    `${name}: applies a change, and writes outputs, summary and JUnit report without leaking a secret`,
     options,
     async () => {
       const turn = 30_000 + Object.keys(SYSTEMS).indexOf(name)
@@ -198,7 +201,7 @@ for (const [name, { start, outputsOf, page }] of Object.entries(SYSTEMS)) {
       expect(result.log).toContain('| ***')
       expect(await secretsSeen(lab, sampler, told, [HOST])).toEqual([])
       const coded = base64(inputs['ca-key'] ?? '')
-      // Only who was given it in that form can know that it is a secret in that form.
+      // The base64 form can be masked only where the secret was passed in that form.
       if (name === 'GitLab') expect(told).not.toContain(coded.slice(0, BASE64_LINE))
     },
   )
@@ -208,7 +211,7 @@ describe('GitLab', () => {
   const gitlab = async (texts: Readonly<Record<string, string>>): Promise<ElsewhereResult> =>
     startElsewhere((await SYSTEMS['GitLab']?.start({ ...inputs, ...texts })) ?? {})
 
-  test('folds each part of the log', async () => {
+  test('makes each section of the log collapsible', async () => {
     const { log, exitCode } = await gitlab({ operation: 'plan' })
     expect(exitCode).toBe(0)
     const marks = [...log.matchAll(/section_(start|end):\d+:(\w+)\r/g)].map(
@@ -242,7 +245,7 @@ describe('GitLab', () => {
 })
 
 describe('Gitea and Forgejo', () => {
-  test('speak the commands of GitHub, and may have no summary page', async () => {
+  test("use GitHub's workflow commands, and work without a summary page", async () => {
     const env = {
       GITEA_ACTIONS: 'true',
       FORGEJO_ACTIONS: 'true',

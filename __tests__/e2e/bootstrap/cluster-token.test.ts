@@ -16,7 +16,7 @@ const OF_ITS_OWN = /^[0-9a-f]{32}$/
 const withoutVersion = (inputs: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(inputs).filter(([name]) => name !== 'version'))
 
-describe('a cluster whose token nobody gives', () => {
+describe('a cluster created without cluster-token', () => {
   let lab: Lab
   let cache: Awaited<ReturnType<typeof makeToolCache>>
   let inputs: Record<string, string>
@@ -47,7 +47,7 @@ describe('a cluster whose token nobody gives', () => {
     return token
   }
 
-  test('has one of its own, which the plan that was approved beforehand does not tell', async () => {
+  test('gets a random token that does not affect or appear in the approved plan', async () => {
     const digests = planned.map(({ outputs }) => outputs['plan-digest'])
     expect(digests[0]).toMatch(/^[0-9a-f]{64}$/)
     expect(digests[1]).toBe(digests[0])
@@ -66,7 +66,7 @@ describe('a cluster whose token nobody gives', () => {
     expect(await worldOf(lab, HOSTS)).toEqual(before)
   })
 
-  test('is another cluster than the one that is made anew at its addresses', async () => {
+  test('gets a new token and cluster ID when it is recreated at the same addresses', async () => {
     const token = await oneToken()
     await resetHosts(lab, HOSTS)
     const second = await run(inputs, cache.options)
@@ -86,13 +86,13 @@ describe('a cluster whose token nobody gives', () => {
     passed(await run({ ...inputs, 'expect-cluster-id': young! }, cache.options))
   })
 
-  test('keeps the token of a bootstrap that died before its end', async () => {
+  test('keeps the token of an interrupted bootstrap', async () => {
     await resetHosts(lab, HOSTS)
     const started = await start(inputs, { ...cache.options, post: false })
     await started.sees('starting etcd-')
     started.signal('SIGKILL')
     await started.done
-    // One member at least was founded.
+    // Make sure that at least one member has written data.
     const founded =
       'timeout 60 sh -c "until ls /var/lib/etcd/member/wal/*.wal >/dev/null 2>&1; do sleep 0.1; done"'
     await lab.on(1, `systemctl start --no-block etcd; ${founded}`)
@@ -111,8 +111,8 @@ describe('a cluster whose token nobody gives', () => {
   })
 })
 
-describe('a bootstrap whose version nobody gives', () => {
-  test('gets the release that the action recommends, and says so', async ({ skip }) => {
+describe('a bootstrap without version', () => {
+  test('installs the recommended release, and logs that', async ({ skip }) => {
     const lab = await e2eLab()
     if (missingIn(lab, [RECOMMENDED]).length > 0) skip()
     await resetHosts(lab, HOSTS)

@@ -22,7 +22,7 @@ beforeAll(async () => {
   clusterId = deployed.outputs['cluster-id'] ?? ''
 })
 
-/** Words that check health over SSH. */
+/** Returns the arguments for a health check over SSH. */
 const health = (): string[] => [
   '--operation',
   'health',
@@ -32,7 +32,7 @@ const health = (): string[] => [
   `--ssh-private-key=@${lab.ssh.keyFile}`,
 ]
 
-test('helps, and tells its version', async () => {
+test('prints help and its version', async () => {
   const help = await startElsewhere({ words: ['deploy', '--help'] })
   expect(help.exitCode).toBe(0)
   expect(help.log).toContain('Usage: etcd-deploy deploy [CLUSTER] [--INPUT VALUE]...')
@@ -49,7 +49,7 @@ test('helps, and tells its version', async () => {
 })
 
 test.each(['', 'helth', 'health', 'replay'])(
-  'answers "etcd-deploy %s" at a terminal with status 2, on standard error, and leaves no file',
+  '"etcd-deploy %s" at a terminal prints a usage error to standard error, exits with 2, and writes no file',
   async (word) => {
     const words = word === '' ? [] : [word]
     const { exitCode, stdout, stderr, files } = await startElsewhere({ words, env: { CI: '' } })
@@ -59,14 +59,14 @@ test.each(['', 'helth', 'health', 'replay'])(
   },
 )
 
-test('checks health with defaults of action.yml, and warns of a variable that means nothing', async () => {
+test('checks health with the defaults of action.yml, and warns about an unknown variable', async () => {
   const result = await startElsewhere({ words: health(), env: { ETCD_DEPLOY_HEALTH_TIMOUT: '1s' } })
   expect(result.exitCode, result.log).toBe(0)
   expect(result.log).toContain('Warning: ETCD_DEPLOY_HEALTH_TIMOUT ')
   expect((await bySourcing(result))['cluster-id']).toBe(clusterId)
 })
 
-test('reports a missing ca-key as an invalid input, once the cluster turns out to be ours', async () => {
+test('reports a missing ca-key as an invalid input, after finding a cluster that the action created', async () => {
   const words = ['deploy', ...health().slice(2), `--ca-cert=@${lab.ca.certFile}`]
   const { exitCode, log } = await startElsewhere({ words })
   expect(exitCode, log).toBe(2)
@@ -74,7 +74,7 @@ test('reports a missing ca-key as an invalid input, once the cluster turns out t
   expect(log).not.toContain('no host was contacted')
 })
 
-test('says all that is wrong at once, with status 2, and repeats no secret', async () => {
+test('reports all invalid arguments at once, exits with 2, and prints no secret', async () => {
   const words = [
     '--host',
     'a',
@@ -101,14 +101,14 @@ test('says all that is wrong at once, with status 2, and repeats no secret', asy
   expect(files['etcd-deploy-junit.xml']).toContain('<failure')
 })
 
-test('says so where a plugin has a setting that is none', async () => {
+test('reports an unknown plugin setting', async () => {
   const env = { CI: 'woodpecker', PLUGIN_OPERATION: 'health', PLUGIN_HOST: '10.0.0.1' }
   const { exitCode, log } = await startElsewhere({ env })
   expect(exitCode).toBe(2)
   expect(log).toContain('- host is not a setting')
 })
 
-test('stops at the first signal, and tells where', async () => {
+test('stops at the first signal, and reports the interrupted step', async () => {
   const words = [...health(), '--max-latency=1ms', '--commit-probe=10000', '--health-timeout=60s']
   let sent = false
   const { exitCode, log, files } = await startElsewhere({
@@ -125,7 +125,7 @@ test('stops at the first signal, and tells where', async () => {
   expect(files['etcd-deploy-summary.md']).toContain('the run was cancelled')
 })
 
-test('leaves results where it is told to, and clears away what a killed run left long ago', async () => {
+test('writes results to ETCD_DEPLOY_RESULTS_DIR, and deletes stale cache files of a killed run', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-results-'))
   const stale = join(folder, 'cache', 'etcd-deploy', '.partial-of-a-killed-run')
   await mkdir(stale, { recursive: true })
@@ -140,7 +140,7 @@ test('leaves results where it is told to, and clears away what a killed run left
   await rm(folder, { recursive: true })
 })
 
-/** The same for a person: the operation first, the keys of hosts where ssh has them. */
+/** The same check as a person runs it: a subcommand, and host keys in ~/.ssh/known_hosts. */
 const asPerson = async (...words: string[]): Promise<Start> => ({
   words: [
     'health',
@@ -153,7 +153,7 @@ const asPerson = async (...words: string[]): Promise<Start> => ({
   env: { CI: '' },
 })
 
-test('works on a terminal, in colour, without known_hosts of its own, and leaves no file', async () => {
+test('on a terminal, prints in color, uses ~/.ssh/known_hosts, and writes no file', async () => {
   const { exitCode, log, files } = await startElsewhere({ ...(await asPerson()), terminal: true })
   expect(exitCode, log).toBe(0)
   expect(log).toContain('\u001b[1m== Health of every endpoint\u001b[22m')
@@ -161,14 +161,14 @@ test('works on a terminal, in colour, without known_hosts of its own, and leaves
   expect(files).toEqual({})
 })
 
-test('--json: the report alone on standard output', async () => {
+test('--json prints only the report on standard output', async () => {
   const { exitCode, stdout, stderr } = await startElsewhere(await asPerson('--json'))
   expect(exitCode, stderr).toBe(0)
   expect(JSON.parse(stdout)).toMatchObject({ operation: 'health', healthy: true })
   expect(stderr).toContain('== Health of every endpoint')
 })
 
-test('--exit-code: 0 where a plan has nothing to do, 2 where it changes something, 1 where it cannot be made', async () => {
+test('--exit-code exits with 0 for an empty plan, 2 for a plan with changes, and 1 on an error', async () => {
   const { words = [], ...start } = await asPerson(`--ca-cert=@${lab.ca.certFile}`, '--exit-code')
   const plan = (...more: string[]) =>
     startElsewhere({ ...start, words: ['plan', ...words.slice(1), ...more] })

@@ -52,9 +52,9 @@ test('a fresh deploy takes 17 round trips, besides the upload and the wait for t
 test.each([
   ['a deploy with nothing to change', 'deploy', { trips: 12, commands: 12, etcdctls: 12, kilobytes: 5250 }],
   ['health', 'health', { trips: 10, commands: 12, etcdctls: 10, kilobytes: 4200 }],
-])('%s stays within its limits', async (_, operation, limits) => {
+])('%s stays within its limits for round trips, commands and loaded code', async (_, operation, limits) => {
   const lab = await e2eLab()
-  // It leaves the cluster of the first test as it is.
+  // Creates the cluster, unless the first test already has.
   expect((await run(await lab.inputs([1, 2, 3], VERSION))).errors).toEqual([])
   const runs: Awaited<ReturnType<typeof runThroughProxy>>[] = []
   for (const delayMs of COUNTING_DELAYS_MS) {

@@ -9,8 +9,8 @@ import { sampleSecrets, secretsSeen, type SecretSampler } from '../support/secre
 import { etcdctl } from '../support/shape.js'
 import { worldOf } from '../support/world.js'
 
-/** One fresh deploy of three members, looked at from all sides; then the same again. */
-describe('three bare hosts', () => {
+/** Deploys three members once, checks the result in detail, and then deploys again. */
+describe('a deploy to three blank hosts', () => {
   let lab: Lab
   let inputs: Record<string, string>
   let sampler: SecretSampler
@@ -24,7 +24,7 @@ describe('three bare hosts', () => {
       'commit-probe': '20',
       'cluster-token': 'etcd-cluster-0',
     }
-    // What the default makes is looked at here.
+    // These tests check the default key type.
     delete inputs['certificate-key']
     sampler = sampleSecrets(lab, [1, 2, 3])
     first = await run(inputs, { post: true })
@@ -33,7 +33,7 @@ describe('three bare hosts', () => {
 
   const ctl = (): string => etcdctl({ url: `https://${lab.hosts[0]?.address}:2379` })
 
-  test('become a healthy TLS cluster', () => {
+  test('creates a healthy TLS cluster', () => {
     expect(first.log).not.toContain('::error::')
     expect(first.exitCode).toBe(0)
     expect(first.outputs['healthy']).toBe('true')
@@ -43,7 +43,7 @@ describe('three bare hosts', () => {
     expect(first.post).toEqual({ exitCode: 0, log: 'Nothing was left on this machine.\n' })
   })
 
-  test("the log has kubeasz's lines, in the order of hosts", () => {
+  test('logs the same health lines as kubeasz, in the order of hosts', () => {
     const lines = first.log.split('\n').filter((line) => line.includes(' is healthy: '))
     expect(lines).toHaveLength(3)
     lines.forEach((line, index) => {
@@ -55,7 +55,7 @@ describe('three bare hosts', () => {
     })
   })
 
-  test('outputs tell ids as etcd prints them, latencies, members and the leader', async () => {
+  test("outputs IDs in etcd's format, latencies, members and the leader", async () => {
     const list = await lab.on(1, `${ctl()} member list`)
     const ids = list
       .trim()
@@ -122,7 +122,7 @@ describe('three bare hosts', () => {
     expect((await lab.on(3, 'find / -xdev -name "ca-key*" -not -path "/proc/*"')).trim()).toBe('')
   })
 
-  test('the certificate is good for openssl and covers its member alone', async () => {
+  test('openssl accepts the certificate, which covers only its own member', async () => {
     const certificate = await lab.on(1, 'cat /etc/kubernetes/ssl/etcd.pem')
     const text = await certificateText(certificate, lab.ca.certFile)
     expect(text).toContain(`IP Address:${lab.hosts[0]?.address}`)
@@ -135,7 +135,7 @@ describe('three bare hosts', () => {
     expect(await secretsSeen(lab, sampler, first.log, [1, 2, 3])).toEqual([])
   })
 
-  test('the summary page shows the verdict and every member', () => {
+  test('the summary page shows the result and every member', () => {
     for (const { address } of lab.hosts.slice(0, 3)) expect(first.summary).toContain(address)
     expect(first.summary).toMatch(/healthy/i)
   })
@@ -147,12 +147,12 @@ describe('three bare hosts', () => {
     expect(second.outputs['changed']).toBe('false')
     expect(second.outputs['healthy']).toBe('true')
     expect(second.outputs['plan-kind']).toBe('none')
-    // Its own data is nobody else's.
+    // The member's own data must not be reported as another etcd's.
     expect(second.log).not.toContain('also on this host')
     expect(await worldOf(lab, [1, 2, 3])).toEqual(before)
   })
 
-  test('a member whose line was deleted stops the run, and is named; nothing is changed', async () => {
+  test('refuses hosts that omit a member, reports the member, and changes nothing', async () => {
     const before = await worldOf(lab, [1, 2, 3])
     const [first, second, third] = lab.hosts.map(({ address }) => address)
     const result = await run({ ...inputs, hosts: `${first}\n${second}`, 'allow-even-members': 'true' })

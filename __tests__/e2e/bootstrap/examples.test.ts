@@ -50,7 +50,7 @@ describe('the examples, with the inputs that they give the action', () => {
   interface Use {
     readonly hosts?: readonly number[]
     readonly version: string
-    /** What expressions name besides settings. */
+    /** Further values for the workflow's expressions. */
     readonly more?: Context
   }
 
@@ -64,7 +64,7 @@ describe('the examples, with the inputs that they give the action', () => {
 
   const jobOf = (name: string, job: string): Job => example(name).jobs[job]!
 
-  it('no step of any example is left out below', () => {
+  it('this file lists every example step that uses the action', () => {
     const steps = Object.keys(workflowsIn('docs/examples/'))
       .flatMap((path) => /([^/]+)\.yml$/.exec(path)?.[1] ?? [])
       // It only calls another workflow, which has tests of its own.
@@ -89,8 +89,8 @@ describe('the examples, with the inputs that they give the action', () => {
     expect(steps.sort()).toEqual(tested.sort())
   })
 
-  // None has a line more than its file. What they would change there would be a surprise to whoever began with README.
-  it.each(ONE_JOB)('%s: works there as it stands', async (name, job, changed) => {
+  // The examples run unmodified. None may change a cluster that was created by following the README.
+  it.each(ONE_JOB)('%s: succeeds as written', async (name, job, changed) => {
     const more = { 'vars.SNAPSHOT_ENCRYPT_TO': AGE_KEY }
     const done = await runJob(jobOf(name, job), { version: OLDER, more })
     expect(done.outputs, shownLog(done)).toMatchObject({ failure: '', changed })
@@ -103,7 +103,7 @@ describe('the examples, with the inputs that they give the action', () => {
     passed(await runJob(jobOf('health', 'health'), { version: OLDER }))
   })
 
-  it.each(WITH_APPROVAL)('%s: has nothing to approve for the release that runs', async (name) => {
+  it.each(WITH_APPROVAL)('%s: the plan is empty for the version that is already running', async (name) => {
     const planned = await runJob(jobOf(name, 'plan'), { version: OLDER })
     expect(planned.outputs).toMatchObject({ failure: '', 'plan-kind': 'none' })
     const digest = planned.outputs['plan-digest']!
@@ -116,7 +116,7 @@ describe('the examples, with the inputs that they give the action', () => {
     expect(done.outputs['changed']).toBe('false')
   })
 
-  it('nightly: corrects what was changed by hand, and the next night has nothing to do', async () => {
+  it('nightly: corrects manual changes, and the next run changes nothing', async () => {
     const job = jobOf('nightly', 'deploy')
     await lab.on(2, 'chmod 644 /etc/etcd/pki/etcd-key.pem && systemctl disable etcd')
     const first = await runJob(job, { version: OLDER })
@@ -130,7 +130,7 @@ describe('the examples, with the inputs that they give the action', () => {
     expect(second.outputs['changed']).toBe('false')
   })
 
-  it('nightly: refuses hosts where the cluster is gone, and bootstraps none', async () => {
+  it('nightly: refuses to bootstrap on blank hosts', async () => {
     const run = await runJob(jobOf('nightly', 'deploy'), { hosts: [4], version: OLDER })
     expect(run.exitCode).toBe(1)
     expect(kindsOf(run)).toEqual(['ruled-out-by-inputs'])
@@ -138,7 +138,7 @@ describe('the examples, with the inputs that they give the action', () => {
   })
 
   it(
-    'deploy: the second job does what the first one showed, without its having had the key of the CA',
+    'deploy: the second job applies the plan that the first job made without the CA key',
     { tags: ['long'] },
     async () => {
       const { plan, deploy } = example('deploy').jobs
@@ -151,13 +151,13 @@ describe('the examples, with the inputs that they give the action', () => {
       const done = await runJob(deploy!, { version: VERSION, more })
       passed(done)
       expect(done.outputs).toMatchObject({ version: VERSION, changed: 'true', 'failed-writes': '0' })
-      // The approval was for that plan, not for whatever is there to do now.
+      // The approval covered only that plan, so it is stale now.
       const again = await runJob(deploy!, { version: VERSION, more })
       expect(again.outputs['failure']).toContain('expect-plan')
     },
   )
 
-  /** The outputs of a job that come straight from its step, as `needs` gives them to the next job. */
+  /** Returns a job's step outputs as the next job sees them in `needs`. */
   const jobOutputs = (job: Job, { outputs }: RunResult): Context => {
     const context = Object.fromEntries(
       Object.entries(outputs).map(([name, value]) => [`steps.etcd.outputs.${name}`, value]),

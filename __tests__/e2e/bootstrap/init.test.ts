@@ -97,7 +97,7 @@ const initAgain = (cluster: string, hosts = addresses, more = {}) =>
     'ssh-known-hosts': `@${keys}/known_hosts`,
   })
 
-test('hides a passphrase, and ends at Ctrl-C', async () => {
+test('init hides a typed passphrase, and exits on Ctrl-C', async () => {
   const flags = {
     cluster: 'a',
     wave: '1',
@@ -113,7 +113,7 @@ test('hides a passphrase, and ends at Ctrl-C', async () => {
   expect(log).not.toContain(lab.ssh.passphrase)
 })
 
-test('asks for the password of sudo, and neither shows nor stores it', async () => {
+test('init asks for the sudo password, and neither shows nor stores it', async () => {
   const password = 'Tr0ub4dor'
   await lab.command('sudoer', '1', 'typist')
   await lab.on(1, `echo typist:${password} | chpasswd; echo 'typist ALL=(ALL) ALL' >/etc/sudoers.d/typist`)
@@ -177,10 +177,10 @@ const setUpAtTerminal = async (): Promise<void> => {
 }
 
 let setUp: Promise<void> | undefined
-/** The cluster, keys and known hosts that the tests below work with. Whichever comes first makes them. */
+/** Creates the cluster, keys and known hosts for the tests below, once. */
 const ensureSetUp = (): Promise<void> => (setUp ??= setUpAtTerminal())
 
-test('at a terminal, for blank hosts: its commands and its workflows end in a healthy cluster with a backup', async () => {
+test('interactive init on blank hosts: its commands and workflows produce a healthy cluster with a backup', async () => {
   await ensureSetUp()
   expect((await runJob('etcd-production-plan.yml', 'plan')).outputs['plan-kind']).toBe('none')
   const backup = await runJob('etcd-production-backup.yml', 'backup')
@@ -188,7 +188,7 @@ test('at a terminal, for blank hosts: its commands and its workflows end in a he
   passed(await runJob('etcd-production-health.yml', 'health'))
 })
 
-test('without a terminal, from addresses only: adds the inputs whose plan is empty', async () => {
+test('non-interactive init discovers a running cluster from its addresses, and writes inputs with an empty plan', async () => {
   await ensureSetUp()
   const before = readFileSync(config, 'utf8')
   const { code, log } = await initAgain('found')
@@ -205,7 +205,7 @@ test('without a terminal, from addresses only: adds the inputs whose plan is emp
   expect(inputs['version']).toBe(VERSION)
 })
 
-test('lets no default of the file change a running cluster', async () => {
+test('init overrides defaults in the cluster file that would change a running cluster', async () => {
   await ensureSetUp()
   const other = join(repository, 'other.yml')
   writeFileSync(other, 'defaults:\n  version: 3.5.16\n  data-dir: /var/lib/other\n  soak: 9s\n')
@@ -215,7 +215,7 @@ test('lets no default of the file change a running cluster', async () => {
   expect(describedInputs(other)).toMatchObject({ version: VERSION, 'data-dir': '', soak: '9s' })
 })
 
-test('gives a second cluster on the same hosts its own directories', async () => {
+test('init writes no bin-dir or ca-dir for a second cluster on the same hosts', async () => {
   await ensureSetUp()
   const other = join(repository, 'events.yml')
   const second = { 'service-name': 'etcd-events', 'client-port': '2479', 'peer-port': '2480' }
@@ -225,7 +225,7 @@ test('gives a second cluster on the same hosts its own directories', async () =>
   expect(readFileSync(other, 'utf8')).not.toMatch(/bin-dir|ca-dir/)
 })
 
-test('writes nothing if a deploy would be refused', async () => {
+test('init writes nothing if a deploy would be refused', async () => {
   await ensureSetUp()
   const { code, log } = await initAgain('part', addresses.slice(0, 1))
   expect(code, log).toBe(1)
@@ -234,7 +234,7 @@ test('writes nothing if a deploy would be refused', async () => {
   expect(readFileSync(config, 'utf8')).not.toContain('part:')
 })
 
-test('shows what no input describes', async () => {
+test('init warns about a manual unit edit that no input can express', async () => {
   await ensureSetUp()
   await lab.on(
     2,
@@ -245,7 +245,7 @@ test('shows what no input describes', async () => {
   expect(log).toMatch(/would CHANGE the cluster[^]*LimitNOFILE/)
 })
 
-test("needs only the hosts for another tool's cluster", async () => {
+test('init needs only the hosts to adopt an existing cluster', async () => {
   await ensureSetUp()
   const { clusterId } = await adopt(lab, 'config-file', HOSTS)
   const { code, log } = await init({

@@ -12,7 +12,9 @@ const HOST = 5
 
 const sh = (script: string, cwd: string) => promisify(execFile)('sh', ['-ec', script, 'sh', PROJECT], { cwd })
 
-/** Each prints what `npm install` is then given. The repository has this checkout's files as they are now. */
+/**
+ * Each command prints an argument for `npm install`. The Git repository has this checkout's current files.
+ */
 const SOURCES = {
   'npm pack': 'echo "./$(npm pack --silent --offline "$1")"',
   'a git address':

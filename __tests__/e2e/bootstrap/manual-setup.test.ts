@@ -16,7 +16,7 @@ import { runJob, secretsOf } from '../support/workflow-job.js'
 const PAGE = 'docs/manual-setup.md'
 const HOSTS = [1, 2, 3]
 const PASSWORD = 'typed once'
-/** Root may log in by password, as on hosts that somebody has just installed. */
+/** Allows root to log in by password, as on a newly installed host. */
 const NEW_HOST =
   `echo 'root:${PASSWORD}' | chpasswd; ` +
   "printf 'PermitRootLogin yes\\nPasswordAuthentication yes\\n' >/etc/ssh/sshd_config.d/00-new.conf; systemctl reload ssh"
@@ -40,7 +40,9 @@ afterEach(async () => {
 const own = (text: string): string =>
   text.replace(/\b192\.168\.1\.(\d)\b/g, (_, host) => lab.hosts[Number(host) - 1]!.address)
 
-/** Runs a page's commands in an empty directory. Returns that directory and the one with the stored secrets. */
+/**
+ * Runs a page's commands in an empty directory. Returns that directory and the one with the stored secrets.
+ */
 const paste = async (commands: string): Promise<{ here: string; github: string }> => {
   const [here, bin, github] = ['here', 'bin', 'github'].map((name) => join(root, name)) as [
     string,
@@ -50,7 +52,7 @@ const paste = async (commands: string): Promise<{ here: string; github: string }
   for (const folder of [here, bin, github]) await mkdir(folder)
   const program = (name: string, text: string) => writeFile(join(bin, name), text, { mode: 0o755 })
   await program('gh', textOf('__tests__/docs/stub-gh.sh'))
-  // Whoever runs the tests keeps the known hosts that they have. Unquoted, ssh takes a path with a blank for two.
+  // Leaves the developer's known_hosts untouched. Without quotes, ssh splits a path at a space.
   await program('ssh', `#!/bin/sh\nexec /usr/bin/ssh -o 'UserKnownHostsFile="${root}/known_hosts"' "$@"\n`)
   await program('answer', `#!/bin/sh\ncase $1 in *'(yes/no'*) echo yes ;; *) echo '${PASSWORD}' ;; esac\n`)
   await promisify(execFile)('sh', ['-ec', own(commands)], {

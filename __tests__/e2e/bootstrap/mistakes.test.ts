@@ -6,8 +6,11 @@ import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { refused } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
 
-/** Mistakes in the inputs are in command-line/first-tries.test.ts, and closed ports and wrong logins in the shard access. */
-describe('the mistakes of a new user that only hosts or the mirror can show', () => {
+/**
+ * Invalid inputs are tested in command-line/first-tries.test.ts; closed ports and wrong logins in the access
+ * shard.
+ */
+describe('beginner mistakes that only the hosts or the mirror reveal', () => {
   let lab: Lab
 
   beforeAll(async () => {
@@ -15,7 +18,7 @@ describe('the mistakes of a new user that only hosts or the mirror can show', ()
     await resetHosts(lab)
   })
 
-  test('a version that is no release: names the address that was asked, and the way out', async () => {
+  test('reports the requested URL and a fix for a version that does not exist', async () => {
     const inputs = { ...(await lab.inputs([5], VERSION)), version: '3.6.41', 'archive-sha256': '' }
     const { failure } = await refused(lab, inputs, [5])
     for (const fact of [
@@ -27,7 +30,7 @@ describe('the mistakes of a new user that only hosts or the mirror can show', ()
       expect(failure).toContain(fact)
   })
 
-  test('hosts of two clusters: says of each host which cluster it belongs to', async () => {
+  test('reports the cluster of each host if hosts mixes two clusters', async () => {
     const found = async (hosts: readonly number[]): Promise<string> => {
       const result = await run(await lab.inputs(hosts, VERSION))
       passed(result)

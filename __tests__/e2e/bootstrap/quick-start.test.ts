@@ -111,7 +111,7 @@ test.each(GUIDES)('%s: the first CLI example succeeds', async (path) => {
   await expect(paste(firstCliExample(path)!)).resolves.not.toContain('Error:')
 })
 
-test('the guides for the emergency, applications and backups are among those that run', () => {
+test('the tested guides include emergency.md, applications.md and backup.md', () => {
   expect(GUIDES).toEqual(
     expect.arrayContaining(['docs/emergency.md', 'docs/applications.md', 'docs/backup.md']),
   )

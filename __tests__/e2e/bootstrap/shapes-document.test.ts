@@ -33,7 +33,7 @@ describe("three members with kubeasz's settings", () => {
   })
   afterAll(() => cache.remove())
 
-  test("each unit is kubeasz's, line by line, with what makes it safe and nothing else", async () => {
+  test("each unit matches kubeasz's line by line, apart from the added safety settings", async () => {
     const addresses = lab.hosts.slice(0, 3).map(({ address }) => address)
     const cluster = addresses.map((address) => `etcd-${address}=https://${address}:2380`).join(',')
     for (const [index, address] of addresses.entries()) {
@@ -64,7 +64,7 @@ describe("three members with kubeasz's settings", () => {
     expect(await lab.on(2, 'getent passwd etcd || echo none')).toBe('none\n')
   })
 
-  test('the open listener is warned of, in the log and on the summary page', () => {
+  test('warns about the plain HTTP listener in the log and on the summary page', () => {
     expect(first.warnings.join('\n')).toContain('local-http-listener: false closes it')
     expect(first.summary).toContain('every user of the host can read and write')
   })
@@ -83,12 +83,12 @@ describe("three members with kubeasz's settings", () => {
     }
   })
 
-  test('cluster-state new refuses the cluster that is there', async () => {
+  test('cluster-state: new refuses an existing cluster', async () => {
     const result = await refused(lab, { ...inputs, 'cluster-state': 'new' }, HOSTS)
     expect(findingsOf(result)).toContainEqual(finding('ruled-out-by-inputs', undefined, 'cluster-state'))
   })
 
-  test('cluster-state existing and the right cluster id are fine', async () => {
+  test('accepts cluster-state: existing with the right expect-cluster-id', async () => {
     const before = await worldOf(lab, HOSTS)
     const result = await run(
       { ...inputs, 'cluster-state': 'existing', 'expect-cluster-id': first.outputs['cluster-id'] ?? '' },
@@ -105,7 +105,7 @@ describe("three members with kubeasz's settings", () => {
   })
 })
 
-test('blank hosts stay blank where cluster-state is existing or a cluster id is expected', async () => {
+test('refuses to bootstrap blank hosts if cluster-state is existing or expect-cluster-id is set', async () => {
   const lab = await e2eLab()
   await blankHosts(lab, [4])
   const inputs = await lab.inputs([4], VERSION)

@@ -7,7 +7,7 @@ import { e2eLab, newestIn, OLD, VERSION } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
 import { deployTwice, etcdctl, makeToolCache, passed, runningArgv } from '../support/shape.js'
 
-/** The lab's hosts have it where the machine's kernel has. */
+/** Lab hosts have IPv6 only if this machine's kernel has it. */
 const IPV6 = existsSync('/proc/net/if_inet6')
 
 let lab: Lab
@@ -19,7 +19,7 @@ beforeAll(async () => {
 })
 afterAll(() => cache.remove())
 
-test('five members on the newest release', { tags: ['long'] }, async () => {
+test('deploys five members with the newest release', { tags: ['long'] }, async () => {
   const hosts = [1, 2, 3, 4, 5]
   const version = newestIn(lab)
   const inputs = await lab.inputs(hosts, version)
@@ -33,7 +33,7 @@ test('five members on the newest release', { tags: ['long'] }, async () => {
   for (const row of list) expect(row).toContain(', started, ')
 })
 
-test.skipIf(!IPV6)('members that are given by IPv6 address, logged in to over IPv6', async () => {
+test.skipIf(!IPV6)('deploys members with IPv6 addresses, and connects over IPv6', async () => {
   const hosts = [1, 2, 3]
   const addresses = lab.hosts.slice(0, 3).map(({ address6 }) => address6)
   const inputs = { ...(await lab.inputs(hosts, VERSION)), hosts: addresses.join('\n'), 'commit-probe': '3' }
@@ -51,8 +51,8 @@ test.skipIf(!IPV6)('members that are given by IPv6 address, logged in to over IP
   expect(logins).not.toContain(`from ${lab.bridge} `)
 })
 
-/** 3.4 has no etcdutl, no JSON errors of today's form, and an `endpoint health` that does not look at alarms. */
-test('3.4: deploy and health, alarms included', async () => {
+/** 3.4 has no etcdutl, another format of JSON errors, and an `endpoint health` that ignores alarms. */
+test('deploys etcd 3.4, and health reports its alarms', async () => {
   const hosts = [1, 2, 3]
   const inputs = {
     ...(await lab.inputs(hosts, OLD)),
@@ -68,7 +68,7 @@ test('3.4: deploy and health, alarms included', async () => {
   await fillUp(1)
   const full = failed(await run(health, cache.options))
   expect(kindsOf(full)).toContain('alarm')
-  // By whichever member comes to the quota first.
+  // Whichever member reaches the quota first raises the alarm.
   expect(full.failure).toMatch(/member etcd-[0-9.]+ .*NOSPACE/)
   expect(full.log).toMatch(/is unhealthy: failed to commit proposal: Active Alarm\(s\): NOSPACE/)
   expect(full.summary).toContain('alarm NOSPACE')
@@ -76,7 +76,7 @@ test('3.4: deploy and health, alarms included', async () => {
   expect(endpoints.flatMap(({ alarms }) => alarms)).toContain('NOSPACE')
 })
 
-/** Writes to the etcd of a host, which listens at its address, until it takes no more. */
+/** Writes to a host's member until it raises the NOSPACE alarm. */
 const fillUp = (host: number): Promise<string> => {
   const ctl = etcdctl({ url: `https://${lab.hosts[host - 1]?.address}:2379` })
   return lab.on(

@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => cache.remove())
 
-test('other ports, names, users and paths, all at once', async () => {
+test('deploys with custom ports, names, user and paths', async () => {
   const hosts = [1, 2, 3]
   const inputs = {
     ...(await lab.inputs(hosts, VERSION)),
@@ -66,7 +66,7 @@ test('other ports, names, users and paths, all at once', async () => {
   passed(await run(health, cache.options))
 })
 
-test('the usual paths, with the lines of docs/manual-setup.md that give them', async () => {
+test('deploys with the paths and certificate subject from docs/manual-setup.md', async () => {
   const first = firstCluster('docs/manual-setup.md')
   const names = ['bin-dir', 'ca-dir', 'certificate-subject']
   const given = Object.fromEntries(names.map((name) => [name, first[name] ?? '']))
@@ -82,7 +82,7 @@ test('the usual paths, with the lines of docs/manual-setup.md that give them', a
   expect(await lab.on(4, 'ls -d /opt/kube /etc/kubernetes 2>/dev/null; true')).toBe('')
 })
 
-test('a WAL on a disk of its own, tuning values overridden, and the release from a file on the runner', async () => {
+test('deploys with a separate WAL disk, overridden tuning flags, and an archive on the runner', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-archive-'))
   try {
     const archive = lab.mirror.archives[VERSION]?.file ?? ''

@@ -12,7 +12,7 @@ const ONE = [1]
 const THREE = [1, 2, 3]
 const FOUNDED = '3.5.16'
 
-/** Stages that neither restart a member nor change what its next start brings. */
+/** Stages that neither restart a member nor affect its next start. */
 const CORRECTIONS = ['correct', 'tools', 'verify']
 
 /** Inputs that each of these releases knows; none of them has its default. */
@@ -30,8 +30,8 @@ const SETTINGS: Readonly<Record<string, string>> = {
 }
 
 /**
- * The hosts of the clusters that are tried every time. One member shows which files a release has written,
- * at a fraction of the cost, so each form has three members only once. A long run tries three everywhere.
+ * The cluster sizes that always run. One member is a much cheaper way to see which files a release wrote, so
+ * each set of inputs has three members only once. The long tests use three everywhere.
  */
 const USUAL: Readonly<Record<Released, Readonly<Record<'defaults' | 'settings', readonly number[]>>>> = {
   '69df501': { defaults: THREE, settings: ONE },
@@ -58,7 +58,7 @@ afterAll(() => cache?.remove())
 const worldOfCluster = ({ hosts, inputs }: Cluster): Promise<readonly string[]> =>
   worldOf(lab, hosts, { service: inputs['service-name'] ?? 'etcd' })
 
-/** Today's plan has corrections at the most, and leaves the hosts as they are. */
+/** Checks that the current action plans only corrections, and that planning changes no host. */
 const expectNoRestartPlanned = async (cluster: Cluster): Promise<void> => {
   const before = await worldOfCluster(cluster)
   const plan = await run({ ...cluster.inputs, operation: 'plan' }, cache.options)
@@ -68,7 +68,7 @@ const expectNoRestartPlanned = async (cluster: Cluster): Promise<void> => {
   expect(others, shownLog(plan)).toEqual([])
 }
 
-/** Today's action corrects it at the most, without a restart, and has nothing left to do then. */
+/** Checks that the current action deploys without a restart, and that the next plan is empty. */
 const expectToStay = async (cluster: Cluster): Promise<void> => {
   const processes = async () =>
     (await worldOfCluster(cluster)).map((world) => world.slice(world.lastIndexOf('MainPID=')))
@@ -85,7 +85,7 @@ const withVersion = async ({ hosts, inputs }: Cluster, version: string): Promise
   inputs: { ...inputs, ...(await lab.inputs(hosts, version)) },
 })
 
-describe.each(RELEASED)('a cluster that the release %s has made', (revision) => {
+describe.each(RELEASED)('a cluster created by release %s', (revision) => {
   let older: Awaited<ReturnType<typeof olderAction>>
 
   beforeAll(async () => {
@@ -110,7 +110,7 @@ describe.each(RELEASED)('a cluster that the release %s has made', (revision) => 
 
   for (const hosts of new Set([defaults, THREE])) {
     test(
-      `of ${hosts.length} needs no restart, also after that release has upgraded it`,
+      `of size ${hosts.length} needs no restart, even after that release upgraded it`,
       longUnless(hosts === defaults),
       async () => {
         const cluster = await found(hosts, FOUNDED)
@@ -124,7 +124,7 @@ describe.each(RELEASED)('a cluster that the release %s has made', (revision) => 
 
   for (const hosts of new Set([settings, THREE])) {
     test(
-      `of ${hosts.length} needs no restart if it has many settings`,
+      `of size ${hosts.length} with many custom settings needs no restart`,
       longUnless(hosts === settings),
       async () => {
         await expectToStay(await found(hosts, newestIn(lab), SETTINGS))
@@ -132,20 +132,16 @@ describe.each(RELEASED)('a cluster that the release %s has made', (revision) => 
     )
   }
 
-  test(
-    'is brought to its end if a run of that release died in the middle of an upgrade',
-    { tags: ['long'] },
-    async () => {
-      const hook = { 'after-member': 'echo one member is rolled' }
-      const upgraded = await withVersion(await found(THREE, FOUNDED, hook), VERSION)
-      const begun = await start(upgraded.inputs, { ...cache.options, ...older.options, post: false })
-      await begun.sees('one member is rolled')
-      begun.signal('SIGKILL')
-      await begun.done
-      const result = await run(upgraded.inputs, cache.options)
-      passed(result)
-      expect(result.outputs['version']).toBe(VERSION)
-      await expectToStay(upgraded)
-    },
-  )
+  test('finishes an upgrade during which that release was killed', { tags: ['long'] }, async () => {
+    const hook = { 'after-member': 'echo one member is rolled' }
+    const upgraded = await withVersion(await found(THREE, FOUNDED, hook), VERSION)
+    const begun = await start(upgraded.inputs, { ...cache.options, ...older.options, post: false })
+    await begun.sees('one member is rolled')
+    begun.signal('SIGKILL')
+    await begun.done
+    const result = await run(upgraded.inputs, cache.options)
+    passed(result)
+    expect(result.outputs['version']).toBe(VERSION)
+    await expectToStay(upgraded)
+  })
 })

@@ -8,7 +8,7 @@ import { passed, shownLog } from '../support/shape.js'
 const HOSTS = [1]
 
 test.each(releasedSince('186cb438'))(
-  'an upgrade that %s has planned stays approved after a backup, and deletes no more than it showed',
+  'an upgrade planned by %s stays approved after a backup, and deletes no snapshot that the plan did not show',
   async (revision) => {
     const lab = await e2eLab()
     const older = await olderAction(revision)

@@ -31,20 +31,24 @@ const spellings = (line: string): readonly (readonly string[])[] => {
   ]
 }
 
-test.each(RELEASED)('every flag of %s is still read, in each of its spellings', async (commit) => {
-  const help = await helpOf(commit)
-  const all = help.split('\n').flatMap(spellings)
-  expect(all.length).toBeGreaterThan(100)
-  const problems = all.flatMap(
-    (words) =>
-      collectInputTexts({
-        env: {},
-        commandLine: parseProgramArguments(words),
-        plugin: false,
-        readFile: () => 'text',
-      }).problems,
-  )
-  expect(problems).toEqual([])
-  const subcommands = [...help.matchAll(/^ {2}(?:etcd-deploy |(?=\S+ {2}))([a-z][a-z-]*) /gm)]
-  for (const [, word] of subcommands) expect(parseProgramArguments([word!]).asksFor, word).not.toBe('unknown')
-})
+test.each(RELEASED)(
+  'every flag of release %s is still accepted, in each of its spellings',
+  async (commit) => {
+    const help = await helpOf(commit)
+    const all = help.split('\n').flatMap(spellings)
+    expect(all.length).toBeGreaterThan(100)
+    const problems = all.flatMap(
+      (words) =>
+        collectInputTexts({
+          env: {},
+          commandLine: parseProgramArguments(words),
+          plugin: false,
+          readFile: () => 'text',
+        }).problems,
+    )
+    expect(problems).toEqual([])
+    const subcommands = [...help.matchAll(/^ {2}(?:etcd-deploy |(?=\S+ {2}))([a-z][a-z-]*) /gm)]
+    for (const [, word] of subcommands)
+      expect(parseProgramArguments([word!]).asksFor, word).not.toBe('unknown')
+  },
+)

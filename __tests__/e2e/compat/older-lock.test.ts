@@ -10,11 +10,11 @@ import { olderAction, RELEASED } from '../support/older-action.js'
 import { refused } from '../support/refusal.js'
 import { passed } from '../support/shape.js'
 
-/** Where versions up to 0.1.0 have their lock. Everybody may read it. */
+/** The world-readable lock file of versions up to 0.1.0. */
 const FILE = '/run/etcd-deploy-etcd.lock'
 const OLDER = { run: 'https://ci/older/run/7', actor: 'octocat', since: '2026-11-23T08:00:00Z' }
 
-describe('a host on which a run of an older version works', () => {
+describe('a host locked by a run of an older release', () => {
   let lab: Lab
   let inputs: Record<string, string>
 
@@ -32,7 +32,7 @@ describe('a host on which a run of an older version works', () => {
     for (const fact of holder) expect(reportOf(result).failed?.why).toContain(fact)
   }
 
-  test('is left alone until that has ended, and then worked on, also where a local user locks its file to read', async () => {
+  test('is refused until that run ends, and then deployed even if a local user locks the old lock file', async () => {
     await writeFile(join(lab.dir, 'hosts/1/root/root/older-lock.sh'), OLDER_LOCK_SCRIPT)
     const coded = Buffer.from(JSON.stringify(OLDER)).toString('base64')
     await lab.on(
@@ -53,10 +53,10 @@ describe('a host on which a run of an older version works', () => {
     expect(await lab.on(1, 'systemctl is-active reader')).toBe('active\n')
   })
 
-  test.each(RELEASED)('is left alone while the program of %s deploys', async (revision) => {
+  test.each(RELEASED)('is refused while release %s deploys', async (revision) => {
     const action = await olderAction(revision)
     onTestFinished(action.remove)
-    // It has the lock before it fetches the release, which never ends here.
+    // The older run takes the lock before the download, which never finishes here.
     const then = { 'cluster-token': 'older', 'download-base-url': `${lab.mirror.url}/slow` }
     const older = await start({ ...inputs, ...then }, { ...action.options, env: { RUNNER_TOOL_CACHE: '' } })
     try {

@@ -69,7 +69,7 @@ const SYSTEMS: Readonly<Record<string, (release: string, inputs: Texts) => Promi
   },
 }
 
-/** Runs all jobs on a blank host. Only the one that creates the cluster gets the inputs in `founding`. */
+/** Runs all jobs on a blank host. Only the job that creates the cluster gets the inputs in `founding`. */
 const runPipeline = async (lab: Lab, runJob: (inputs: Texts) => Promise<Result>, founding: Texts = {}) => {
   await resetHosts(lab, [HOST])
   const given = await lab.inputs([HOST], VERSION)
@@ -111,7 +111,9 @@ const OPEN_PEER_PORT = { 'etcd-args': '--peer-cert-allowed-cn=' }
 
 const resultsToday = new Map<string, ReadonlyMap<string, Result>>()
 
-/** Runs the pipeline with today's release, once for each system: all older releases are compared with that. */
+/**
+ * Runs the pipeline with today's release, once for each system: all older releases are compared with that.
+ */
 const runToday = async (lab: Lab, system: string): Promise<ReadonlyMap<string, Result>> => {
   const results =
     resultsToday.get(system) ??

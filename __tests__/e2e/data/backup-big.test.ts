@@ -11,7 +11,7 @@ import { withPeakMemory } from './peak-memory.js'
 
 const MIB = 1 << 20
 const DATABASE_MIB = 1024
-/** More of its memory than with an empty database, and it holds what it should pass on. */
+/** Memory growth beyond this, compared with an empty database, means that the snapshot is being buffered. */
 const GROWTH_MIB = 200
 
 let at: AtWork
@@ -26,14 +26,14 @@ afterAll(async () => {
   await at.leave()
 })
 
-/** A backup with a copy on the runner, and the most memory that it had, MiB. */
+/** Runs a backup with a download to the runner, and measures its peak memory in MiB. */
 const backup = async (): Promise<{ readonly result: RunResult; readonly peakMib: number }> => {
   const inputs = { ...(await at.inputs('')), operation: 'backup', 'snapshot-keep': '1' }
   const started = await start({ ...inputs, 'snapshot-download': folder }, at.options)
   return withPeakMemory(started)
 }
 
-test('1 GiB goes to the runner, and no more memory is needed for it', { timeout: 1_800_000 }, async () => {
+test('downloads a 1 GiB snapshot without buffering it in memory', { timeout: 1_800_000 }, async () => {
   const small = await backup()
   await fill(at.addresses[0]!, at.client, DATABASE_MIB)
   const { result, peakMib } = await backup()

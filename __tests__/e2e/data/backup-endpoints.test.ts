@@ -15,7 +15,7 @@ import { shownLog, succeeded } from '../support/shape.js'
 
 let at: AtWork
 let inputs: Record<string, string>
-/** The folder of `snapshot-download`, and the temporary folder of the runner. */
+/** The `snapshot-download` directory, and the runner's temporary directory. */
 let [copies, temporary] = ['', '']
 
 beforeAll(async () => {
@@ -37,7 +37,7 @@ const backup = (more: Readonly<Record<string, string>> = {}): Promise<RunResult>
   )
 const stored = (): Promise<readonly string[]> => readdir(copies).catch(() => [])
 
-/** Returns the files with a name below a folder that hold `text` now. */
+/** Returns the files below a directory that currently contain `text`. */
 const filesWith = async (folder: string, text: string): Promise<readonly string[]> => {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => [])
   const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name))
@@ -45,7 +45,7 @@ const filesWith = async (folder: string, text: string): Promise<readonly string[
   return paths.filter((_, index) => contents[index]!.includes(text))
 }
 
-/** Returns the result of a run, and all that `look` has found while it was going on. */
+/** Returns the result of a run, and everything that `look` found while it ran. */
 const seenDuring = async (running: Promise<RunResult>, look: () => Promise<readonly string[]>) => {
   const seen = new Set<string>()
   for (;;) {
@@ -61,7 +61,7 @@ const argumentLists = async (): Promise<readonly string[]> => {
   return Promise.all(pids.map((pid) => readFile(`/proc/${pid}/cmdline`, 'latin1').catch(() => '')))
 }
 
-test('it needs no host, leaves no file in clear at any time, and its copy brings a lost key back', async () => {
+test('a backup from endpoints needs no SSH, never writes an unencrypted file, and can restore a deleted key', async () => {
   const identity = await generateIdentity()
   const plan = succeeded(await backup({ operation: 'plan-backup' }))
   expect(await stored()).toEqual([])
@@ -102,12 +102,12 @@ test('it needs no host, leaves no file in clear at any time, and its copy brings
   )
 })
 
-test('another cluster than the expected one is refused', async () => {
+test('a backup from endpoints refuses a cluster with an unexpected ID', async () => {
   expect(kindsOf(await backup({ 'expect-cluster-id': 'abc' }))).toEqual(['cluster'])
   expect(await stored()).toEqual([])
 })
 
-test('a member that is down does not stop it, a lost quorum does', async () => {
+test('a backup from endpoints succeeds with one member down, and fails without a quorum', async () => {
   onTestFinished(async () => void (await at.onAll('systemctl start etcd')))
   await at.lab.on(1, 'systemctl stop etcd')
   const result = succeeded(await backup())
@@ -117,7 +117,7 @@ test('a member that is down does not stop it, a lost quorum does', async () => {
   expect(await stored()).toHaveLength(1)
 })
 
-test('with authentication it needs the role root, by certificate or by a password that no argument holds', async () => {
+test('a backup from endpoints needs the root role, by certificate or password, and keeps the password out of process arguments', async () => {
   const password = 'the-password-of-the-backup-job'
   const ctl = `${etcdctl(at.lab, 1)} --user=root:of-root`
   onTestFinished(async () => void (await at.lab.on(1, `${ctl} auth disable`)))
@@ -140,7 +140,7 @@ test('with authentication it needs the role root, by certificate or by a passwor
 })
 
 // This one comes last, because it leaves the members with different data.
-test('it is not taken from the one damaged member, and not at all without a majority', async () => {
+test('a backup from endpoints skips a corrupt member, and fails if no majority has the same data', async () => {
   const leader = await at.leaderNow()
   const [first, second] = at.hosts.filter((host) => host !== leader) as [number, number]
   const db = '/var/lib/etcd/member/snap/db'

@@ -8,7 +8,7 @@ import { shownLog } from '../support/shape.js'
 import { startWriter } from '../support/writers.js'
 
 const DIR = '/var/backups/etcd'
-/** The tool of 3.5 does not notice a record that etcd cannot read. */
+/** etcdutl 3.5 does not detect a record that etcd cannot read. */
 const [FOUNDED, NEWER] = ['3.5.30', '3.5.33']
 
 let at: AtWork
@@ -34,7 +34,7 @@ const putCanary = async (): Promise<void> => {
 const stored = async (): Promise<readonly string[]> =>
   (await at.onAll(`ls -d ${DIR}/* 2>/dev/null; true`)).join('\n').split('\n').filter(Boolean)
 
-describe('a database above 128 MiB', () => {
+describe('a backup of a database above 128 MiB', () => {
   let followers: readonly [number, number]
   beforeAll(async () => {
     at = await clusterAtWork(3, FOUNDED)
@@ -45,7 +45,7 @@ describe('a database above 128 MiB', () => {
   })
   afterAll(() => at.leave())
 
-  test('is compared with one other follower, and no write fails', async () => {
+  test('compares its source with one other follower, without failing a write', async () => {
     const writers = at.addresses.map((address) =>
       startWriter({ prefix: `${address}/`, addresses: [address], tls: at.client, everyMs: 10 }),
     )
@@ -56,7 +56,7 @@ describe('a database above 128 MiB', () => {
     expect(written.flatMap(({ failed }) => failed)).toEqual([])
   })
 
-  test('is not taken from the one damaged member, and not at all without a majority', async () => {
+  test('skips a corrupt member, and fails if no majority has the same data', async () => {
     const [damaged, other] = followers
     await damage(damaged, 'CANARY-1000', 7, '9')
     const result = await go('backup')
@@ -75,14 +75,14 @@ describe('a database above 128 MiB', () => {
   })
 })
 
-describe('a single member', () => {
+describe('snapshots of a single member', () => {
   beforeAll(async () => {
     at = await clusterAtWork(1, FOUNDED, { 'allow-downtime': 'true' })
     await putCanary()
   })
   afterAll(() => at.leave())
 
-  test('keeps through a deploy as many snapshots as its backups keep, and loses only the one in the plan', async () => {
+  test('a deploy keeps as many snapshots as backups do, and deletes no more than its plan showed', async () => {
     const backup = await go('backup', { 'snapshot-keep': '7' })
     passed(backup)
     const older = [1, 2, 3, 4, 5, 6].map((day) =>
@@ -98,7 +98,7 @@ describe('a single member', () => {
     expect([left.length, left[0]]).toEqual([7, older[2]])
   })
 
-  test('is said not to be compared, and a record that etcd cannot read fails its backup', async () => {
+  test('a backup reports that no other member was compared, and fails on a record that etcd cannot read', async () => {
     const alone = await go('backup', { 'snapshot-verify': 'restore' })
     passed(alone)
     expect(reportOf(alone).snapshot?.unchecked).toEqual([expect.stringContaining('not compared')])

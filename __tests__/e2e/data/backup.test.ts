@@ -17,7 +17,7 @@ const DIR = '/var/backups/etcd'
 
 let at: AtWork
 let folder: string
-/** The member that gives snapshots: the first that follows. */
+/** The member that snapshots are taken from: the first follower. */
 let source: number
 let inputs: Record<string, string>
 let starts: readonly number[]
@@ -27,7 +27,7 @@ beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'etcd-backup-'))
   source = (await at.leaderNow()) === 1 ? 2 : 1
   starts = await at.starts()
-  // Nothing of the CA is needed.
+  // A backup needs no CA.
   inputs = { ...(await at.inputs('')), operation: 'backup', 'ca-cert': '', 'ca-key': '' }
 })
 afterAll(async () => {
@@ -52,7 +52,7 @@ interface Kvs {
   readonly kvs: readonly { readonly key: string; readonly mod_revision: number }[]
 }
 
-/** What somebody who restores it finds in it, by the name of each key. */
+/** Restores a snapshot, and returns the revision of each key in it. */
 const restored = async (path: string): Promise<ReadonlyMap<string, bigint>> => {
   const text = await at.lab.on(
     source,
@@ -65,7 +65,7 @@ const restored = async (path: string): Promise<ReadonlyMap<string, bigint>> => {
   )
 }
 
-test('under a running writer, it holds every key up to its revision, proven by a scratch member, and no member notices', async () => {
+test('a backup under writes holds every key up to its revision, passes a test restore, and restarts no member', async () => {
   const writer = startWriter({ prefix: 'w/', addresses: at.addresses, tls: at.client, everyMs: 5 })
   const result = good(await backup({ 'snapshot-verify': 'restore', 'snapshot-download': folder }))
   const { acknowledged, failed } = await writer.stop()
@@ -93,7 +93,7 @@ test('under a running writer, it holds every key up to its revision, proven by a
   expect(await at.starts()).toEqual(starts)
 })
 
-test('the newest stay, and files of others; a copy is encrypted, and lies nowhere in clear', async () => {
+test('a backup keeps the newest snapshots and unrelated files, and downloads only an encrypted copy', async () => {
   if ((await at.lab.on(source, `ls ${DIR} 2>/dev/null; true`)) === '') good(await backup())
   await at.lab.on(source, `touch ${DIR}/mine.db`)
   const before = (await there()).filter((name) => name !== 'mine.db')
@@ -119,7 +119,10 @@ test('the newest stay, and files of others; a copy is encrypted, and lies nowher
   expect(digest(await decrypter.decrypt(await readFile(copy)))).toBe(sha256)
 })
 
-/** Puts a program in the place of one of etcd's, which does `line` when it is asked for `words`, with their last one in $last. */
+/**
+ * Wraps an etcd tool: if its arguments include `words`, it runs `line` instead, with the last argument in
+ * $last. Returns a function that removes the wrapper.
+ */
 const meddle = async (tool: string, words: string, line: string): Promise<() => Promise<unknown>> => {
   const [path, real] = [`/opt/kube/bin/${tool}`, `/opt/kube/bin/real-${tool}`]
   await at.lab.on(
@@ -141,18 +144,18 @@ const mountSmall = async (size: string): Promise<void> => {
 }
 
 test.each([
-  ['cut off', 'real "$@" && truncate -s -4096 "$last"', /does not match the checksum/],
+  ['truncated', 'real "$@" && truncate -s -4096 "$last"', /does not match the checksum/],
   [
     'altered',
     'real "$@" && printf x | dd of="$last" bs=1 seek=9000 conv=notrunc 2>/dev/null',
     /does not match the checksum/,
   ],
   [
-    'not written, as the disk has filled up',
+    'not written because the disk is full',
     'head -c 1G /dev/zero >/var/small/filler; real "$@"',
     /no space left on device.*no partial file.*free some space/,
   ],
-])('one that is %s is refused, and leaves nothing behind', async (_, line, words) => {
+])('a backup fails and leaves no file if the snapshot is %s', async (_, line, words) => {
   await mountSmall('128M')
   const repair = await meddle('etcdctl', 'snapshot save', line)
   const result = await backup({ 'snapshot-dir': '/var/small' }).finally(repair)
@@ -161,7 +164,7 @@ test.each([
   expect((await there('/var/small')).filter((name) => name !== 'filler')).toEqual([])
 })
 
-test('one of another time is refused; one whose newest change was deleted and compacted away is good', async () => {
+test('a backup rejects a snapshot with an outdated or future revision, but accepts one whose last change was compacted away', async () => {
   const ctl = etcdctl(at.lab, source)
   const refused = async (age: 'older' | 'newer', words: RegExp): Promise<void> => {
     const before = await there()
@@ -177,7 +180,7 @@ test('one of another time is refused; one whose newest change was deleted and co
     const { outputs } = good(await backup({ 'snapshot-verify': verify }))
     expect(Number(outputs['snapshot-revision'])).toBeLessThanOrEqual(Number(newest))
   }
-  // etcd's own way to a cluster that is ahead of the one that it comes from, and the digest that it would send with it.
+  // Forges a snapshot that is ahead of the cluster with --bump-revision, and appends etcd's checksum.
   await at.lab.on(
     source,
     `${ctl} put later 1; cd /root; /opt/kube/bin/etcdutl snapshot restore older.db --data-dir=ahead --bump-revision=1000000 --mark-compacted
@@ -185,7 +188,7 @@ test('one of another time is refused; one whose newest change was deleted and co
   )
   await refused('older', /too old: .*revision \d+.* already at \d+/)
   await refused('newer', /revision 1\d{6}\b.* only at \d+/)
-  // Here a good one may end earlier too: what is in it decides.
+  // After a compaction a valid snapshot may also end earlier, so only its content reveals an outdated one.
   await at.lab.on(
     source,
     `${ctl} compact --physical $(${ctl} put later 2 -w json | grep -o '"revision":[0-9]*' | cut -d: -f2)`,
@@ -201,7 +204,7 @@ test('a test restore needs no setpriv on the host', async () => {
   )
 })
 
-test('room is looked for before anything is written, as the plan says too', async () => {
+test('backup and its plan check free space before writing anything', async () => {
   await mountSmall('32M')
   for (const operation of ['plan-backup', 'backup']) {
     const result = await backup({ operation, 'snapshot-dir': '/var/small' })
@@ -213,7 +216,7 @@ test('room is looked for before anything is written, as the plan says too', asyn
   expect(await there('/var/small')).toEqual([])
 })
 
-test('a scratch member goes with its run, also where that is killed', async () => {
+test('the temporary etcd of a test restore is removed even if the run is killed', async () => {
   const repair = await meddle('etcdutl', 'snapshot restore', 'touch /tmp/restoring; sleep 3; real "$@"')
   const started = await start({ ...inputs, 'snapshot-verify': 'restore' }, { ...at.options, post: false })
   await expect.poll(() => at.lab.on(source, 'ls /tmp'), { timeout: 30_000 }).toContain('restoring')
@@ -228,7 +231,7 @@ test('a scratch member goes with its run, also where that is killed', async () =
     )
     .toBe('1\n')
   await repair()
-  // What it had saved is swept by the next one.
+  // The next backup deletes the killed run's temporary snapshot.
   good(await backup())
   expect((await there()).filter((name) => name.startsWith('.'))).toEqual([])
   expect(await at.starts()).toEqual(starts)

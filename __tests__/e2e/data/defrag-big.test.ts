@@ -21,8 +21,8 @@ beforeAll(async () => {
 }, 1_200_000)
 afterAll(() => cluster?.leave())
 
-test('600 MiB of which half is unused are written anew under load, the leader last', async () => {
-  // A disk that has just taken the database is slow for a while.
+test('defragments a half-empty 600 MiB database under load, the leader last', async () => {
+  // The disk is slow for a while after the database was written.
   const tool = `${etcdctl(cluster.lab, 1)} --command-timeout=120s`
   await cluster.lab.on(
     1,

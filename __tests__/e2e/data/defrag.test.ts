@@ -12,7 +12,7 @@ import { passed, shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
 const MIB = 1024 * 1024
-/** So that few writes are enough. */
+/** A low threshold, so that few writes are enough. */
 const THRESHOLD = { 'defrag-threshold': '40% 10MiB' }
 const QUOTA = 64 * MIB
 const PATIENT = { answerMs: 5000, patienceMs: 120_000 }
@@ -21,7 +21,7 @@ let cluster: AtWork
 const etcdctl = (host: number): string => etcdctlOn(cluster.lab, host)
 const sizes = async (): Promise<readonly number[]> =>
   (await cluster.onAll('stat -c %s /var/lib/etcd/member/snap/db')).map(Number)
-/** What of each database holds something. etcd counts a page as free once something was written after that. */
+/** Returns the bytes in use in each database. etcd counts a page as free only after a later write. */
 const inUse = (): Promise<readonly number[]> =>
   Promise.all(
     HOSTS.map(async (host) => {
@@ -32,7 +32,7 @@ const inUse = (): Promise<readonly number[]> =>
       return Number(/"dbSizeInUse":(\d+)/.exec(told)?.[1])
     }),
   )
-/** Writes 30 MB, deletes and compacts them: the room in the file stays taken. */
+/** Writes 30 MB, then deletes and compacts it, which leaves free pages in the file. */
 const fragment = async (): Promise<void> => {
   await cluster.lab.on(
     1,
@@ -40,12 +40,12 @@ const fragment = async (): Promise<void> => {
       `${etcdctl(1)} del --prefix fill/ >/dev/null; rev=$(${etcdctl(1)} endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*'); ` +
       `${etcdctl(1)} compact "$rev"`,
   )
-  // Each member does it in its own time.
+  // Members compact asynchronously.
   await expect.poll(async () => Math.max(...(await inUse())), { timeout: 60_000 }).toBeLessThan(5 * MIB)
 }
 const defrag = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
   cluster.go(VERSION, { operation: 'defrag', ...THRESHOLD, ...more })
-/** The same, which has to pass. */
+/** Runs a defrag that must succeed. */
 const done = async (more?: Readonly<Record<string, string>>): Promise<RunResult> => {
   const result = await defrag(more)
   passed(result)
@@ -56,22 +56,22 @@ const done = async (more?: Readonly<Record<string, string>>): Promise<RunResult>
 const stageOfAll = (kind: string): unknown =>
   expect.objectContaining({ kind, items: HOSTS.map((): unknown => expect.anything()) })
 
-/** One cluster of three members, whose databases are mostly air. */
-describe('databases with unused room', () => {
+/** The tests share one cluster of three members. */
+describe('defrag', () => {
   beforeAll(async () => {
     cluster = await clusterAtWork(HOSTS.length, VERSION, { 'etcd-args': `--quota-backend-bytes=${QUOTA}` })
     await cluster.lab.on(1, `head -c 1000000 /dev/zero | tr '\\0' x >/run/value`)
   })
   afterAll(() => cluster.leave())
 
-  test('are left alone where little is unused, and nothing is changed', async () => {
+  test('changes nothing if little space is unused', async () => {
     const result = await done()
     expect(result.outputs['changed']).toBe('false')
     expect(result.outputs['plan-kind']).toBe('none')
     for (const host of HOSTS) expect(result.log).toContain(`${cluster.name(host)} is skipped: `)
   })
 
-  test('are written anew one after the other, the leader last, and no write is lost', async () => {
+  test('defragments one member at a time, the leader last, without losing a write', async () => {
     await fragment()
     const before = await sizes()
     for (const size of before) expect(size).toBeGreaterThan(25 * MIB)
@@ -83,7 +83,7 @@ describe('databases with unused room', () => {
     const leader = cluster.name(await cluster.leaderNow())
     const watched = await watch(cluster, () => defrag({ 'expect-plan': plan.outputs['plan-digest'] ?? '' }), {
       patienceMs: 10_000,
-      // The run can end within two seconds, in which the usual pace gives too few writes to judge.
+      // The run can end within two seconds, too soon to collect enough writes at the usual rate.
       calm: 0.4,
     })
     const { result, free, restarted } = watched
@@ -99,7 +99,7 @@ describe('databases with unused room', () => {
     await cluster.expectClean()
   })
 
-  test('are recovered where they are full, under load, once that is asked for; no key is lost', async () => {
+  test('recovers a full database under load only with recover-space, without losing a key', async () => {
     await cluster.lab.on(
       1,
       `timeout 120 sh -c 'until ${etcdctl(1)} alarm list | grep NOSPACE; do ${etcdctl(1)} put k </run/value >/dev/null 2>&1 || true; done'`,
@@ -139,7 +139,7 @@ describe('databases with unused room', () => {
     await cluster.expectClean()
   })
 
-  test('accept writes again after the NOSPACE alarm of a member that no longer exists', async () => {
+  test('clears the NOSPACE alarm of a member that no longer exists', async () => {
     const alarm = { action: 'ACTIVATE', memberID: '57005', alarm: 'NOSPACE' }
     await askOnce(cluster.addresses[0]!, cluster.client, '/v3/maintenance/alarm', alarm)
     await expect(cluster.lab.on(1, `${etcdctl(1)} put key value`)).rejects.toThrow('space exceeded')

@@ -20,7 +20,7 @@ const LISTED = 'bound.service, db.service, pool-a\\x2db.service'
 const AS_BEFORE = 'active active active inactive'
 const STOPPED = 'inactive inactive inactive inactive'
 
-describe('units that depend on etcd', () => {
+describe('systemd units that depend on etcd', () => {
   let cluster: Restorable
   beforeAll(async () => {
     cluster = await restorable(undefined, { snapshot: 'never' })
@@ -49,7 +49,7 @@ describe('units that depend on etcd', () => {
   }
   const KILL = killing({ fate: 'drop' })
 
-  test('run after a restore, which kills a member that does not end', async () => {
+  test('are running after a restore that has to kill a member', async () => {
     // etcd ignores this signal, so it behaves like one that waits for a peer that is gone.
     const deaf = '/run/systemd/system/etcd.service.d'
     await cluster.lab.on(
@@ -68,7 +68,7 @@ describe('units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('are not stopped if before-member fails, and after-member follows only those that passed', async () => {
+  test('are not stopped if before-member fails, and after-member runs only where before-member passed', async () => {
     const before = await processes(cluster)
     const hooks = {
       'before-member': `test "$ETCD_DEPLOY_MEMBER" != ${cluster.name(2)}`,
@@ -81,7 +81,7 @@ describe('units that depend on etcd', () => {
     await cluster.expectNothingLeft()
   })
 
-  test('run after a put-back, with all writes of members that were killed', async () => {
+  test('are running after a restore is rolled back, which keeps all writes of killed members', async () => {
     await putKeys(cluster, 'later/', 3)
     const act = async () => {
       // Another member may have stopped by now, and has no process to kill.
@@ -95,14 +95,14 @@ describe('units that depend on etcd', () => {
     expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])
   })
 
-  test('run after an interrupted restore that the next run finishes', { tags: ['long'] }, async () => {
+  test('are running after the next run finishes an interrupted restore', { tags: ['long'] }, async () => {
     await disturb(cluster.asking(), { command: 'rename the old data directory', turn: 1, act: KILL })
     expect(await states()).toEqual([STOPPED, STOPPED, STOPPED])
     expect((await cluster.succeed(cluster.asking())).log).toContain(`${LISTED}, which an earlier run stopped`)
     expect(await states()).toEqual([AS_BEFORE, AS_BEFORE, AS_BEFORE])
   })
 
-  test('run after the host has reverted a member that crashed', async () => {
+  test('are running after the host rolls back a member that crashed', async () => {
     let host = 0
     const act: typeof KILL = (started, at) => KILL(started, (host = at))
     await disturb(
@@ -116,7 +116,7 @@ describe('units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('are started by the next deploy if a run has died after the stop, or it fails', async () => {
+  test('are started by the next deploy after an interrupted run, which fails if one does not start', async () => {
     await cluster.lab.on(
       1,
       `printf '%s\\n' db.service bound.service >/var/lib/etcd-deploy/etcd/dependents; systemctl stop db bound; touch /run/broken`,
@@ -129,7 +129,7 @@ describe('units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('stop a roll at the first host where one does not come back, and the next run too', async () => {
+  test('stop a rolling restart at the first host where one fails to start, and block the next run too', async () => {
     await cluster.onAll('touch /run/broken')
     for (const advice of ['journalctl -u UNIT', 'rm /var/lib/etcd-deploy/etcd/dependents-down']) {
       const result = failed(await cluster.go('', { 'etcd-args': '--heartbeat-interval=130' }))
@@ -143,7 +143,7 @@ describe('units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('run after a roll and a move of data', { tags: ['long'] }, async () => {
+  test('are running after a rolling restart and a data move', { tags: ['long'] }, async () => {
     const { log } = await cluster.succeed({ 'etcd-args': '--heartbeat-interval=120' })
     expect(log).toContain(`${LISTED} will be restarted with etcd`)
     await cluster.succeed({ 'data-dir': '/srv/etcd', 'move-data': 'true' })
@@ -151,7 +151,7 @@ describe('units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('are named, if enabled, by the restore that undoes a destroy', async () => {
+  test('are listed in a warning, if enabled, by the restore that undoes a destroy', async () => {
     const link = '/etc/systemd/system/multi-user.target.wants/db.service'
     await cluster.lab.on(2, `ln -s ../db.service ${link}; systemctl daemon-reload`)
     const { outputs } = await cluster.go('', { operation: 'destroy', confirm: cluster.state.id })

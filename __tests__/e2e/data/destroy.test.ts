@@ -10,7 +10,7 @@ import { type Texts, withLogin, type WithLogin } from './with-login.js'
 
 const HOSTS = [1, 2, 3]
 const DELETE = { 'remove-data': 'true' }
-/** Snapshots must stay even in the action's own folder. */
+/** Snapshots must be kept even in the action's state directory. */
 const SNAPSHOTS = { 'snapshot-dir': '/var/lib/etcd-deploy/etcd/snapshots' }
 
 let lab: Lab
@@ -32,7 +32,7 @@ const SERVICE = 'pgrep -x etcd; find /etc/systemd/system -name "etcd*"'
 const DATA =
   "find /var/lib/etcd /srv/wal /srv/new -mindepth 1 -maxdepth 1 -printf '%f\\n' | sed -E 's/-[0-9T]+Z$//' | sort"
 
-/** Checks that destroy refuses the ID `given`, and names the cluster's own. */
+/** Checks that destroy refuses the ID `given`, and reports the cluster's real ID. */
 const expectIdRefused = async (given: string, own: string): Promise<void> =>
   expect(findingsOf(await action.refusal('destroy', { confirm: given, ...DELETE }))).toContainEqual(
     finding('confirm-mismatch', 'confirm', given, own),
@@ -45,7 +45,7 @@ describe('destroy', () => {
     confirm = await deploy({ 'wal-dir': '/srv/wal' })
   })
 
-  test('changes nothing in a plan, with another ID, or without all members', async () => {
+  test('changes nothing as a plan, with a wrong cluster ID, or if hosts omits a member', async () => {
     const before = await worldOf(lab, HOSTS)
     const plan = await action.succeed('plan-destroy')
     expect(plan.log).toContain(`confirm: ${confirm}`)
@@ -57,7 +57,7 @@ describe('destroy', () => {
     expect(await worldOf(lab, HOSTS)).toEqual(before)
   })
 
-  test('sets the data aside, deletes it only with remove-data, and frees the hosts for a new cluster, which it destroys even when that is broken', async () => {
+  test('sets the data aside, deletes it only with remove-data, frees the hosts, and also destroys a broken cluster', async () => {
     await action.succeed('backup', SNAPSHOTS)
     await action.onAll(
       'cd /var/lib/etcd; mkdir member.removed-1 /root/mine; : >/root/mine/file; ln -s /root/mine member/link',
@@ -87,7 +87,7 @@ describe('destroy', () => {
     const id = await deploy({ ...ca, 'peer-port': '4380', 'data-dir': '/srv/new' })
     await expectIdRefused(confirm, id)
 
-    // It is stopped, and has lost a disk and a host.
+    // The new cluster is stopped, and has lost a disk and a host.
     await action.onAll('systemctl kill -s KILL etcd; systemctl stop etcd')
     await lab.on(1, 'rm -r /srv/new/member')
     await resetHosts(lab, [3])
@@ -124,7 +124,7 @@ describe('destroy, repeatedly', { tags: ['long'] }, () => {
     expect(await drill()).toEqual(await drill())
   })
 
-  test('is completed by the next run, wherever it was killed', async () => {
+  test('is finished by the next run after a kill at any step', async () => {
     const gates = await openGates(lab, HOSTS)
     for (const command of ['stop and disable the member', 'delete the data'])
       for (const fate of ['drop', 'orphan'] as const) {

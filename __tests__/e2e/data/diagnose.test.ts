@@ -37,7 +37,7 @@ const remove = (prefix: string) =>
 const follower = async (): Promise<number> => ((await cluster.leaderNow()) === 3 ? 2 : 3)
 const onHost = (host: number, verb: string) => cluster.lab.on(host, `systemctl ${verb} etcd`)
 
-test('a healthy cluster has no finding, nothing changes, no value is shown, and names stay text', async () => {
+test('diagnose reports nothing for a healthy cluster, changes nothing, shows no values, and escapes key names', async () => {
   const value = 'the-value-of-a-secret'
   for (const key of ['config', 'leader', 'members/pg-1', 'members/pg-2'])
     await put(`/service/shop/${key}`, value)
@@ -69,7 +69,7 @@ test('a healthy cluster has no finding, nothing changes, no value is shown, and 
   ])
 })
 
-test('a huge prefix, then its history, then its free pages are found, and the advice clears them', async () => {
+test('diagnose finds a huge prefix, uncompacted history and free pages, and its advice clears each', async () => {
   await putMany(ask, 6000, (n) => `/jobs/done/${n}`, 'x'.repeat(1800))
   await putMany(ask, 1000, (n) => `/users/${n}/name`, 'y'.repeat(200))
   const writer = startWriter({ prefix: '/w/', addresses: cluster.addresses, tls: cluster.client, everyMs: 5 })
@@ -108,7 +108,7 @@ test('a huge prefix, then its history, then its free pages are found, and the ad
   expect(lastingCausesIn(await diagnose())).toEqual([])
 })
 
-test('leaked leases are found', async () => {
+test('diagnose finds leaked leases', async () => {
   const ids = Array.from({ length: 1100 }, (_, n) => String(n + 1))
   const forEach = async (path: string) => {
     for (let at = 0; at < ids.length; at += 20)
@@ -125,11 +125,11 @@ test('leaked leases are found', async () => {
   await forEach('/v3/lease/revoke')
 })
 
-test('a slow link is found, with the member behind it', async () => {
+test('diagnose finds a slow link and the affected member', async () => {
   const { lab, addresses } = cluster
   const host = await follower()
   await lab.command('slow', String(host), '4mbit')
-  // Other traffic takes all that the link carries, 500 bytes a millisecond, after a burst has filled its queue.
+  // Background traffic saturates the link (500 bytes per millisecond), after a burst has filled its queue.
   const [socket, began, packet] = [createSocket('udp4'), performance.now(), Buffer.alloc(1000)]
   let sent = -200_000
   const noise = setInterval(() => {
@@ -140,17 +140,17 @@ test('a slow link is found, with the member behind it', async () => {
     clearInterval(noise)
     socket.close()
     await lab.command('slow', String(host), '0')
-    // The kernel's figure is smoothed, and would last into the next test.
+    // The kernel's round-trip time is smoothed, and would affect the next test.
     await onHost(host, 'restart')
   })
   const { findings } = await diagnose()
   expect(findings.find(({ kind }) => kind === 'slow-link')?.members).toContain(cluster.name(host))
 })
 
-test('a slow disk is found on its member', async () => {
+test('diagnose finds the member with a slow disk', async () => {
   const host = await follower()
   await cluster.lab.command('stall', String(host), 'etcd', '150')
-  // That ends the stall, and etcd forgets its figures.
+  // A restart ends the stall and resets etcd's metrics.
   onTestFinished(async () => void (await onHost(host, 'restart')))
   const writer = startWriter({
     prefix: '/w/',
@@ -181,7 +181,7 @@ test('health points to diagnose when the leader keeps changing', async () => {
   )
 })
 
-test('a full database is explained with a member down, without a leader, and with all members stopped', async () => {
+test('diagnose explains a full database with a member down, without a leader, and with all members stopped', async () => {
   await expect(fill(cluster.addresses[0]!, cluster.client, 100)).rejects.toThrow('database space exceeded')
   await onHost(3, 'stop')
   const full = await diagnose()

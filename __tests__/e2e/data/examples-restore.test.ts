@@ -20,12 +20,12 @@ const KEYS = {
   'vars.SNAPSHOT_ENCRYPT_TO': await identityToRecipient(IDENTITY),
 }
 const [PRODUCTION, SPARE] = [1, 2]
-/** The drill of a later week finds the spare host as the one before has left it. */
+/** A later drill starts from what the previous one left on the spare host. */
 const WEEKS = IS_LONG_RUN ? 2 : 1
 const PATHS = { binDir: '/usr/local/bin', caDir: '/etc/etcd/pki' }
 
 let at: AtWork
-/** Stands for the artifact or the store, which brings the folder etcd-backup from one job to the next. */
+/** Replaces the artifact or object store that carries the etcd-backup directory between jobs. */
 let store: string
 
 beforeAll(async () => {
@@ -66,7 +66,7 @@ const backUp = async (name: string, value: string): Promise<RunResult['outputs']
   return outputs
 }
 
-test('drill: restores to the spare host, checks, destroys and reports, and refuses the production host', async () => {
+test('drill example: restores to the spare host, checks, destroys and reports, and refuses the production host', async () => {
   const backup = await backUp('backup', 'drill')
   const [restore, check, destroy] = stepsOf('drill', 'drill')
   const report = example('drill').jobs['drill']!.steps.find(({ name }) => name?.startsWith('Report'))!
@@ -90,25 +90,29 @@ test('drill: restores to the spare host, checks, destroys and reports, and refus
   expect(await valueOn(PRODUCTION)).toBe('later')
 })
 
-test('restore: the approval survives writes, but not a newer snapshot', { tags: ['long'] }, async () => {
-  const { 'cluster-id': confirm = '' } = await backUp('backup', 'first')
-  const asked = { 'inputs.restore-from': 'etcd-backup', 'inputs.confirm': confirm }
-  const approve = async (): Promise<Context> => {
-    const planned = outputsOf(await runStep(stepsOf('restore', 'plan')[0], PRODUCTION, asked))
-    return { ...asked, 'needs.plan.outputs.digest': planned['plan-digest']! }
-  }
-  const [restore] = stepsOf('restore', 'restore')
-  const outdated = await approve()
-  await backUp('backup', 'second')
-  expect(failed(await runStep(restore, PRODUCTION, outdated)).failure).toContain('expect-plan')
-  const approved = await approve()
-  await put('even-later')
-  passed(await runStep(restore, PRODUCTION, approved))
-  expect(await valueOn(PRODUCTION)).toBe('second')
-})
+test(
+  'restore example: the approval stays valid after writes, but not after a newer snapshot',
+  { tags: ['long'] },
+  async () => {
+    const { 'cluster-id': confirm = '' } = await backUp('backup', 'first')
+    const asked = { 'inputs.restore-from': 'etcd-backup', 'inputs.confirm': confirm }
+    const approve = async (): Promise<Context> => {
+      const planned = outputsOf(await runStep(stepsOf('restore', 'plan')[0], PRODUCTION, asked))
+      return { ...asked, 'needs.plan.outputs.digest': planned['plan-digest']! }
+    }
+    const [restore] = stepsOf('restore', 'restore')
+    const outdated = await approve()
+    await backUp('backup', 'second')
+    expect(failed(await runStep(restore, PRODUCTION, outdated)).failure).toContain('expect-plan')
+    const approved = await approve()
+    await put('even-later')
+    passed(await runStep(restore, PRODUCTION, approved))
+    expect(await valueOn(PRODUCTION)).toBe('second')
+  },
+)
 
 for (const name of ['s3', 'gcs', 'azure']) {
-  test(`${name}: restores the file that it has uploaded`, { tags: ['long'] }, async () => {
+  test(`${name} example: restores the file that it uploaded`, { tags: ['long'] }, async () => {
     const { 'cluster-id': confirm = '' } = await backUp(name, name)
     const asked = { 'inputs.operation': 'restore', 'inputs.confirm': confirm }
     passed(await runStep(stepsOf(name, 'restore')[0], PRODUCTION, asked))
@@ -116,29 +120,33 @@ for (const name of ['s3', 'gcs', 'azure']) {
   })
 }
 
-test('two-runs: deploys and restores by the digest on the page of a plan', { tags: ['long'] }, async () => {
-  const [step] = stepsOf('two-runs', 'run')
-  const dispatch = (given: Context): Promise<RunResult> => {
-    const texts = { digest: '', 'restore-from': '', confirm: '', ...given }
-    const named = Object.entries(texts).map(([name, text]) => [`inputs.${name}`, text] as const)
-    return runStep(step, PRODUCTION, Object.fromEntries(named))
-  }
-  const approve = async (given: Context): Promise<string> => {
-    const planned = await dispatch(given)
-    const { 'plan-digest': digest = 'none' } = outputsOf(planned)
-    expect(planned.summary).toContain(digest)
-    return digest
-  }
-  await at.lab.on(PRODUCTION, 'systemctl disable etcd')
-  const deployDigest = await approve({ operation: 'plan' })
-  passed(await dispatch({ operation: 'deploy', digest: deployDigest }))
-  await put('approved')
-  const { 'cluster-id': confirm = '' } = outputsOf(await at.go(VERSION, { operation: 'backup' }))
-  await put('later')
-  const asked = { 'restore-from': 'latest', confirm }
-  const refused = await dispatch({ ...asked, operation: 'restore', digest: deployDigest })
-  expect(failed(refused).failure).toContain('expect-plan')
-  const digest = await approve({ ...asked, operation: 'plan-restore' })
-  passed(await dispatch({ ...asked, operation: 'restore', digest }))
-  expect(await valueOn(PRODUCTION)).toBe('approved')
-})
+test(
+  "two-runs example: deploys and restores with the digest from the plan's summary page",
+  { tags: ['long'] },
+  async () => {
+    const [step] = stepsOf('two-runs', 'run')
+    const dispatch = (given: Context): Promise<RunResult> => {
+      const texts = { digest: '', 'restore-from': '', confirm: '', ...given }
+      const named = Object.entries(texts).map(([name, text]) => [`inputs.${name}`, text] as const)
+      return runStep(step, PRODUCTION, Object.fromEntries(named))
+    }
+    const approve = async (given: Context): Promise<string> => {
+      const planned = await dispatch(given)
+      const { 'plan-digest': digest = 'none' } = outputsOf(planned)
+      expect(planned.summary).toContain(digest)
+      return digest
+    }
+    await at.lab.on(PRODUCTION, 'systemctl disable etcd')
+    const deployDigest = await approve({ operation: 'plan' })
+    passed(await dispatch({ operation: 'deploy', digest: deployDigest }))
+    await put('approved')
+    const { 'cluster-id': confirm = '' } = outputsOf(await at.go(VERSION, { operation: 'backup' }))
+    await put('later')
+    const asked = { 'restore-from': 'latest', confirm }
+    const refused = await dispatch({ ...asked, operation: 'restore', digest: deployDigest })
+    expect(failed(refused).failure).toContain('expect-plan')
+    const digest = await approve({ ...asked, operation: 'plan-restore' })
+    passed(await dispatch({ ...asked, operation: 'restore', digest }))
+    expect(await valueOn(PRODUCTION)).toBe('approved')
+  },
+)

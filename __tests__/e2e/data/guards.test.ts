@@ -50,7 +50,9 @@ test('snapshots lists the files of any cluster, and diagnose accepts the expecte
   expect(diagnosed.exitCode, shownLog(diagnosed)).toBe(0)
 })
 
-test('a data move blocks the operations that take a member out of service', async ({ onTestFinished }) => {
+test('an unfinished data move blocks the operations that take a member out of service', async ({
+  onTestFinished,
+}) => {
   const marker = '/var/lib/etcd-deploy/etcd/previous'
   await cluster.lab.on(1, `mkdir ${marker} && touch ${marker}/moves`)
   onTestFinished(async () => void (await cluster.lab.on(1, `rm -r ${marker}`)))
@@ -60,7 +62,7 @@ test('a data move blocks the operations that take a member out of service', asyn
     expect(await refusalOf(operation)).toEqual(['change-unconfirmed'])
 })
 
-test('a stopped cluster is identified by its data', async ({ onTestFinished }) => {
+test('expect-cluster-id is checked against the data of a stopped cluster', async ({ onTestFinished }) => {
   await cluster.lab.on(1, 'systemctl stop etcd')
   onTestFinished(async () => void (await cluster.lab.on(1, 'systemctl start etcd')))
   for (const operation of ['deploy', 'diagnose', 'defrag', 'restore', 'destroy'] as const)

@@ -51,7 +51,7 @@ describe.skipIf('missing' in tool)('a running Kubernetes API server', () => {
     await cluster?.leave()
   })
 
-  test('has deleted objects again after restore-keys, with their UIDs, and its watches report them', async () => {
+  test('gets deleted objects back from restore-keys with their UIDs, and its watches report them', async () => {
     await deleteBoth()
     const watch = await startWatch(target)
     const prefixes = '/registry/configmaps/default/\n/registry/secrets/default/'
@@ -63,7 +63,7 @@ describe.skipIf('missing' in tool)('a running Kubernetes API server', () => {
     await call('PUT', 'configmaps/lost', { ...(await call('GET', 'configmaps/lost')), data: { value: 'x' } })
   })
 
-  test('has the objects of the snapshot after a restore, at a higher version, and its watches get 410', async () => {
+  test("serves the snapshot's objects after a restore, at a higher resource version, and its watches get 410", async () => {
     await deleteBoth()
     const { version } = await listObjects(target)
     const watch = await startWatch(target)

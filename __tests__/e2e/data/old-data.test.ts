@@ -1,4 +1,4 @@
-/** Data that was set aside is listed, brings a cluster back, and is deleted only on request. */
+/** Data that was set aside is listed, can be restored, and is deleted only on request. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
@@ -44,7 +44,7 @@ const listed = async (): Promise<readonly OldData[]> => {
 }
 const folders = () => action.onAll('ls -d /var/lib/etcd/member.* /srv/wal/wal.* 2>/dev/null | wc -l')
 
-test('a file on a host is restored by its path, and the data that it replaces is listed', async () => {
+test('restores a file on a host by its path, and lists the data that it replaced', async () => {
   for (const host of [1, 2]) {
     await ctl(`put a ${host}`)
     await lab.on(host, `mkdir -p "$(dirname ${ON_HOST})"`)
@@ -68,7 +68,7 @@ test('a file on a host is restored by its path, and the data that it replaces is
   )
 })
 
-test('old data gives single keys back, and undoes a restore and a destroy, without being touched', async () => {
+test('set-aside data restores single keys and undoes a restore and a destroy, without being modified', async () => {
   const sums = `cd /var/lib/etcd; find member.*-${wayBack['restore-from']!.slice(-16)} -printf '%p %s %T@ %m %u\\n'`
   const before = await action.onAll(sums)
   await action.succeed('restore-keys', { ...wayBack, 'restore-keys': 'later/1' })
@@ -83,7 +83,7 @@ test('old data gives single keys back, and undoes a restore and a destroy, witho
   expect(await action.onAll(sums)).toEqual(before)
 })
 
-test('a backup deletes only what is older than remove-old-data, and a destroy names the rest', async () => {
+test('a backup deletes only set-aside data older than remove-old-data, and a destroy lists the rest', async () => {
   const time = wayBack['restore-from']!.slice(-16)
   await action.onAll(
     `mkdir /var/lib/etcd/member.removed-1; for old in /var/lib/etcd/*${time} /srv/wal/*${time}; do mv $old \${old%-*}-20200101T000000Z; done`,
@@ -101,14 +101,14 @@ test('a backup deletes only what is older than remove-old-data, and a destroy na
   expect(await folders()).toEqual(['1\n', '1\n', '1\n'])
 })
 
-test('an undo has the last writes of a member that commits its database seldom', async () => {
+test('undoing a restore keeps the last writes of a member with a long backend-batch-interval', async () => {
   await blankHosts(lab, [1])
   action = await withLogin(lab, [1])
   const seldom = { 'etcd-args': '--backend-batch-interval=10m' }
   const { outputs } = await action.succeed('deploy', { ...(await lab.inputs([1], VERSION)), ...seldom })
   await ctl('put first 1')
   await action.succeed('backup')
-  // etcd is slow to end while a client watches.
+  // etcd is slow to stop while a client watches.
   await lab.on(1, `systemd-run -q env ${etcdctl(lab, 1)} watch last`)
   await ctl('put last 1')
   await restore(advised(await restore({ 'restore-from': 'latest', confirm: outputs['cluster-id']! })))

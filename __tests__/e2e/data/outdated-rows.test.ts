@@ -1,4 +1,6 @@
-/** etcd 3.5.1 to 3.5.19 keeps a member that joined in its database without a name, and at its first peer URL. */
+/**
+ * etcd 3.5.1 to 3.5.19 keeps a member that joined in its database without a name, and at its first peer URL.
+ */
 import { expect, onTestFinished, test } from 'vitest'
 import { clusterAtWork } from '../support/cluster-at-work.js'
 import { kindsOf } from '../support/findings.js'

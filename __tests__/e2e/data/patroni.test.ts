@@ -14,7 +14,7 @@ const { missing, ...programs } = findPatroni()
 
 let cluster: AtWork
 let patroni: Patroni
-/** The hosts of the members as they are now. */
+/** The hosts of the current members. */
 let members: readonly number[]
 
 const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
@@ -53,7 +53,9 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     }
   })
 
-  test('notices no upgrade, replaced member, renewal or defragmentation', async ({ skip }) => {
+  test('is not disturbed by an upgrade, a member replacement, a certificate renewal or a defragmentation', async ({
+    skip,
+  }) => {
     const version = newestIn(cluster.lab)
     skip(version === VERSION, 'there is no newer etcd on this machine')
     const primary = await patroni.settled()
@@ -69,7 +71,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     await change('defragmentation', { operation: 'defrag', 'defrag-threshold': '0% 0MiB' })
   })
 
-  test('keeps its primary through a restore from before a switchover, done as the plan advises', async () => {
+  test("keeps its primary through a restore from before a switchover, if the plan's advice is followed", async () => {
     const { former, primary, restore } = await backUpAndSwitchOver()
     const plan = await go({ ...restore, operation: 'plan-restore' })
     expect(plan.log).toMatch(/clients will notice: Patroni \(\/service\/pg\).*patronictl pause --wait/)

@@ -12,7 +12,7 @@ import { withPeakMemory } from './peak-memory.js'
 import { etcdctl } from '../support/roll-faults.js'
 
 const DATABASE_MIB = 1024
-/** A run that needs this much more memory than a deploy holds data that it should pass on. */
+/** A run that needs this much more memory than a deploy is buffering the snapshot. */
 const GROWTH_MIB = 200
 const HOSTS = [1, 2, 3]
 
@@ -35,7 +35,7 @@ const measure = async (hosts: readonly number[], more: Readonly<Record<string, s
 }
 
 test(
-  '1 GiB is encrypted to the runner and restored to three hosts, in constant memory',
+  'backs up 1 GiB encrypted to the runner and restores it to three hosts, in constant memory',
   { timeout: 1_800_000 },
   async () => {
     const identity = await generateIdentity()

@@ -34,7 +34,7 @@ describe('an interrupted restore', () => {
     await cluster.expectNothingLeft()
   }
 
-  test('is cancelled as the refusals advise, also if the cancel is interrupted too', async () => {
+  test('blocks other operations until cancel-restore, which resumes if it is interrupted too', async () => {
     const { lab, hosts, addresses } = cluster
     const unit = '[Unit]\\nRequires=etcd.service\\n[Service]\\nExecStart=/bin/sleep infinity\\n'
     await lab.on(1, `printf '${unit}' >/run/systemd/system/client.service; systemctl start client`)
@@ -76,7 +76,7 @@ describe('an interrupted restore', () => {
     expect(await processes(cluster)).toEqual(running)
   })
 
-  test('needs no cancel before it is recorded: the next deploy deletes its new data', async () => {
+  test('needs no cancel if it was not recorded yet: the next deploy deletes its new data', async () => {
     await killAt(['record the snapshot in use', 1])
     expect(await cluster.lab.on(1, 'ls -A /var/lib/etcd')).toContain('.etcd-deploy-restore')
     expect((await cluster.succeed({})).outputs['changed']).toBe('false')
@@ -94,7 +94,7 @@ describe('an interrupted restore', () => {
   })
 
   test.skipIf(!hasCommit('ddedb33a'))(
-    'of ddedb33a is cancelled, with new hosts and one that leaves',
+    'begun by release ddedb33a is cancelled, with new hosts and a leaving member',
     LONG,
     async () => {
       const { lab, address } = cluster
@@ -117,7 +117,7 @@ describe('an interrupted restore', () => {
   )
 
   test(
-    'is cancelled before the peers move to another network, also if one host has begun it',
+    'is cancelled before a requested move of the peer network, even if only one host had begun it',
     LONG,
     async () => {
       const three = cluster.lab.hosts.slice(0, 3)
@@ -128,14 +128,14 @@ describe('an interrupted restore', () => {
     },
   )
 
-  test('is cancelled before the data is moved as the deploy asks', LONG, async () => {
+  test('is cancelled before a requested data move', LONG, async () => {
     await killAt(ALL_ASIDE)
     await cancel({ 'data-dir': '/var/lib/etcd-b', 'move-data': 'true' })
     expect(await keysOn(cluster, 'later/')).toEqual([3, 3, 3])
     await cluster.succeed({ 'data-dir': '/var/lib/etcd', 'move-data': 'true' })
   })
 
-  test('can only be finished once a host has committed', LONG, async () => {
+  test('cannot be cancelled once a host has committed, but can be finished', LONG, async () => {
     const asked = cluster.asking()
     await killAt(['record the restore as committed', 3], asked)
     const refusal = failed(await cluster.go('', CANCEL))

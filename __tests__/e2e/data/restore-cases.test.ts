@@ -17,7 +17,7 @@ describe('a restore', { timeout: 600_000 }, () => {
   const revision = async (): Promise<number> =>
     Number(/"revision":(\d+)/.exec(await cluster.ctl('get x -w json'))?.[1])
 
-  test('brings back a dead cluster, and one that has lost two or all disks, with the log elsewhere', async () => {
+  test('recovers a stopped cluster, and one that lost two or all disks, with a separate wal-dir', async () => {
     cluster = await restorable('3.5.16', { 'wal-dir': '/srv/log' })
     for (const lost of [[], [2, 3], [1, 2, 3]]) {
       await putKeys(cluster, 'later/', 3)
@@ -32,7 +32,7 @@ describe('a restore', { timeout: 600_000 }, () => {
     }
   })
 
-  test('makes a clone on blank hosts, which can grow and be upgraded', async () => {
+  test('creates a clone on blank hosts, which can grow and be upgraded', async () => {
     cluster = await restorable(BEST_OF_35)
     const clone = cluster.asking({
       'restore-from': await cluster.download(),
@@ -73,7 +73,7 @@ describe('a restore', { timeout: 600_000 }, () => {
     await cluster.expectRestored()
   })
 
-  test('goes from 3.5 to 3.6, after which a member can be replaced', async () => {
+  test('upgrades from 3.5 to 3.6, after which a member can be replaced', async () => {
     cluster = await restorable()
     const version = newestIn(cluster.lab)
     await cluster.underWrites(() => cluster.succeed(cluster.asking({ version })))
@@ -85,7 +85,7 @@ describe('a restore', { timeout: 600_000 }, () => {
     await cluster.expectRestored([1, 2, 4])
   })
 
-  test('frees a database that was full', async () => {
+  test('clears the NOSPACE alarm of a full database', async () => {
     cluster = await restorable(VERSION, { 'etcd-args': '--quota-backend-bytes=8388608' })
     await cluster.lab.on(
       1,
@@ -100,7 +100,7 @@ describe('a restore', { timeout: 600_000 }, () => {
     await cluster.expectRestored()
   })
 
-  test('brings back authentication, and leases that expire at once', async () => {
+  test('restores authentication, and a short lease expires afterwards', async () => {
     cluster = await restorable('3.5.16')
     const { ctl, lab } = cluster
     for (const user of ['root', 'etcd']) {

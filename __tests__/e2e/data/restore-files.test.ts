@@ -63,7 +63,7 @@ const expectRestored = async (value: string, from: string, more?: Texts): Promis
   return result
 }
 
-test('a file that is cut, altered, empty or wrongly named changes nothing', async () => {
+test('restore rejects a truncated, altered, empty or missing file without changing anything', async () => {
   const { onHost, onRunner } = await backUp('first')
   const whole = await readFile(onRunner)
   expect(await refusalOf(await fileWith(whole.subarray(0, -4096)))).toMatch(/cut off.*no host was contacted/)
@@ -75,7 +75,7 @@ test('a file that is cut, altered, empty or wrongly named changes nothing', asyn
   expect(await refusalOf('latest')).toMatch(new RegExp(`${onHost}.*cut off`))
 })
 
-test('an encrypted file needs its identity, which is shown nowhere', async () => {
+test('restore needs snapshot-identity for an encrypted file, and never prints it', async () => {
   const [identity, other] = [await generateIdentity(), await generateIdentity()]
   const { onRunner } = await backUp('sealed', { 'snapshot-encrypt-to': await identityToRecipient(identity) })
   expect(await refusalOf(onRunner)).toContain('set snapshot-identity')
@@ -88,7 +88,7 @@ test('an encrypted file needs its identity, which is shown nowhere', async () =>
 })
 
 test(
-  'a time selects the snapshot before it, and latest is not chosen again by a second run',
+  'restore-from with a time selects the snapshot before it, and repeating a restore of latest changes nothing',
   { tags: ['long'] },
   async () => {
     await backUp('before')
@@ -106,17 +106,21 @@ test(
   },
 )
 
-test('a compressed copy of a database is restored only if that is allowed', { tags: ['long'] }, async () => {
-  await backUp('copied')
-  const copy = await at.lab.on(
-    1,
-    'systemctl stop etcd; base64 /var/lib/etcd/member/snap/db; systemctl start etcd',
-  )
-  await put('even-later')
-  const file = await fileWith(gzipSync(Buffer.from(copy, 'base64')))
-  expect(await refusalOf(file)).toContain('set allow-unhashed-snapshot: true')
-  await expectRestored('later', file, { 'allow-unhashed-snapshot': 'true' })
-})
+test(
+  'a gzipped copy of a database file is restored only with allow-unhashed-snapshot',
+  { tags: ['long'] },
+  async () => {
+    await backUp('copied')
+    const copy = await at.lab.on(
+      1,
+      'systemctl stop etcd; base64 /var/lib/etcd/member/snap/db; systemctl start etcd',
+    )
+    await put('even-later')
+    const file = await fileWith(gzipSync(Buffer.from(copy, 'base64')))
+    expect(await refusalOf(file)).toContain('set allow-unhashed-snapshot: true')
+    await expectRestored('later', file, { 'allow-unhashed-snapshot': 'true' })
+  },
+)
 
 /** Returns a snapshot of another cluster that runs `version`, in which the key has that value. */
 const snapshotOf = async (version: string): Promise<string> => {
@@ -129,7 +133,7 @@ const snapshotOf = async (version: string): Promise<string> => {
 }
 
 test(
-  'a snapshot is refused by an older minor, and by one that is two ahead',
+  'restore refuses a snapshot from a newer minor version, or from two minor versions back',
   { tags: ['long'] },
   async ({ skip }) => {
     const newest = newestIn(at.lab)
@@ -164,7 +168,7 @@ for (const revision of RELEASED) {
       await put('later')
       confirm = outputs['cluster-id']!
       const listing = await at.go('', { operation: 'snapshots' })
-      // The earlier ones kept no record beside a snapshot.
+      // Earlier releases stored no record next to a snapshot.
       const release = releasedSince('ddedb33a').includes(revision) ? VERSION : ''
       expect(JSON.parse(listing.outputs['snapshots']!)).toMatchObject([
         { path: outputs['snapshot'], clusterId: confirm, release, complete: true },

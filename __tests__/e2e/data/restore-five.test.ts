@@ -33,7 +33,7 @@ describe('five members with the initial check for corruption and long election t
     expect(await timeouts()).toEqual(HOSTS.map(() => '0'))
   })
 
-  test('are started without waiting for each other', { tags: ['long'] }, async () => {
+  test('are started by a deploy without waiting for each other', { tags: ['long'] }, async () => {
     await onAll('systemctl kill -s KILL etcd; systemctl stop etcd')
     await cluster.succeed('deploy', service)
     expect(await timeouts()).toEqual(HOSTS.map(() => '0'))

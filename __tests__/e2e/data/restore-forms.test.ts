@@ -35,7 +35,7 @@ const testForm = (name: FormName): void => {
     await cluster.etcdctl('put', '/shop/b', 'later')
   })
 
-  test('gets a deleted key back, with only hosts and a login', async () => {
+  test('restores a deleted key, with only hosts and a login', async () => {
     const processes = await action.onAll('pgrep -x etcd')
     await action.succeed('restore', { 'restore-from': 'latest', 'restore-keys': '/shop/' })
     expect(await values()).toBe('saved\nlater\n')
@@ -44,7 +44,7 @@ const testForm = (name: FormName): void => {
   })
 
   if (!CHANGEABLE.includes(name)) {
-    test('is neither restored as a whole nor destroyed', async () => {
+    test('refuses a full restore and a destroy', async () => {
       const restore = await cluster.refusal('restore', { 'restore-from': snapshot, confirm })
       expect(kindsOf(restore)).toContain('not-ours-to-change')
       expect(kindsOf(await action.refusal('destroy', { confirm }))).toContain('destroy-container')
@@ -54,7 +54,7 @@ const testForm = (name: FormName): void => {
   }
 
   if (name === 'kubespray')
-    test('can be restored by following the advice for another release', async () => {
+    test('refuses a restore with another version, and accepts the advised inputs', async () => {
       const asked = { 'restore-from': snapshot, confirm, version: LATEST[0] }
       const advised = advisedInputs(await cluster.refusal('plan-restore', asked), 'restore-keeps-release')
       await cluster.succeed('plan-restore', { ...asked, ...advised })
@@ -75,21 +75,17 @@ const testForm = (name: FormName): void => {
     await cluster.expectFilesUnchanged()
   }
 
-  test(
-    'is restored in its own layout, and a deploy has nothing to change after that',
-    { tags: ['long'] },
-    async () => {
-      await restore({ confirm })
-      expect((await cluster.succeed('plan')).outputs['plan-kind']).toBe('none')
-    },
-  )
+  test('is restored in its existing layout, and the next plan is empty', { tags: ['long'] }, async () => {
+    await restore({ confirm })
+    expect((await cluster.succeed('plan')).outputs['plan-kind']).toBe('none')
+  })
 
   test('is restored while it is stopped', { tags: ['long'] }, async () => {
     await action.onAll(`systemctl stop ${cluster.form.placesOn(1).service}`)
     await restore({ confirm })
   })
 
-  test("is destroyed; the tool's files and a second cluster stay", async () => {
+  test("is destroyed without affecting the other tool's files or a second cluster", async () => {
     const inputs = { confirm, 'remove-data': 'true' }
     await action.succeed('destroy', inputs)
     expect((await action.succeed('destroy', inputs)).outputs['changed']).toBe('false')
@@ -116,4 +112,4 @@ const testForm = (name: FormName): void => {
 }
 
 for (const name of UNIFORM)
-  describe(`a cluster in the form ${name}`, longUnless(name === 'kubespray'), () => testForm(name))
+  describe(`an adopted ${name} cluster`, longUnless(name === 'kubespray'), () => testForm(name))

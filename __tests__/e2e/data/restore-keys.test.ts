@@ -82,7 +82,7 @@ const disturbed = async (
   return started.done.finally(() => gates?.decide(() => 'run'))
 }
 
-/** Writes 305 keys below /shop/lost/, among them the most awkward ones. */
+/** Writes 305 keys below /shop/lost/, including binary, empty, large and leased ones. */
 const putLost = async (): Promise<void> => {
   await putMany('/shop/lost/', 300)
   await put(Buffer.concat([Buffer.from('/shop/lost/'), EVERY_BYTE]), EVERY_BYTE)
@@ -122,7 +122,7 @@ beforeAll(async () => {
   await action.succeed('backup')
 })
 
-test('deleted keys come back as the plan showed, newer values stay, and no value is shown', async () => {
+test('restore-keys restores deleted keys as planned, keeps newer values, and prints no value', async () => {
   await Promise.all([remove('/shop/lost/'), gateway.ask('/v3/lease/revoke', { ID: '2' }), editKeys()])
   const edited = await stored('/shop/edited/')
 
@@ -146,7 +146,7 @@ test('deleted keys come back as the plan showed, newer values stay, and no value
   expect((await action.succeed('restore', inputs)).outputs['changed']).toBe('false')
 })
 
-test('a value that is written during the run is never replaced, not even with restore-overwrite', async () => {
+test('restore-keys never replaces a value written during the run, even with restore-overwrite', async () => {
   await editKeys()
   const result = await disturbed(asking('/shop/edited/\n/other/', { 'restore-overwrite': 'true' }), 1, () =>
     Promise.all([put('/shop/edited/b', 'newest'), put('/other/a', 'newest')]),
@@ -156,7 +156,7 @@ test('a value that is written during the run is never replaced, not even with re
   expect(await ctl('get --print-value-only /other/ /shop/edited0')).toBe(`newest\n${SECRET}\nnewest\nnewer\n`)
 })
 
-test('a prefix with a comma or a # writes no key outside of it, and an unclear one is asked about', async () => {
+test('restore-keys writes nothing outside a prefix that contains a comma or #, and refuses an ambiguous one', async () => {
   await remove('/odd/')
   const names = async () => (await ctl('get --prefix --keys-only /odd/')).split('\n').filter(Boolean)
   await action.succeed('restore', asking('/odd/a,b/\n/odd/team #1/'))
@@ -176,7 +176,7 @@ test('a prefix with a comma or a # writes no key outside of it, and an unclear o
   expect(await names()).toEqual(['/odd/a,b/1', '/odd/c,/d/1', '/odd/team #1/1'])
 })
 
-test('a released lock, a former leader and a key that has got a lease are listed, and not written', async () => {
+test('restore-keys lists but does not write a released lock, a former leader key or a key that now has a lease', async () => {
   await remove('/ha/')
   for (const key of ['/ha/leader', '/ha/member']) await put(key, 'pg2', LONG_LEASE)
   const { warnings } = await action.succeed('restore', asking('/ha/', { 'restore-overwrite': 'true' }))
@@ -184,7 +184,7 @@ test('a released lock, a former leader and a key that has got a lease are listed
   expect(warnings.join()).toContain('/ha/leader, /ha/lock, /ha/member')
 })
 
-test('1,000 prefixes and as many that they cover take few requests', async () => {
+test('restore-keys batches 1,000 prefixes and 1,000 overlapping ones into few requests', async () => {
   const before = await stored('/users/')
   await remove('/users/')
   const prefixes = USERS.flatMap((user) => [user, `${user}name`]).join('\n')
@@ -196,11 +196,11 @@ test('1,000 prefixes and as many that they cover take few requests', async () =>
   })
   await action.succeed('restore', asking(prefixes)).finally(() => gates?.decide(() => 'run'))
   expect(await stored('/users/')).toEqual(before)
-  // Each 128 prefixes are read three times and written once.
+  // Each batch of 128 prefixes is read three times and written once.
   expect(requests).toBeLessThan(45)
 })
 
-test('a killed run leaves nothing on the hosts, and the next one writes the rest', async () => {
+test('a killed restore-keys leaves nothing on the hosts, and the next run writes the remaining keys', async () => {
   await remove('/shop/lost/')
   const killed = await disturbed(asking('/shop/lost/'), 4, (run) => run.signal('SIGKILL'))
   expect(killed.signal).toBe('SIGKILL')
@@ -210,27 +210,27 @@ test('a killed run leaves nothing on the hosts, and the next one writes the rest
   expect(await stored('/shop/lost/')).toEqual(saved)
 })
 
-describe('from a large file on the runner', { tags: ['long'] }, () => {
+describe('restore-keys from a large file on the runner', { tags: ['long'] }, () => {
   let from: Texts
   beforeAll(async () => {
     await putLost()
     await putMany('/many/small/', 20_000, 200)
     for (let n = 0; n < 14; n++) await put(`/many/large/${n}`, randomBytes(1 << 20))
     const { outputs } = await action.succeed('backup', { 'snapshot-download': folder })
-    // The usual name would tell which cluster the snapshot is from.
+    // The default file name would reveal which cluster the snapshot is from.
     const file = join(folder, 'many.db')
     await rename(outputs['snapshot-file']!, file)
     from = { 'restore-from': file }
   })
 
-  test('20,000 keys and values of a megabyte come back', async () => {
+  test('restores 20,000 keys and values of 1 MiB', async () => {
     const before = await stored('/many/')
     await remove('/many/')
     await action.succeed('restore', asking('/many/', from))
     expect(await stored('/many/')).toEqual(before)
   })
 
-  test('another cluster gets the keys, within its limits and its quota', async () => {
+  test('respects the request limits and quota of another cluster', async () => {
     const { lab } = cluster
     const other = await withLogin(lab, [4])
     const limits = '--max-txn-ops=50\n--max-request-bytes=200000\n--quota-backend-bytes=30000000'
@@ -249,7 +249,7 @@ describe('from a large file on the runner', { tags: ['long'] }, () => {
   })
 })
 
-test('keys come back with authentication on, and with a member down', { tags: ['long'] }, async () => {
+test('restore-keys works with authentication on and a member down', { tags: ['long'] }, async () => {
   const user = /CN ?= ?([\w.-]+)/.exec(
     new X509Certificate(await cluster.lab.on(1, 'cat /etc/kubernetes/ssl/etcd.pem')).subject,
   )![1]!

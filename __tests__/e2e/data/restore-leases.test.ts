@@ -37,7 +37,7 @@ describe('a restore of keys with leases', () => {
     }
   }
 
-  test('names them and the clients, and revokes them on request, also without forwarding and after a kill', async () => {
+  test('lists the leased keys and affected clients, and revokes on request, even without SSH forwarding and after a kill', async () => {
     await backUpWith('/locks/job/', 20)
     await cluster.ctl('put /apisix/routes/1 newer')
     const plan = await cluster.go('', cluster.asking({ operation: 'plan-restore' }))
@@ -63,7 +63,7 @@ describe('a restore of keys with leases', () => {
     await cluster.expectNothingLeft()
   })
 
-  test('warns if it switches authentication off, and names the users that go', async () => {
+  test('warns if it disables authentication, and lists the users that it removes', async () => {
     for (const user of ['root', 'etcd']) {
       await cluster.ctl(`user add ${user} --no-password`)
       await cluster.ctl(`user grant-role ${user} root`)
@@ -82,11 +82,11 @@ describe('a restore of keys with leases', () => {
     expect(log).not.toContain('revoked with etcdctl')
     await expectRevoked('/registry/')
   }
-  test('revokes hundreds over one connection', () => revokeMany(200))
-  test('revokes thousands', { tags: ['long'] }, () => revokeMany(3000))
+  test('revokes hundreds of leases over one connection', () => revokeMany(200))
+  test('revokes thousands of leases', { tags: ['long'] }, () => revokeMany(3000))
 
   test(
-    'names and keeps them with etcd 3.7, whose index has no leases',
+    'lists and keeps leased keys with etcd 3.7, whose index has no leases',
     { tags: ['long'] },
     async ({ skip }) => {
       const [, ...versions] = LATEST

@@ -1,4 +1,4 @@
-/** A restore touches only what was meant, and a destroyed cluster stays down until it is restored. */
+/** A restore affects only the intended cluster, and a destroyed cluster stays down until it is restored. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
@@ -32,7 +32,7 @@ const ctl = (words: string): Promise<string> =>
   )
 const revision = async (): Promise<number> => Number(/"revision":(\d+)/.exec(await ctl('get x -w json'))?.[1])
 
-test('a second disaster is no repeat, and an empty snapshot is not taken for the latest', async () => {
+test('a later restore needs a new confirm, and restore-from: latest refuses an empty snapshot', async () => {
   const confirm = await deploy(PLACES)
   await ctl('put a 1')
   await action.succeed('backup')
@@ -50,7 +50,7 @@ test('a second disaster is no repeat, and an empty snapshot is not taken for the
   expect(await refused('plan-restore', LATEST)).toEqual(['snapshot-empty'])
 })
 
-test('a destroyed cluster comes back at its places, and above its revision', async () => {
+test('a destroyed cluster is restored at its former paths and above its last revision', async () => {
   let confirm = await deploy(PLACES)
   await ctl('put a 1')
   const snapshot = (await action.succeed('backup')).outputs['snapshot']!.split('/').at(-1)!
@@ -60,7 +60,7 @@ test('a destroyed cluster comes back at its places, and above its revision', asy
     await ctl('put b 1')
     const before = await revision()
     await action.succeed('destroy', { confirm, 'remove-data': String(removesData) })
-    // Earlier releases noted no revision.
+    // Earlier releases recorded no revision.
     if (!removesData)
       await lab.on(1, `sed -i 's/,"revision":"[0-9]*"//' /var/lib/etcd-deploy/etcd/destroyed/member`)
     confirm = await idAfter('restore', from)
@@ -69,7 +69,7 @@ test('a destroyed cluster comes back at its places, and above its revision', asy
       '/srv/etcd/member\n',
     )
   }
-  // The cluster that has followed it loses its data.
+  // The restored cluster loses its data.
   await action.succeed('backup')
   await action.succeed('destroy', { confirm })
   await idAfter('restore', LATEST)
@@ -77,7 +77,7 @@ test('a destroyed cluster comes back at its places, and above its revision', asy
   expect((await action.refusal('restore', LATEST)).failure).toContain('has a newer snapshot than')
 })
 
-test("another service's snapshots, data and ports are not taken", async () => {
+test("restore and deploy refuse another service's snapshots, data and ports", async () => {
   const main = await deploy()
   const confirm = await deploy({ ...EVENTS, 'client-port': '2383', 'peer-port': '2382' })
   const snapshot = (await action.succeed('backup')).outputs['snapshot']!.split('/').at(-1)!
@@ -96,7 +96,7 @@ test("another service's snapshots, data and ports are not taken", async () => {
   )
 })
 
-test("another tool's cluster stays down after destroy, and is not restored with force-new-cluster", async () => {
+test('an adopted cluster stays down after destroy, and is not restored while ETCD_FORCE_NEW_CLUSTER is set', async () => {
   const cluster = await adopt(lab, 'kubespray', [1])
   const confirm = cluster.clusterId
   await cluster.etcdctl('put', 'a', '1')
@@ -118,14 +118,14 @@ test("another tool's cluster stays down after destroy, and is not restored with 
   const id = await idAfter('restore', LATEST)
   expect(await cluster.etcdctl('get', 'a', '--print-value-only')).toBe('1\n')
 
-  // Somebody takes a destroy back by hand, and leaves the start to a deploy.
+  // Undo a destroy by hand, and let a deploy start the member.
   await action.succeed('destroy', { confirm: id })
   const { dataDir } = JSON.parse(await lab.on(1, 'cat /var/lib/etcd-deploy/etcd/destroyed/member')) as Texts
   await lab.on(1, `cd ${dataDir}; mv member.removed-${id}-* member`)
   expect((await cluster.succeed('deploy')).outputs['cluster-id']).toBe(id)
 })
 
-test('a database that etcdutl cannot restore fails in the plan', { tags: ['long'] }, async () => {
+test('plan-restore fails for a database that etcdutl cannot restore', { tags: ['long'] }, async () => {
   await deploy({ ...PLACES, ...(await lab.inputs([1], '3.5.16')) })
   const folder = await mkdtemp(`${tmpdir()}/restore-`)
   onTestFinished(() => rm(folder, { recursive: true }))

@@ -23,7 +23,7 @@ const withDownloadedSnapshot = async () => {
   return { cluster, restore, withNewHost, lost: cluster.name(3) }
 }
 
-test('a restore passes with the member ID that the refusal advises', async () => {
+test('a restore onto a replaced host succeeds with the advised member ID in gone-members', async () => {
   const { cluster, withNewHost, lost } = await withDownloadedSnapshot()
   await resetHosts(cluster.lab, [3])
   const findings = findingsOf(failed(await cluster.go('', withNewHost(lost))))
@@ -33,7 +33,7 @@ test('a restore passes with the member ID that the refusal advises', async () =>
   await cluster.expectRestored([1, 2, 4])
 }, 400_000)
 
-test('an interrupted restore passes with the new name that the refusal advises', async () => {
+test('an interrupted restore onto a replaced host succeeds with the advised new member name', async () => {
   const { cluster, restore, withNewHost, lost } = await withDownloadedSnapshot()
   await killRun(cluster, await cluster.inputs('', restore), ALL_ASIDE)
   await resetHosts(cluster.lab, [3])
@@ -57,13 +57,13 @@ const interruptedAndMoved = async (point: readonly [string, number]) => {
   return { cluster, withThird, moved }
 }
 
-test('an interrupted restore recognizes a moved host that has its record', async () => {
+test('an interrupted restore recognizes a moved host that has the restore record', async () => {
   const { cluster, withThird, moved } = await interruptedAndMoved(ALL_ASIDE)
   await cluster.succeed(withThird(moved))
   await cluster.expectRestored()
 }, 400_000)
 
-test('an interrupted restore passes with the advised new name for a moved host without its record', async () => {
+test('an interrupted restore succeeds with the advised new name for a moved host without the restore record', async () => {
   const { cluster, withThird, moved } = await interruptedAndMoved(['record the restore as begun', 1])
   expect(findingsOf(failed(await cluster.go('', withThird(moved))))).toEqual([renameAdvice(moved)])
   await cluster.succeed({ ...withThird('renamed'), 'gone-members': moved })

@@ -40,34 +40,38 @@ describe('a restore over a running cluster', () => {
   const expectRefusal = async (more: Record<string, string>, reason: unknown): Promise<void> =>
     expect(findingsOf(await refusal(more))).toContainEqual(reason)
 
-  test('is refused with a wrong confirm, and with an older minor', async () => {
+  test('is refused with a wrong confirm, or an older minor version', async () => {
     await expectRefusal({ confirm: 'c0ffee' }, finding('confirm-mismatch', 'confirm', cluster.state.id))
     await expectRefusal({ version: OLD }, finding('snapshot-too-new', 'version', OLD, 'etcd 3.5'))
   })
 
-  test('is refused without confirm, a host, space, or the approved plan', { tags: ['long'] }, async () => {
-    const { lab, addresses, address } = cluster
-    await expectRefusal({ confirm: '' }, finding('confirm-missing', 'confirm', cluster.state.id))
-    const digest = 'a'.repeat(64)
-    expect((await refusal({ 'expect-plan': digest })).failure).toContain(`expect-plan is ${digest}`)
-    await expectRefusal(
-      {
-        hosts: addresses.slice(0, 2).join('\n'),
-        'allow-even-members': 'true',
-        'gone-members': cluster.name(3),
-      },
-      finding('unlisted-member-answers', cluster.name(3)),
-    )
-    const hosts = [...addresses, address(4), address(5)].join('\n')
-    await lab.on(4, 'mkdir /var/lib/etcd && mount -t tmpfs -o size=40m,mode=700 tmpfs /var/lib/etcd')
-    await expectRefusal({ hosts }, finding('no-space', `etcd-${address(4)}`, '/var/lib/etcd', '40.0 MiB'))
-    await lab.command('cut', '4')
-    expect((await refusal({ hosts })).failure).toMatch(new RegExp(`${address(4)}.*cannot connect`))
-    await lab.command('mend', '4')
-    await cluster.expectNothingLeft()
-  })
+  test(
+    'is refused without confirm, the approved plan, all members in hosts, disk space or a reachable host',
+    { tags: ['long'] },
+    async () => {
+      const { lab, addresses, address } = cluster
+      await expectRefusal({ confirm: '' }, finding('confirm-missing', 'confirm', cluster.state.id))
+      const digest = 'a'.repeat(64)
+      expect((await refusal({ 'expect-plan': digest })).failure).toContain(`expect-plan is ${digest}`)
+      await expectRefusal(
+        {
+          hosts: addresses.slice(0, 2).join('\n'),
+          'allow-even-members': 'true',
+          'gone-members': cluster.name(3),
+        },
+        finding('unlisted-member-answers', cluster.name(3)),
+      )
+      const hosts = [...addresses, address(4), address(5)].join('\n')
+      await lab.on(4, 'mkdir /var/lib/etcd && mount -t tmpfs -o size=40m,mode=700 tmpfs /var/lib/etcd')
+      await expectRefusal({ hosts }, finding('no-space', `etcd-${address(4)}`, '/var/lib/etcd', '40.0 MiB'))
+      await lab.command('cut', '4')
+      expect((await refusal({ hosts })).failure).toMatch(new RegExp(`${address(4)}.*cannot connect`))
+      await lab.command('mend', '4')
+      await cluster.expectNothingLeft()
+    },
+  )
 
-  test('lets nobody in, and puts the old cluster back if a new member has other data', async () => {
+  test('accepts no clients while it verifies, and rolls back if a restored member has different data', async () => {
     const gates = await openGates(cluster.lab, cluster.hosts)
     const knocks: Promise<string>[] = []
     const act = async () => {
@@ -99,7 +103,7 @@ describe('a restore over a running cluster', () => {
     await cluster.expectNothingLeft()
   })
 
-  test('puts the old cluster back after a cancel', { tags: ['long'] }, async () => {
+  test('rolls back to the old cluster after a cancel', { tags: ['long'] }, async () => {
     const gates = await openGates(cluster.lab, cluster.hosts)
     const act = async (started: StartedRun) => {
       started.signal('SIGINT')
@@ -115,7 +119,7 @@ describe('a restore over a running cluster', () => {
     await cluster.expectNothingLeft()
   })
 
-  test('does what its plan showed while a client writes, and only once', async () => {
+  test('applies its plan while a client writes, and changes nothing when repeated', async () => {
     const { state, succeed } = cluster
     const hook = 'echo "$ETCD_DEPLOY_STEP"'
     const asked = {
@@ -161,7 +165,7 @@ describe('a restore over a running cluster', () => {
   })
 
   test(
-    'puts the old data back where it can if a host fails, and goes on once it is back',
+    'rolls back the reachable members if a host fails, and resumes once the host is back',
     { tags: ['long'] },
     async () => {
       const { lab, hosts } = cluster
@@ -182,7 +186,7 @@ describe('a restore over a running cluster', () => {
     },
   )
 
-  test('goes on after a kill and a power loss, and nothing else starts half of it', async () => {
+  test('resumes after a kill and a power loss, and nothing starts the half-restored cluster in between', async () => {
     const { lab, hosts } = cluster
     await putKeys(cluster, 'later/', 3)
     const asked = cluster.asking()

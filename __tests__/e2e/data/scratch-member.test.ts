@@ -52,7 +52,7 @@ const open = async <T>(
 
 for (const version of [VERSION, OLD, '3.5.16', LATEST[1], LATEST[2]]) {
   test(
-    `etcd ${version}: a snapshot with authentication is read on a blank host, by nobody else, and nothing stays`,
+    `etcd ${version}: a temporary etcd reads a snapshot with authentication on a blank host, opens no port, and leaves nothing behind`,
     longUnless(version === VERSION),
     async ({ skip, onTestFinished }) => {
       if (missingIn(lab, [version]).length > 0) skip()
@@ -125,7 +125,7 @@ etcdctl del --prefix /registry/pods/19; etcdctl put /registry/pods/100 new; etcd
       })
       expect(await leftovers()).toBe('')
 
-      // The last two folders are what a power loss leaves.
+      // The last two directories are what a power loss leaves.
       await onHost(`cd /root; head -c 9000 good.db >cut.db; head -c -32 good.db >bare.db; : >empty.db
 sed s/pods/pads/ good.db >altered.db
 mkdir /var/lib/.etcd-deploy-scratch-0

@@ -21,7 +21,7 @@ const listed = (result: RunResult): readonly StoredSnapshot[] => {
   return JSON.parse(result.outputs['snapshots'] ?? '') as StoredSnapshot[]
 }
 
-test('a snapshot-dir on a disk that is not mounted is neither written nor read', async () => {
+test('a snapshot-dir on an unmounted disk is neither written nor read', async () => {
   const share = { 'snapshot-dir': '/mnt/share/etcd' }
   await at.onAll('echo /dev/gone /mnt/share ext4 nofail 0 0 >>/etc/fstab')
   for (const operation of ['plan-backup', 'backup'])
@@ -33,7 +33,7 @@ test('a snapshot-dir on a disk that is not mounted is neither written nor read',
   expect(await at.onAll("sed -i '$d' /etc/fstab; ls /mnt")).toEqual(['', '', ''])
 })
 
-test('health fails until there is a recent snapshot, and snapshots are listed even while the cluster is dead', async () => {
+test('health fails until there is a recent snapshot, and snapshots are listed even while the cluster is down', async () => {
   expect(listed(await go('snapshots'))).toEqual([])
   const limit = { 'max-snapshot-age': '26h' }
   expect(failed(await go('health', limit)).failure).toContain('no complete one')

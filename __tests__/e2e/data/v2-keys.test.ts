@@ -1,4 +1,4 @@
-/** Keys of the v2 API are named by backups, and neither a restore nor a deploy takes them away unasked. */
+/** Backups warn about v2 API keys, and neither a restore nor a deploy drops them without consent. */
 import { basename } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
@@ -45,7 +45,7 @@ const refusal = async (version: string, more: Texts) => {
 }
 const unchecked = (result: RunResult): string => reportOf(result).snapshot?.unchecked?.join('\n') ?? ''
 
-test('a backup names them, and a restore drops them only with consent or in an emergency', async () => {
+test('a backup warns about v2 keys, and a restore drops them only with allow-v2-loss or if etcd is down', async () => {
   await blankHosts(lab, [1])
   const confirm = (await succeed(VERSION, ON)).outputs['cluster-id']!
   await v2('mkdir /service')
@@ -70,7 +70,7 @@ test('a backup names them, and a restore drops them only with consent or in an e
   await lab.on(1, 'grep -rq hush-1 /var/lib/etcd/member.removed-*')
 }, 300_000)
 
-test('the advice of a refused upgrade leads to etcd 3.6, also once the API is off', async (context) => {
+test('v2 keys block an upgrade to 3.6 until the advice is followed, even with the v2 API disabled', async (context) => {
   const newest = newestIn(lab)
   if (newest === VERSION || missingIn(lab, [BEST_OF_35]).length > 0) return context.skip()
   await blankHosts(lab, [1])
@@ -92,7 +92,7 @@ test('the advice of a refused upgrade leads to etcd 3.6, also once the API is of
   expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=50000')
 }, 400_000)
 
-test("the advice for another tool's member leads to etcd 3.6 with its flags and no temporary one", async (context) => {
+test('an adopted member with v2 keys reaches 3.6 by following the advice, keeping its flags and no temporary one', async (context) => {
   const newest = newestIn(lab)
   if (newest === VERSION || missingIn(lab, [BEST_OF_35]).length > 0) return context.skip()
   const cluster = await adopt(lab, 'kubespray', [1])
@@ -121,7 +121,7 @@ test("the advice for another tool's member leads to etcd 3.6 with its flags and 
   expect((await cluster.succeed('plan', await asking(newest, WALS))).outputs['plan-kind']).toBe('none')
 }, 400_000)
 
-test("another tool's member keeps the API while it has keys, or hides them behind a login", async () => {
+test('refuses to disable the v2 API of an adopted member whose v2 keys exist or need a login to read', async () => {
   const cluster = await adopt(lab, 'kubespray', [1])
   const theirs = v2With('/usr/local/bin', '/etc/ssl/etcd/ssl/ca.pem', '/etc/ssl/etcd/ssl/admin-node1.pem')
   await lab.on(1, 'echo ETCD_ENABLE_V2=True >>/etc/etcd.env; systemctl restart etcd')
@@ -141,13 +141,17 @@ test("another tool's member keeps the API while it has keys, or hides them behin
   await cluster.succeed('plan', OFF)
 }, 300_000)
 
-test('the backup of a member in a container names them', { tags: ['long'], timeout: 300_000 }, async () => {
-  const cluster = await adopt(lab, 'static-pod', [1])
-  await cluster.stop()
-  await lab.on(1, "sed -i 's/ \\. etcd / . etcd --enable-v2 /' /var/lib/lab-container/launch")
-  await cluster.start()
-  const pki = '/etc/kubernetes/pki/etcd'
-  const image = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/1/fs'
-  await v2With(`${image}/usr/local/bin`, `${pki}/ca.crt`, `${pki}/peer.crt`, `${pki}/peer.key`)(...FILL)
-  expect(unchecked(await cluster.succeed('backup'))).toContain(KEYS)
-})
+test(
+  'a backup warns about the v2 keys of a member in a container',
+  { tags: ['long'], timeout: 300_000 },
+  async () => {
+    const cluster = await adopt(lab, 'static-pod', [1])
+    await cluster.stop()
+    await lab.on(1, "sed -i 's/ \\. etcd / . etcd --enable-v2 /' /var/lib/lab-container/launch")
+    await cluster.start()
+    const pki = '/etc/kubernetes/pki/etcd'
+    const image = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/1/fs'
+    await v2With(`${image}/usr/local/bin`, `${pki}/ca.crt`, `${pki}/peer.crt`, `${pki}/peer.key`)(...FILL)
+    expect(unchecked(await cluster.succeed('backup'))).toContain(KEYS)
+  },
+)

@@ -15,7 +15,9 @@ const CHANGE = {
 
 let lab: Lab
 
-/** Runs the command in a folder with the file. `own` adds inputs to `defaults` or to a cluster. */
+/**
+ * Runs the CLI with --all in a directory with the cluster file. `own` adds inputs to `defaults` or a cluster.
+ */
 const all = async (words: string, own: Readonly<Record<string, object>> = {}, start: Start = {}) => {
   const {
     hosts = '',
@@ -55,7 +57,7 @@ beforeAll(async () => {
   )
 })
 
-test('refuses what is not for all clusters, and a change that nobody can approve', async () => {
+test('--all refuses single-cluster operations and inputs, and a deploy without a terminal or --yes', async () => {
   for (const [words, problem] of [
     ['destroy --yes', '--all cannot be used with destroy'],
     ['plan-restore', '--all cannot be used with plan-restore'],
@@ -67,13 +69,13 @@ test('refuses what is not for all clusters, and a change that nobody can approve
   }
 })
 
-test('plans all, and tells drift by its exit status', async () => {
+test('plan --all reports drift through its exit code', async () => {
   const { exitCode, stdout, log } = await all('plan --json --exit-code', { c: CHANGE })
   expect(exitCode, log).toBe(2)
   expect(rowsOf(stdout)).toMatchObject({ a: { drift: 'none' }, c: { drift: 'changes', state: 'yellow' } })
 })
 
-test('refuses a deploy without the key of the CA before it would ask', async () => {
+test('deploy --all fails while planning if the CA key is missing', async () => {
   const { 'ssh-private-key': key = '' } = await lab.inputs([1], VERSION)
   const { exitCode, log } = await all(
     'deploy --yes',
@@ -84,19 +86,19 @@ test('refuses a deploy without the key of the CA before it would ask', async () 
   expect(log).toContain(`~/.config/etcd-deploy/${lab.hosts[0]!.address}/ca-key.pem`)
 })
 
-test('changes nothing if one cluster has no plan', async () => {
+test('deploy --all changes nothing if planning fails for one cluster', async () => {
   const before = await processes()
   const { exitCode, log } = await all('deploy --yes', { defaults: CHANGE, c: { 'expect-cluster-id': 'abc' } })
   expect([exitCode, log]).toEqual([1, expect.stringContaining('there is no plan for c')])
   expect(await processes()).toEqual(before)
 })
 
-test('says that the clusters of a wave change at the same time', async () => {
+test('the prompt of deploy --all mentions that the clusters of a wave change concurrently', async () => {
   const { log } = await all('deploy', { defaults: CHANGE }, { terminal: true, answer: async () => 'no\r' })
   expect(log).toContain('Change 3 of 3 clusters, up to 2 at the same time? [y/N]')
 })
 
-test('asks once, and then does nothing but what it has shown', async () => {
+test('deploy --all asks once, and refuses a plan that changed after it was shown', async () => {
   const before = await processes()
   const ask = (answer: () => Promise<string>) => all('deploy', { c: CHANGE }, { terminal: true, answer })
   const declined = await ask(async () => 'no\r')
@@ -112,7 +114,7 @@ test('asks once, and then does nothing but what it has shown', async () => {
   expect(await processes()).toEqual(before)
 })
 
-test('cancels every run at Ctrl-C, and starts no further wave', async () => {
+test('Ctrl-C cancels every run of deploy --all, and no further wave starts', async () => {
   const before = await processes()
   // The hook of `a` waits until that of `b` runs, whose log is not shown yet.
   const own = {
@@ -134,7 +136,7 @@ test('cancels every run at Ctrl-C, and starts no further wave', async () => {
   expect(await processes()).toEqual(before)
 })
 
-test('stops a change at the wave that fails', async () => {
+test('deploy --all stops after the wave that fails', async () => {
   const before = await processes()
   const own = { defaults: CHANGE, b: { 'before-member': 'exit 7' } }
   const { exitCode, stdout, log } = await all('deploy --yes --json', own)
@@ -147,7 +149,7 @@ test('stops a change at the wave that fails', async () => {
   expect((await processes()).map((now, n) => now === before[n])).toEqual([false, true, true])
 })
 
-test('backs up and reads the other clusters while one is down', async () => {
+test('backup --all and status --all cover the other clusters while one is down', async () => {
   await lab.on(1, 'systemctl stop etcd')
   try {
     const backup = await all('backup --json --health-timeout 2s')

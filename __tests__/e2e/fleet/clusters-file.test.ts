@@ -40,13 +40,13 @@ beforeAll(async () => {
 
 afterAll(() => rm(folder, { recursive: true }))
 
-test('a cluster that a workflow deployed has nothing to change when the file describes it', async () => {
+test('the plan is empty when a cluster file describes a cluster that a workflow deployed', async () => {
   const plan = await runDescribed({ 'etcd-args': [QUOTA] }, { operation: 'plan' })
   expect(plan.errors).toEqual([])
   expect(plan.report).toMatchObject({ clusterName: 'production', plan: { kind: 'none' } })
 })
 
-test('the file beats the defaults of the action, and an input beats the file', async () => {
+test("the cluster file overrides the action's defaults, and an input overrides the file", async () => {
   const single = { 'allow-downtime': true, 'etcd-args': ['--heartbeat-interval=150'] }
   const plan = await runDescribed(single, { operation: 'plan' })
   expect(plan.errors).toEqual([])
@@ -57,7 +57,7 @@ test('the file beats the defaults of the action, and an input beats the file', a
   expect([refused.exitCode, refused.errors.join()]).toEqual([1, expect.stringContaining('allow-downtime')])
 })
 
-test('all problems of the file come at once, with line and key', async () => {
+test('reports all problems of the cluster file at once, with line and key', async () => {
   const { errors } = await runDescribed({ sok: '1s', 'ssh-port': 70_000, confirm: 'abc' })
   expect(
     errors

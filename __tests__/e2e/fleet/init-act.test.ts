@@ -9,7 +9,7 @@ import { BUNDLE } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { describeOnAct, pullRequestEvent, repositoryOnAct } from './runner.js'
 
-/** One member each, and each has a CA of its own. */
+/** Each cluster has one member and its own CA. */
 const HOST_OF = { canary: 1, staging: 2, production: 3 } as const
 type Name = keyof typeof HOST_OF
 const NAMES = Object.keys(HOST_OF) as Name[]
@@ -42,7 +42,7 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
         const env = { PATH: process.env['PATH'], HOME: home }
         return promisify(execFile)(process.execPath, [BUNDLE, 'init', ...words], { cwd: path, env })
       }
-      /** Only the workflow that deploys gets the key of the CA, which init has made. */
+      /** Only the deploy workflow gets the CA key that init created. */
       const start = async (
         name: Name,
         purpose: '' | '-plan' | '-health' | '-backup',
@@ -64,7 +64,7 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       // Without a difference, no job waits for a reviewer.
       expect((await start('staging', '', 'push')).jobs).toEqual({ plan: 'success' })
 
-      // The plan of a pull request is of its own file, and changes nothing.
+      // A pull request is planned with its own cluster file, and changes nothing.
       const file = parseDocument(await readFile(join(path, 'etcd-clusters.yml'), 'utf8'))
       file.setIn(['clusters', 'staging', 'etcd-args'], ['--snapshot-count=20000'])
       file.setIn(['clusters', 'staging', 'allow-downtime'], true)

@@ -12,8 +12,8 @@ const ACT = findTool('act')
 const FLEET = '.github/workflows/fleet.yml'
 
 /**
- * What stands for GitHub's own actions: act's artifact server refuses the pinned releases, and a checkout
- * needs GitHub. Each has the inputs that our workflows give it, and copies files.
+ * Stubs for GitHub's own actions: act's artifact server refuses the pinned releases, and a checkout needs
+ * GitHub. Each accepts the inputs that our workflows pass, and copies files.
  */
 const STAND_INS: Readonly<Record<string, { inputs: readonly string[]; script: string }>> = {
   // act checks out the repository by itself, and calls this only for another repository or commit.
@@ -44,11 +44,11 @@ const STAND_INS: Readonly<Record<string, { inputs: readonly string[]; script: st
 
 export interface WorkflowRun {
   readonly passed: boolean
-  /** Each line after the job that wrote it. */
+  /** Each line is prefixed with the job that wrote it. */
   readonly log: string
   /**
-   * `success` or `failure` for each job that ran, by names such as `wave-1 staging`. To act, a job of a matrix
-   * has also failed if it ends after one that has.
+   * `success` or `failure` for each job that ran, by names such as `wave-1 staging`. act also marks a matrix
+   * job as failed if it ends after another one failed.
    */
   readonly jobs: Readonly<Record<string, string>>
   /** What a job has added to the run's page. */
@@ -72,7 +72,10 @@ export interface Repository {
   remove(): Promise<void>
 }
 
-/** Declares tests that need act. Without it they are skipped and say why, but on GitHub they fail. */
+/**
+ * Declares tests that need act. Without act they are skipped with the reason, except on GitHub, where they
+ * fail.
+ */
 export const describeOnAct = (title: string, tests: () => void): void => {
   const isSkipped = 'missing' in ACT && process.env['GITHUB_ACTIONS'] !== 'true'
   describe.skipIf(isSkipped)('missing' in ACT ? `${title} (skipped: ${ACT.missing})` : title, tests)

@@ -23,7 +23,7 @@ describe('status', () => {
     at.go(VERSION, { operation: 'status', 'etcd-args': '', ...more })
   const membersIn = (result: RunResult) => reportOf(result).status?.members ?? []
 
-  test('shows what the members say, and then the newest snapshot; health shows the same', async () => {
+  test("shows each member's state and the newest snapshot, as health does", async () => {
     const first = await status()
     passed(first)
     const leader = await at.leaderNow()
@@ -48,7 +48,7 @@ describe('status', () => {
     expect(shownLog(health)).toContain(`Cluster ID       ${health.outputs['cluster-id']}`)
   })
 
-  test('says what endpoints and a login without root cannot show', async () => {
+  test('marks what is unknown with endpoints or a login without root', async () => {
     const remote = await run({ ...(await endpointInputs(at, VERSION)), operation: 'status' }, at.options)
     passed(remote)
     expect(membersIn(remote).map(({ certificateDaysLeft: days }) => days! > 0)).toEqual([true, true, true])
@@ -78,7 +78,7 @@ describe('etcdctl', () => {
   const watchers = async (): Promise<string> =>
     (await at.onAll("grep -las 'watch.[q]uiet' /proc/[0-9]*/cmdline || true")).join('')
 
-  test('passes words, bytes and the exit status unchanged', async () => {
+  test('passes arguments, binary data and the exit code through unchanged', async () => {
     const result = await typed(String.raw`key="it's \$(a) ä;!"; head -c 300000 /dev/urandom >value
       ${CTL} put "$key" <value
       { cat value; echo; } >expected
@@ -107,14 +107,14 @@ describe('etcdctl', () => {
     await expect.poll(watchers, { timeout: 20_000 }).toBe('')
   })
 
-  test('runs nothing against another cluster than the expected one', async () => {
+  test('runs nothing if the cluster ID is not the expected one', async () => {
     const result = await typed(`${CTL} put wrong cluster`, { 'expect-cluster-id': 'abc' })
     expect(result).toMatchObject({ code: 255, stdout: '' })
     expect(result.stderr).toContain('expect-cluster-id is abc')
     expect(await at.lab.on(1, `${etcdctl(at.lab, 1)} get wrong`)).toBe('')
   })
 
-  test('needs no flag for a cluster of the file, with the keys of ssh', async () => {
+  test('needs no flags for a cluster in the cluster file, and uses the keys in ~/.ssh', async () => {
     const { keyFile, knownHostsFile } = at.lab.ssh
     const { 'bin-dir': binDir, 'ca-dir': caDir } = await at.inputs(VERSION)
     const cluster = { hosts: at.addresses, 'bin-dir': binDir, 'ca-dir': caDir }
@@ -132,7 +132,7 @@ describe('etcdctl', () => {
     expect(result).toMatchObject({ code: 0, stdout: 'OK\n' })
   })
 
-  test('takes the next member if one is down, and logs in without a password in any argument list', async () => {
+  test('uses the next member if one is down, and keeps the password out of process arguments', async () => {
     const [ctl, password] = [etcdctl(at.lab, 2), 'the-password-of-root']
     await at.lab.on(
       2,

@@ -12,10 +12,10 @@ const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-terminal-'))
 const repository = join(home, 'repository')
 let lab: Lab
 
-/** A question, and what is typed when it appears. A function first does something else. */
+/** A question, and what is typed when it appears. A function can do other work before it answers. */
 type Answer = readonly [question: string, answer: string | (() => Promise<string>)]
 
-/** Runs the command in the repository. With `answers` it gets a pseudo-terminal, and must ask for all. */
+/** Runs the CLI in the repository. With `answers` it gets a pseudo-terminal, and must ask every question. */
 const command = async (words: string, answers?: readonly Answer[], env = {}) => {
   const line = `exec ${quote(process.execPath)} ${quote(BUNDLE)} ${words}`
   const options = {
@@ -71,19 +71,19 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(home, { recursive: true }))
 
-test('finds the keys of init, and asks nothing if nothing changes', async () => {
+test('the CLI finds the keys that init stored, and does not prompt if nothing changes', async () => {
   expect(await passes('status')).toContain('Using SSH keys from ~/my-key, ~/vault/etcd-deploy.\n')
   expect(await passes('deploy', [])).toContain('; ca-key.pem in ~/vault.\n')
 })
 
-test('connects and looks once for a deploy with nothing to change, and ends with the verdict', async () => {
+test('a deploy with nothing to change connects, gathers facts and checks health only once', async () => {
   const { code, log } = await command('deploy', undefined, { ETCD_DEPLOY_DEBUG: 'true' })
   expect(code, log).toBe(0)
   for (const once of [/logged in as/g, /read host facts/g, / is healthy: /g, /plan digest: /g])
     expect(log.match(once), log).toHaveLength(1)
 })
 
-test('changes nothing after no, after Ctrl-C, or without a terminal', async () => {
+test('deploy changes nothing if the prompt is declined or cancelled, or there is no terminal', async () => {
   const before = await startedAt()
   const change = 'deploy --etcd-args=--snapshot-count=20001'
   for (const [answers, words] of [
@@ -98,7 +98,7 @@ test('changes nothing after no, after Ctrl-C, or without a terminal', async () =
   expect(await startedAt()).toBe(before)
 })
 
-test('asks if both output streams go through tee', async () => {
+test('deploy still prompts if both output streams are piped through tee', async () => {
   const change = 'deploy --allow-downtime --etcd-args=--snapshot-count=20001 2>&1 | tee ~/log'
   expect((await command(change, [[QUESTION, 'n\r']])).log).toMatch(/the answer was no/i)
 })
@@ -112,7 +112,7 @@ test('plan warns if deploy would not find the CA key', async () => {
   expect(await passes('plan')).toContain(warning)
 })
 
-test('holds no lock while it asks, and does nothing but what it has shown', async () => {
+test('deploy holds no lock while it prompts, and refuses a plan that changed meanwhile', async () => {
   const change = (count: number) => `deploy --allow-downtime --soak 0s --etcd-args=--snapshot-count=${count}`
   const meanwhile = () => passes(`${change(20003)} --yes`).then(() => 'y\r')
   const { code, log } = await command(change(20002), [[QUESTION, meanwhile]])
@@ -120,7 +120,7 @@ test('holds no lock while it asks, and does nothing but what it has shown', asyn
   expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=20003')
 })
 
-test("finishes the member after Ctrl-C, past a runner's deadline, and prints its state", async () => {
+test("after Ctrl-C, deploy finishes the current member without a CI runner's time limit, and prints its state", async () => {
   const before = await startedAt()
   const afterRestart = async (): Promise<string> => {
     await expect.poll(startedAt, { timeout: 120_000 }).not.toBe(before)
@@ -133,7 +133,7 @@ test("finishes the member after Ctrl-C, past a runner's deadline, and prints its
   expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=20004')
 })
 
-test('asks before a backup only if it deletes more than usual, and brings back one key', async () => {
+test('backup prompts only if it deletes more snapshots than usual, and restore-keys restores one key', async () => {
   await ctl('put /a before')
   await passes('backup --snapshot-keep 9', [])
   await passes('backup --snapshot-keep 1', [[QUESTION, 'y\r']])
@@ -143,7 +143,7 @@ test('asks before a backup only if it deletes more than usual, and brings back o
   expect(await ctl('get /a --print-value-only')).toBe('before\n')
 })
 
-test('goes through the jump host of ~/.ssh/config, and asks for the passphrase of its key', async () => {
+test('the CLI uses the jump host in ~/.ssh/config, and prompts for the passphrase of its key', async () => {
   const [member, gate] = lab.hosts.map(({ address }) => address)
   const config = join(home, '.ssh/config')
   onTestFinished(() => rmSync(config))
@@ -157,7 +157,7 @@ test('goes through the jump host of ~/.ssh/config, and asks for the passphrase o
   expect([cancelled.code, cancelled.log]).toEqual([1, expect.stringContaining('the run was cancelled')])
 })
 
-test('restores and destroys only after the ID is typed', async () => {
+test('restore and destroy proceed only after the cluster ID is typed', async () => {
   await passes('backup')
   const clusterId = await readClusterId()
   const restore = 'restore --restore-from latest'

@@ -128,7 +128,7 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
     })
   }
 
-  /** The first wave changes the second one's host after the approval, so that its plan is another one. */
+  /** The first wave changes the second wave's host after the approval, which makes that plan stale. */
   const refuseOtherPlan = async (): Promise<void> => {
     const { keyFile, knownHostsFile, user } = lab.ssh
     const ssh = `ssh -F none -i ${keyFile} -o UserKnownHostsFile=${knownHostsFile} ${user}@${lab.hosts[2]!.address}`
@@ -140,7 +140,7 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
     await lab.on(HOST_OF.production, 'systemctl start etcd')
   }
 
-  /** Nobody is asked about one cluster that is as the file says. */
+  /** A cluster that already matches the file needs no approval. */
   const skipWhatIsDone = async (): Promise<void> => {
     const run = await start('workflow_dispatch', { operation: 'deploy', cluster: 'staging' })
     expect(run.passed, run.log).toBe(true)
@@ -148,7 +148,7 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
     expect(overviewOf(run)).toMatchObject([{ Cluster: 'staging', Drift: 'none' }])
   }
 
-  /** A backup goes on to the last wave, though a cluster of the first one is down. */
+  /** A backup continues to the last wave, although a cluster of the first wave is down. */
   const backUpTheRest = async (): Promise<void> => {
     const copied = { 'snapshot-download': 'backup', 'snapshot-encrypt-to': AGE_KEY }
     await describeClusters({ defaults: tuned, production: copied, canary: { 'health-timeout': '1s' } })
@@ -162,31 +162,30 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
     expect(kept).toEqual([expect.stringMatching(/\.age$/)])
   }
 
-  // Each run goes on with the clusters that the one before has left.
-  it(
-    'takes three clusters through two waves, and stops at one that fails',
-    { timeout: 1_800_000 },
-    async () => {
-      await createAll()
-      await stopAtFailure()
-      await refuseOtherPlan()
-      await skipWhatIsDone()
-      await backUpTheRest()
-    },
-  )
+  // Each run continues with the clusters that the previous one left.
+  it('deploys three clusters in two waves, and stops when one fails', { timeout: 1_800_000 }, async () => {
+    await createAll()
+    await stopAtFailure()
+    await refuseOtherPlan()
+    await skipWhatIsDone()
+    await backUpTheRest()
+  })
 
   it.each([
     [6, 'The file has more than 5 waves, and this workflow has jobs for 5; the sixth has c5.'],
     [257, 'The file has more than 256 clusters'],
-  ])('refuses %i clusters in as many waves before any job for a cluster', async (length, words) => {
-    const hosts = (at: number) => [`127.0.${1 + (at >> 7)}.${1 + (at % 128)}`]
-    const clusters = Array.from(
-      { length },
-      (_, at) => [`c${at}`, { wave: at + 1, hosts: hosts(at) }] as const,
-    )
-    await repository.write({ 'etcd-clusters.yml': stringify({ clusters: Object.fromEntries(clusters) }) })
-    const run = await start('push')
-    expect(run.jobs, run.log).toEqual({ clusters: 'failure' })
-    expect(run.log).toContain(words)
-  })
+  ])(
+    "refuses %i clusters, each in its own wave, before starting any cluster's job",
+    async (length, words) => {
+      const hosts = (at: number) => [`127.0.${1 + (at >> 7)}.${1 + (at % 128)}`]
+      const clusters = Array.from(
+        { length },
+        (_, at) => [`c${at}`, { wave: at + 1, hosts: hosts(at) }] as const,
+      )
+      await repository.write({ 'etcd-clusters.yml': stringify({ clusters: Object.fromEntries(clusters) }) })
+      const run = await start('push')
+      expect(run.jobs, run.log).toEqual({ clusters: 'failure' })
+      expect(run.log).toContain(words)
+    },
+  )
 })

@@ -25,9 +25,9 @@ export interface Target extends AtWork {
 }
 
 export interface Injected {
-  /** The hosts that the findings must name, and the only ones that they may; empty for none. Default: the follower. */
+  /** Exactly the hosts that the findings must mention; empty for none. Default: the follower. */
   readonly hosts?: readonly number[] | 'any'
-  /** What the findings of `health` as root must say, such as the advice that `fix` follows. */
+  /** What the findings of `health` as root must contain, such as the advice that `fix` follows. */
   readonly says?: RegExp
   readonly fix: () => Promise<unknown>
 }

@@ -26,14 +26,14 @@ onEachRelease((test) => {
     expect(await findings()).toEqual(none)
   })
 
-  test('fail-on: warning ignores the release advisory', async ({ check, version }) => {
+  test('fail-on: warning ignores the advisory about the etcd release', async ({ check, version }) => {
     for (const { result } of await Promise.all(HEALTH_MODES.map((mode) => check(mode, STRICT)))) {
       passed(result)
       expect(result.warnings).toEqual(version === VERSION ? [expect.stringContaining(VERSION)] : [])
     }
   })
 
-  test('fail-on: warning fails on the warning of a rule', async (target) => {
+  test("fail-on: warning fails on a health rule's warning", async (target) => {
     const { fix } = await connectClients(target, 820)
     const checks = await Promise.all(HEALTH_MODES.map((mode) => target.check(mode, STRICT))).finally(fix)
     for (const { mode, result, findings } of checks) {

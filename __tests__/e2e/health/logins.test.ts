@@ -49,27 +49,30 @@ for (const isNewest of [true, false]) {
       test('logs in on the hosts only for the commands that need it', async () => {
         const { result, logins } = await countLogins(() => cluster.check('hosts'))
         passed(result)
-        // The read and the hash. In 3.5.30 also the status, and its etcdctl logs in twice for both.
-        // Those logins are raft entries. A follower that answers after the leader then seems to be ahead of it,
-        // and the data comparison asks every member for its status once more.
+        // The read and the hash. In 3.5.30 also the status, and its etcdctl logs in twice for both. Those
+        // logins are raft entries. A follower that answers after the leader then seems to be ahead of it, and
+        // the data comparison asks every member for its status once more.
         const counts = version === VERSION ? [5, 7] : [2]
         expect(counts.map((count) => MEMBER_HOSTS.map(() => count))).toContainEqual(logins)
       })
 
-      test.each(CHECK_MODES)('reports a wrong password with %s', async (mode) => {
+      test.each(CHECK_MODES)('reports a wrong password when checking by %s', async (mode) => {
         const result = await cluster.check(mode, { 'etcd-password': 'not-the-password' })
         expect(kindsOf(result)).toEqual(['authentication'])
         expect(reportOf(result).next).toContain('etcd-password its password')
       })
 
-      test.each(CHECK_MODES)('does not blame the login for a frozen member with %s', async (mode) => {
-        await lab.on(3, 'systemctl kill -s STOP etcd')
-        onTestFinished(async () => void (await lab.on(3, 'systemctl kill -s CONT etcd')))
-        const result = await cluster.check(mode, { 'health-timeout': '5s' })
-        expect(result.outputs['failure']).toMatch(
-          new RegExp(`${lab.hosts[2]!.address}:2379\\)? is unhealthy`),
-        )
-      })
+      test.each(CHECK_MODES)(
+        'does not report a frozen member as a login failure when checking by %s',
+        async (mode) => {
+          await lab.on(3, 'systemctl kill -s STOP etcd')
+          onTestFinished(async () => void (await lab.on(3, 'systemctl kill -s CONT etcd')))
+          const result = await cluster.check(mode, { 'health-timeout': '5s' })
+          expect(result.outputs['failure']).toMatch(
+            new RegExp(`${lab.hosts[2]!.address}:2379\\)? is unhealthy`),
+          )
+        },
+      )
 
       test('advises a deploy for an expired certificate at an endpoint', async () => {
         const { certificate, key } = await expiredPair(lab, lab.hosts[0]!.address)

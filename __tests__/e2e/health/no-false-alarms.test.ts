@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { e2eLab, VERSION } from '../support/lab.js'
 import { CHECK_MODES, deployForChecks, type LoginCluster } from './login-cluster.js'
 
-/** For each of the four combinations. */
+/** Checks for each of the four combinations of login and load. */
 const CHECKS = Math.ceil(Number(process.env['E2E_CHECKS'] ?? 200) / 4)
 
 const occupyAllCores = (): void => {

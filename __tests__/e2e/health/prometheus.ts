@@ -1,4 +1,7 @@
-/** The distribution's Prometheus, Pushgateway and node_exporter on loopback, set up as docs/prometheus.md says. */
+/**
+ * The distribution's Prometheus, Pushgateway and node_exporter on loopback, set up as docs/prometheus.md
+ * says.
+ */
 import { execFile, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'

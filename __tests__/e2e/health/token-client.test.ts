@@ -67,19 +67,23 @@ const startEtcd = async (version: string, ...flags: readonly string[]) => {
 }
 
 for (const version of [OLD, VERSION, ...LATEST]) {
-  test(`gets the same answers as etcdctl ${version}`, longUnless(version === VERSION), async () => {
-    const { as, byEtcdctl, etcdctl } = await startEtcd(version, '--quota-backend-bytes=1')
-    await etcdctl('put raises NOSPACE')
-    const route = as('root')
-    expect(await askEndpoint(route, HEALTH)).toMatchObject({ value: { error: 'Active Alarm(s): NOSPACE' } })
-    // The alarm list only replaces a status that is denied, which etcd 3.4 never does.
-    for (const question of [MEMBERS, ...(version === OLD ? [] : [ALARMS]), hashAt('1'), STATUS]) {
-      const expected = await askEndpoint<unknown>(byEtcdctl, question)
-      expect(await askEndpoint<unknown>(route, question)).toEqual({ ...expected, ok: true })
-    }
-  })
+  test(
+    `the gRPC client gets the same answers as etcdctl ${version}`,
+    longUnless(version === VERSION),
+    async () => {
+      const { as, byEtcdctl, etcdctl } = await startEtcd(version, '--quota-backend-bytes=1')
+      await etcdctl('put raises NOSPACE')
+      const route = as('root')
+      expect(await askEndpoint(route, HEALTH)).toMatchObject({ value: { error: 'Active Alarm(s): NOSPACE' } })
+      // The alarm list only replaces a status that is denied, which etcd 3.4 never does.
+      for (const question of [MEMBERS, ...(version === OLD ? [] : [ALARMS]), hashAt('1'), STATUS]) {
+        const expected = await askEndpoint<unknown>(byEtcdctl, question)
+        expect(await askEndpoint<unknown>(route, question)).toEqual({ ...expected, ok: true })
+      }
+    },
+  )
 
-  test(`logs in to etcd ${version}`, longUnless(version === VERSION), async () => {
+  test(`the gRPC client logs in to etcd ${version}`, longUnless(version === VERSION), async () => {
     const { as, etcdctl, enableAuthentication } = await startEtcd(version, '--bcrypt-cost=4')
     await etcdctl(`user add monitor:${PASSWORD}`)
     await enableAuthentication()
@@ -96,7 +100,7 @@ for (const version of [OLD, VERSION, ...LATEST]) {
   })
 }
 
-test('reports a login that outlasts the timeout', async () => {
+test('health reports a login that takes longer than the timeout', async () => {
   const { as, endpoint, enableAuthentication } = await startEtcd(VERSION, '--bcrypt-cost=15')
   await enableAuthentication()
   const endpoints = [{ endpoint, name: '', client: as('root').client }]

@@ -12,7 +12,9 @@ export const addDropIn = (setting: string): string =>
 /** etcd closes a connection whose handshake takes 10 s (client/pkg/transport/listener_tls.go). */
 const HANDSHAKES_AT_ONCE = 100
 
-/** etcd keeps 150 descriptors for itself (server/embed/etcd.go), so it accepts 874 clients with this limit. */
+/**
+ * etcd keeps 150 descriptors for itself (server/embed/etcd.go), so it accepts 874 clients with this limit.
+ */
 export const connectClients = async (target: Target, count: number): Promise<Injected> => {
   const { onFollower, addresses, follower, client } = target
   await onFollower(`${addDropIn('LimitNOFILE=1024')}; systemctl restart etcd`)

@@ -35,7 +35,7 @@ afterAll(async () => {
 
 const step = story()
 
-step('the plan names a firewall that keeps a host from its own client port', async () => {
+step('the plan reports a firewall that blocks a host from its own client port', async () => {
   await firewall(1, 'reject', '2379', 'self')
   const refused = await go({ operation: 'plan' })
   expect(findingsOf(refused)).toEqual([
@@ -45,14 +45,14 @@ step('the plan names a firewall that keeps a host from its own client port', asy
   await firewall(1, 'reject', '2379')
 })
 
-step('a single member is deployed, and grows to three', async () => {
+step('a single member is deployed behind the firewall, and grows to three', async () => {
   passed(await go({ hosts: address(1) }))
   passed(await go())
   const reach = `timeout 2 bash -c '</dev/tcp/${address(3)}/2379' 2>&1 || true`
   expect(await lab.on(1, reach)).toContain('No route to host')
 })
 
-step('health finds all three healthy at its first look, and compares their data', async () => {
+step('health passes at the first attempt behind the firewall, and compares the data', async () => {
   const result = await go({ operation: 'health' })
   passed(result)
   expect(JSON.parse(result.outputs['endpoints']!)).toMatchObject(HOSTS.map(() => ({ healthy: true })))
@@ -72,7 +72,7 @@ step('a backup is compared with the other members, and restored', async () => {
   expect(restored.outputs['restored-revision']).toBe(backup.outputs['snapshot-revision'])
 })
 
-step('health names the firewall for a member whose host allows no login', async () => {
+step('health suggests the firewall as the cause for a member whose host refuses the login', async () => {
   const keys = '/root/.ssh/authorized_keys'
   const asked = { operation: 'health', 'health-timeout': '2s' }
   await lab.on(3, `mv ${keys} ${keys}.away`)

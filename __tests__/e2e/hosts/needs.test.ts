@@ -36,7 +36,7 @@ const succeed = async (more: Texts = {}): Promise<RunResult['outputs']> => {
   return result.outputs
 }
 
-/** Runs the commands on the host that the advice of these findings has, each the first group of `command`. */
+/** Runs the commands that the findings of this kind advise. The first group of `command` extracts each. */
 const follow = async (result: RunResult, kind: string, command: RegExp): Promise<void> => {
   for (const { next } of findingsOf(result).filter((found) => found.kind === kind))
     await lab.on(1, command.exec(next)![1]!)
@@ -45,8 +45,8 @@ const follow = async (result: RunResult, kind: string, command: RegExp): Promise
 const remove = (program: string) => lab.on(1, `mv /usr/bin/${program} /usr/bin/${program}.away`)
 const install = (program: string) => lab.on(1, `mv /usr/bin/${program}.away /usr/bin/${program}`)
 
-describe('a host that lacks something', { timeout: 300_000 }, () => {
-  test('is told all at once: tar, open folders, a newer systemd, an empty data-dir', async () => {
+describe('host requirements', { timeout: 300_000 }, () => {
+  test('reports missing tar, inaccessible directories, an old systemd and a non-empty data-dir at once', async () => {
     await remove('tar')
     await lab.on(1, `${systemdOf(237)} umask 027; mkdir -p /opt/kube/bin /etc/kubernetes`)
     await lab.on(1, 'mkdir /var/lib/etcd && touch /var/lib/etcd/.bashrc /var/lib/etcd/.profile')
@@ -66,7 +66,7 @@ describe('a host that lacks something', { timeout: 300_000 }, () => {
     expect((await succeed({ hardening: 'false' }))['healthy']).toBe('true')
   })
 
-  test('is asked only for what the work needs, also by a restore', async () => {
+  test('requires only the programs that the operation uses, including for a restore', async () => {
     const confirm = (await succeed())['cluster-id']!
     await Promise.all([remove('tar'), remove('setsid')])
     expect((await succeed({ operation: 'plan' }))['plan-kind']).toBe('none')
@@ -78,13 +78,13 @@ describe('a host that lacks something', { timeout: 300_000 }, () => {
     await succeed({ ...restore, operation: 'restore' })
   })
 
-  test('may keep a folder closed that the group of the service user can enter', async () => {
+  test("accepts a restricted directory that the service user's group can enter", async () => {
     await lab.on(1, 'groupadd --system etcd && install -d -m 0750 -g etcd /opt/kube /etc/kubernetes')
     await succeed()
     expect((await succeed({ operation: 'backup', 'snapshot-verify': 'restore' }))['snapshot']).toBeTruthy()
   })
 
-  test('is told which place SELinux and fapolicyd will not allow', async () => {
+  test('reports a bin-dir that SELinux or fapolicyd would block, with a fix that works', async () => {
     await lab.on(1, SELINUX + FAPOLICYD)
     const place = { 'bin-dir': '/data/bin' }
     const result = await refusedPlan(place)
@@ -99,14 +99,14 @@ describe('a host that lacks something', { timeout: 300_000 }, () => {
     await succeed(place)
   })
 
-  test('gets a bin-dir that works if /usr is read-only', { tags: ['long'] }, async () => {
+  test('advises a bin-dir that works if /usr/local is read-only', { tags: ['long'] }, async () => {
     await lab.command('readonly', '1', '/usr/local')
     const result = await refusedPlan({ 'bin-dir': '/usr/local/bin' })
     expect(findingsOf(result)).toEqual([finding('not-writable', undefined, 'bin-dir, such as /opt/bin')])
     await succeed({ 'bin-dir': '/opt/bin' })
   })
 
-  test("keeps another tool's unit under systemd 219", async () => {
+  test('refuses layout: own under systemd 219, but plans an upgrade with the existing unit', async () => {
     const cluster = await adopt(lab, 'kubeasz', [1])
     await lab.on(1, systemdOf(219))
     const result = await cluster.refusal('plan', { layout: 'own', 'allow-downtime': 'true' })

@@ -1,4 +1,4 @@
-/** Hosts whose tools are older than Debian's, or from another maker, need nothing special. */
+/** Hosts with older tools than Debian's, or other implementations, need no special inputs. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
@@ -26,7 +26,7 @@ describe("kubeasz's cluster with the tools of CentOS 7", { timeout: 400_000 }, (
     await cluster.etcdctl('put', 'key', 'kept')
   })
 
-  test('is matched by its Ansible inventory, whose password is never shown', async () => {
+  test('accepts its Ansible inventory as hosts, and never prints the password in it', async () => {
     const addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
     const hosts = [
       '[etcd:children]\nkube_master\n[kube_master]',
@@ -50,7 +50,7 @@ describe("kubeasz's cluster with the tools of CentOS 7", { timeout: 400_000 }, (
     expect(await value()).toBe('kept\n')
   })
 
-  test('is rebuilt from one member after a lost quorum', async () => {
+  test('is rebuilt from one member after quorum loss', async () => {
     const confirm = (await cluster.succeed('health')).outputs['cluster-id']!
     await cluster.stop([1, 3])
     for (const host of [1, 3]) await lab.on(host, 'rm -r /var/lib/etcd/member')
@@ -83,7 +83,7 @@ test.each([
   expect((await owners()).trim()).toBe('keeper:keeper')
 })
 
-test('root runs etcd and tests snapshots from a closed folder, where /run is noexec', async () => {
+test('with service-user: root, deploy and a test restore work from a restricted directory while /run is noexec', async () => {
   await blankHosts(lab, [1])
   await lab.on(1, 'mkdir -p /opt/kube/bin && chmod 0750 /opt/kube && mount -o remount,bind,noexec /run')
   try {

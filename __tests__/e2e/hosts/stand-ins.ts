@@ -1,13 +1,13 @@
 /**
- * Scripts that make the tools of a lab host behave like those of another distribution, as far as this action
- * meets the difference. They imitate: each is written from the source of that release.
+ * Scripts that make a lab host's tools behave like another distribution's, where the difference affects this
+ * action. They are imitations, each written from the source of that release.
  */
 
-/** Returns a script that puts a shell script in front of the host's program of that name. */
+/** Returns a script that shadows the host's program of that name with a shell script. */
 export const standIn = (program: string, body: string): string =>
   `cat >/usr/local/bin/${program} <<'TEXT'\n#!/bin/bash\n${body}\nTEXT\nchmod 0755 /usr/local/bin/${program}\n`
 
-/** systemctl reports this version. */
+/** Makes systemctl report this version. */
 export const systemdOf = (version: number): string =>
   standIn(
     'systemctl',
@@ -28,7 +28,7 @@ export const TOOLS_OF_CENTOS_7 = [
 done
 exec /usr/bin/setpriv "$@"`,
   ),
-  // The real one goes on to sync every disk, which here would be those of the whole machine.
+  // The real sync would then flush every disk, which here means those of the whole machine.
   standIn(
     'sync',
     `case \${1-} in --) shift ;; -?*) echo "sync: invalid option -- '\${1#-}'" >&2; exit 1 ;; esac
@@ -45,7 +45,10 @@ export const TOOLS_OF_UUTILS = [
   standIn('chown', 'exec /usr/bin/chown "${@%:}"'),
 ].join('')
 
-/** What a host shows of an enforcing SELinux: types by Red Hat's policy, and the tools to set one. Nothing is denied. */
+/**
+ * Imitates an enforcing SELinux: the types of Red Hat's policy, and the tools that set them. Nothing is
+ * denied.
+ */
 export const SELINUX = [
   standIn('getenforce', 'echo Enforcing'),
   standIn('semanage', 'echo "${@: -1}" >>/etc/contexts'),
@@ -59,7 +62,7 @@ echo "system_u:object_r:$type:s0"`,
   ),
 ].join('')
 
-/** What a host shows of a running fapolicyd with the rules that it is shipped with. Nothing is denied. */
+/** Imitates a running fapolicyd with its default rules. Nothing is denied. */
 export const FAPOLICYD = `${standIn('fapolicyd', 'exec sleep infinity')}
 ${standIn('fagenrules', 'cat /etc/fapolicyd/rules.d/*.rules >/etc/fapolicyd/compiled.rules')}
 mkdir -p /etc/fapolicyd/rules.d

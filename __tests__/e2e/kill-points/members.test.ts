@@ -4,7 +4,7 @@ import { MEMBER_CHANGES, memberVictims } from '../support/members-kill.js'
 import { tryAll, UNHURRIED } from './try-all.js'
 
 test.each(MEMBER_CHANGES)(
-  'a run is killed at every command, to %s, and the next one converges',
+  'a run to %s is killed at every command, and the next run converges',
   UNHURRIED,
   async (change) => {
     const victims = await memberVictims(await e2eLab(), change)

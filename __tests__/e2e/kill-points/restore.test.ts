@@ -35,7 +35,7 @@ test('a restore is killed at every command, and the next run finishes or cancels
       )
       died = ended.signal === 'SIGKILL'
       gates.decide(() => 'run')
-      // Every second point before the commit goes on with a cancel, and then with a restore from the start.
+      // Every second point before the commit is followed by a cancel, and then by a new restore.
       if (!beforeCommit.has(point.command) || uncommitted++ % 2 === 1) return
       await cluster.succeed({ 'cancel-restore': 'true', 'expect-cluster-id': asked['confirm']! })
       expect(await keysOn(cluster, 'later/')).toEqual([1, 1, 1])

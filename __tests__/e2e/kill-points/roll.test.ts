@@ -11,13 +11,17 @@ const CLUSTERS = [
   [7, 8, 9],
 ]
 
-test('a roll is killed at every point, its hosts heal, and the next run converges', UNHURRIED, async () => {
-  const lab = await labUp(process.env['E2E_LAB'] ?? 'kill', CLUSTERS.flat().length, RELEASES)
-  const clusters = await Promise.all(
-    CLUSTERS.map((hosts) => makeVictims(lab, hosts, { calm: CLUSTERS.length })),
-  )
-  onTestFinished(async () => {
-    await Promise.all(clusters.map((victims) => victims.close()))
-  })
-  expect(await tryAll({ clusters })).toEqual([])
-})
+test(
+  'a rolling change is killed at every point, the hosts recover, and the next run converges',
+  UNHURRIED,
+  async () => {
+    const lab = await labUp(process.env['E2E_LAB'] ?? 'kill', CLUSTERS.flat().length, RELEASES)
+    const clusters = await Promise.all(
+      CLUSTERS.map((hosts) => makeVictims(lab, hosts, { calm: CLUSTERS.length })),
+    )
+    onTestFinished(async () => {
+      await Promise.all(clusters.map((victims) => victims.close()))
+    })
+    expect(await tryAll({ clusters })).toEqual([])
+  },
+)

@@ -12,7 +12,9 @@ import { caInputs, fireRevertTimer, listedSchemes, overTls, plainAnswers } from 
 import { tryAll, UNHURRIED } from './try-all.js'
 
 const HOSTS = [1, 2, 3]
-/** All that a change to TLS touches. Putting it back takes a second, where a new cluster would take many. */
+/**
+ * Everything that enabling TLS modifies. Restoring these paths is much faster than creating a new cluster.
+ */
 const STATE = 'var/lib/etcd var/lib/etcd-deploy etc/etcd-deploy etc/systemd/system/etcd.service.d'
 const STOP = 'systemctl kill -s KILL etcd; systemctl stop etcd; cd /'
 const SAVE = `${STOP}; tar --ignore-failed-read --exclude='*.tmp' --sparse -cf /root/state.tar ${STATE}`
@@ -20,14 +22,14 @@ const PUT_BACK = `systemctl stop 'etcd-deploy-*'; ${STOP}; rm -rf ${STATE}; tar 
 const LEFT =
   "ls -A /var/lib/etcd-deploy/etcd 2>/dev/null | grep -vx outcome; systemctl list-units --all --no-legend 'etcd-deploy*'"
 
-/** A cluster one value before `tls`, which is brought back for each point. The next run asks for `then`. */
+/** A cluster at the stage before `tls`, which is reset for each kill point. The next run requests `then`. */
 const tlsVictims = async (
   lab: Lab,
   tls: 'both' | 'only',
   then: string,
 ): Promise<Pick<Victims, 'record' | 'kill' | 'close'>> => {
   const cluster = await adopt(lab, 'plain-http')
-  // The canary's writes would be points whose number depends on the time.
+  // The canary's writes would make the number of kill points depend on timing.
   const inputs = (value: string, operation = 'deploy') => ({
     ...cluster.inputs,
     ...caInputs(cluster),
@@ -46,7 +48,9 @@ const tlsVictims = async (
     await cluster.start()
   }
 
-  /** Returns what is wrong once the next run has ended. Its verdict has compared the list with the members. */
+  /**
+   * Returns the problems after the next run, whose final check has compared the member list with the members.
+   */
   const wrong = async (): Promise<readonly string[]> => {
     const again = await run(inputs(then))
     if (again.exitCode !== 0) return [`the next run failed: ${again.outputs['failure']}`]
@@ -75,7 +79,7 @@ const tlsVictims = async (
         gates.decide(() => 'run')
         if (point.next === 'healed') {
           const began = performance.now()
-          // The command at which it died may still run.
+          // The command during which the run was killed may still be running.
           await sleep(1000)
           await Promise.all(HOSTS.map((host) => fireRevertTimer(lab, host)))
           healedAfterS = (performance.now() - began) / 1000
@@ -94,7 +98,7 @@ test.each([
   ['only', 'only'],
   ['only', 'both'],
 ] as const)(
-  'a run with tls %s is killed in every change, and one with "%s" converges',
+  'a run with tls: %s is killed during every change, and a run with tls: "%s" converges',
   UNHURRIED,
   async (tls, then) => {
     const victims = await tlsVictims(await e2eLab(), tls, then)

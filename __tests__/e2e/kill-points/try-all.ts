@@ -5,9 +5,9 @@ import { type Endured, lineOf, type Victims } from '../support/roll-kill.js'
 
 /** Points whose name matches are tried. `script/kill-points` sets this variable and the next two. */
 const FILTER = new RegExp(process.env['E2E_KILL_POINTS'] ?? '')
-/** Has a line for each point. Those that went well are not tried again. */
+/** Has one line for each point. Points that passed are not tried again. */
 const RESULTS_FILE = process.env['E2E_KILL_RESULTS'] ?? ''
-/** No point is begun after so long. */
+/** No new point is started after this time. */
 const MINUTES = Number(process.env['E2E_KILL_MINUTES'])
 
 /** The options of a test that tries all points, which takes hours. */
@@ -21,15 +21,15 @@ interface Tried extends Endured {
 }
 
 export interface Enumeration {
-  /** Clusters that work side by side: most of the time is spent waiting for timers. */
+  /** Clusters that run in parallel, because most of the time is spent waiting for timers. */
   readonly clusters: readonly Pick<Victims, 'record' | 'kill'>[]
-  /** What is done to them, before the name of each point; absent: a roll. */
+  /** The operation, which prefixes the name of each point. Absent for a rolling change. */
   readonly of?: string
-  /** Picks the points, where all would take too long. */
+  /** Selects some points, if all would take too long. */
   readonly choose?: (all: readonly KillPoint[]) => readonly KillPoint[]
 }
 
-/** Tries all points, says how each went, and how many there were. Gives what is not as it should be. */
+/** Tries all points, prints each result and the totals, and returns the problems. */
 export const tryAll = async ({
   clusters,
   of,
@@ -49,7 +49,7 @@ export const tryAll = async ({
     const name = nameOf(point)
     return FILTER.test(name) && tried.get(name)?.problems.length !== 0
   }
-  // One of each kind first: what is wrong shows sooner.
+  // One point of each kind comes first, so that problems show up sooner.
   const queue = [...new Set([...oneOfEachKind(all), ...all])].filter(isDue)
   say(`${all.length} points, ${queue.length} to try`)
   const work = async (victims: Enumeration['clusters'][number]): Promise<void> => {

@@ -1,4 +1,4 @@
-/** The life of a cluster on hosts of one kind (lab/kinds/), in a lab that is up only for this. */
+/** The lifecycle of a cluster on one kind of host (lab/kinds/), in a dedicated lab. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -18,7 +18,7 @@ import { passed, shownLog, succeeded } from '../support/shape.js'
 
 export interface Kind {
   readonly name: string
-  /** Shell lines for the login over SSH, each with what it prints on this kind only. */
+  /** Commands to run over SSH, each with the output that identifies this kind of host. */
   readonly marks: Readonly<Record<string, RegExp>>
   /** The release that is deployed, and the one that it is upgraded to. */
   readonly releases?: readonly [string, string]
@@ -141,7 +141,7 @@ const adoptsPlainHttp = async (): Promise<void> => {
   await theirs.expectFilesUnchanged()
 }
 
-/** Declares the steps of that life as tests. Call it once in a file. */
+/** Declares the lifecycle's steps as tests. Call it once per file. */
 export const lifeOn = ({ name, marks, releases = ['3.5.16', VERSION], forms }: Kind): void => {
   const [from, to] = releases
   const step = story()
@@ -157,22 +157,22 @@ export const lifeOn = ({ name, marks, releases = ['3.5.16', VERSION], forms }: K
       expect(await lab.command('ssh', '1', '--', line), line).toMatch(printed)
     context.skip(missingIn(lab, releases).length > 0, `this machine cannot have etcd ${from} and ${to}`)
   })
-  step('init, plan and deploy make a cluster, and the next plan is empty', async () => {
+  step('init, plan and deploy create a cluster, and the next plan is empty', async () => {
     const given = { ...release(lab, from), 'ssh-user': lab.ssh.user, 'certificate-key': 'ecdsa-p256' }
     cluster = await initCluster(lab, folder, given)
     await deploys(from)
   })
-  step('it is healthy', isHealthy)
-  step('it is upgraded while clients write', () => upgrades(to))
-  step('its certificates are renewed without a restart', renewsCertificates)
-  step('a flag that etcd refuses is reverted on the first member', reverts)
+  step('health passes', isHealthy)
+  step('the cluster is upgraded while clients write', () => upgrades(to))
+  step('certificates are renewed without a restart', renewsCertificates)
+  step('a flag that etcd rejects is rolled back on the first member', reverts)
   step(
     'a killed runner leaves no command on a host, and the next run completes its change',
     outlivesItsRunner,
   )
-  step('a backup is taken and proven', backsUp)
+  step('a backup is taken and verified', backsUp)
   step('a blank host becomes a new member', takesNewMember)
   step('the backup is restored', restores)
   if (forms !== false)
-    step('a cluster without TLS from a guide is checked, saved and upgraded', adoptsPlainHttp)
+    step('an adopted plain HTTP cluster is checked, backed up and upgraded', adoptsPlainHttp)
 }

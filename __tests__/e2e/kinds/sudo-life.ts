@@ -1,4 +1,4 @@
-/** The life of a cluster whose SSH user needs a password for sudo, on hosts with pam_faillock. */
+/** The lifecycle of a cluster whose SSH user needs a password for sudo, on hosts with pam_faillock. */
 import { spawnSync } from 'node:child_process'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -81,7 +81,7 @@ export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
       'sudo-password: ${{ secrets.SUDO_PASSWORD }}',
     )
   })
-  step('a wrong password is tried once on each host', async () => {
+  step('a wrong sudo password is tried once on each host', async () => {
     const { failure } = failed(await cluster.go('health', { 'sudo-password': 'hunter2' }))
     expect(failure).toContain('sudo rejected sudo-password')
     await expectOneFailedAttempt()
@@ -122,7 +122,7 @@ export const lifeWithSudoPassword = (kind: string, sudo: RegExp): void => {
     expect(spawnSync('grep', ['-rl', NEEDLE], { cwd: folder }).stdout.toString()).toBe('password\n')
     expect(cluster.published.join('\n').replace(/^::add-mask::.*/gm, '')).not.toContain(NEEDLE)
   })
-  step('without the input, the error names it', async () => {
+  step('the error advises sudo-password if it is not set', async () => {
     const { failure } = failed(await cluster.go('health', { 'sudo-password': '' }))
     expect(failure).toMatch(/sudo asks for a password.*set sudo-password/)
   })

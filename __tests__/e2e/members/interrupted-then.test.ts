@@ -8,7 +8,7 @@ import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
-describe('unfinished work first: another wish after an interrupted run', () => {
+describe('a run with different inputs after an interrupted run', () => {
   let cluster: AtWork
   const [OLD, NEW] = ['/var/lib/etcd', '/var/lib/etcd-b']
 
@@ -22,12 +22,15 @@ describe('unfinished work first: another wish after an interrupted run', () => {
   const memberList = (): Promise<string> => cluster.lab.on(1, `${etcdctl(cluster.lab, 1)} member list`)
   const folders = () => cluster.onAll('ls -d /var/lib/etcd*/member; systemctl is-active etcd; true')
 
-  /** Ends a move to NEW with a signal while the first member's data has left. Returns that member's host. */
+  /**
+   * Interrupts a move to NEW with a signal after the first member's data was renamed. Returns that member's
+   * host.
+   */
   const interrupt = async (signal: 'SIGINT' | 'SIGKILL'): Promise<number> => {
     // The rename lasts until the test ends it, as a copy to another disk would.
     const mv = `#!/bin/sh\n/usr/bin/mv "$@" || exit\ncase "$*" in *${NEW}/member) while [ -e /usr/local/bin/mv ]; do sleep 0.1; done ;; esac\n`
     await cluster.onAll(`printf %s '${mv}' >/usr/local/bin/mv; chmod 755 /usr/local/bin/mv`)
-    // The key of a canary that is killed stays until its lease ends.
+    // A killed run's canary key would stay until its lease expires.
     const inputs = await cluster.inputs(VERSION, { ...into(NEW), canary: 'false' })
     const run = await start(inputs, { ...cluster.options, post: false })
     const mover = async () => (await folders()).findIndex((said) => said.includes(NEW)) + 1
@@ -45,7 +48,7 @@ describe('unfinished work first: another wish after an interrupted run', () => {
     await cluster.expectClean()
   }
 
-  test('the old inputs change nothing after a run that died before its first restart, and clear its files', async () => {
+  test('the old inputs change nothing after a run was killed before its first restart, and remove its files', async () => {
     const dies = { 'etcd-args': '--max-txn-ops=256', 'before-member': 'kill -KILL $PPID', canary: 'false' }
     await (
       await start(await cluster.inputs(VERSION, dies), { ...cluster.options, post: false })
@@ -69,10 +72,10 @@ describe('unfinished work first: another wish after an interrupted run', () => {
     await endsIn(OLD, await cluster.go(VERSION, into(OLD)), members)
   })
 
-  test('the next run undoes a move that died on its host, and replaces no member', async () => {
+  test('the next run rolls back a move that was killed on its host, and replaces no member', async () => {
     const members = await memberList()
     const host = await interrupt('SIGKILL')
-    // The processes of the move are those that hold the lock of the state folder.
+    // The move's processes are those that hold the lock of the state directory.
     const holds = '[ $pid/fd/9 -ef /var/lib/etcd-deploy/.etcd.lock ]'
     await cluster.lab.on(
       host,
@@ -83,7 +86,7 @@ describe('unfinished work first: another wish after an interrupted run', () => {
     await endsIn(OLD, await cluster.go(VERSION, { 'data-dir': OLD }), members)
   })
 
-  test('a host that loses power during a move boots with its data in the old folder', async () => {
+  test('a host that loses power during a move boots with its data in the old directory', async () => {
     const members = await memberList()
     const host = await interrupt('SIGKILL')
     await cluster.lab.command('kill', String(host))
@@ -95,7 +98,7 @@ describe('unfinished work first: another wish after an interrupted run', () => {
     await endsIn(OLD, await cluster.go(VERSION), members)
   })
 
-  test('a learner is promoted before a move, and a host that left joins after one', async () => {
+  test('a learner is promoted before a data move, and a host that left can rejoin after the move', async () => {
     const { lab, addresses, name } = cluster
     const fourth = lab.hosts[3]!.address
     const hosts = (suffix = '') => ({ hosts: [...addresses, `${fourth}${suffix}`].join('\n') })
@@ -120,7 +123,7 @@ describe('unfinished work first: another wish after an interrupted run', () => {
   })
 })
 
-describe('actionable advice: the advice for a cluster that is renamed in part', () => {
+describe('the advice for a cluster whose service was renamed on only some members', () => {
   let cluster: AtWork
 
   shareUntilFailure(async () => {
@@ -131,14 +134,14 @@ describe('actionable advice: the advice for a cluster that is renamed in part', 
   const servicesRunning = async (name: string): Promise<number> =>
     (await cluster.onAll(`systemctl is-active ${name}; true`)).filter((state) => state === 'active').length
 
-  /** Renames one member, and returns the advice of the refusal of `more` after that. */
+  /** Renames one member's service, and returns the advice with which `more` is then refused. */
   const adviceOn = async (name: string, more: Readonly<Record<string, string>>) => {
     await cluster.go(VERSION, { 'service-name': name, 'after-member': 'false' })
     expect(await servicesRunning(name)).toBe(1)
     return reportOf(await cluster.go(VERSION, { 'service-name': name, ...more })).failed?.advice
   }
 
-  test('leads to another port', async () => {
+  test('makes a refused port change succeed', async () => {
     const port = { 'client-port': '2479' }
     expect(await adviceOn('second', port)).toEqual([
       { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
@@ -148,7 +151,7 @@ describe('actionable advice: the advice for a cluster that is renamed in part', 
     expect(await servicesRunning('second')).toBe(3)
   })
 
-  test('leads to fewer members', async () => {
+  test('makes a refused member removal succeed', async () => {
     const fewer = { hosts: `${cluster.addresses.join('\n')} leave` }
     expect(await adviceOn('third', fewer)).toEqual([{ onlyHosts: cluster.addresses, isFirst: true }])
     passed(await cluster.go(VERSION, { 'service-name': 'third' }))

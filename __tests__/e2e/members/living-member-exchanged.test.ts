@@ -8,8 +8,8 @@ import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
 import { readBack } from '../support/writers.js'
 
-/** Its host has no line in `hosts` any more, so that no session leads there: what etcd and the other members say of it has to do. */
-describe('a member that serves and is exchanged for another host, with prune alone', () => {
+/** The member's host is no longer in `hosts`, so only etcd's API can provide information about it. */
+describe('replacing a running member with prune alone', () => {
   let cluster: AtWork
 
   beforeEach(async () => {
@@ -33,9 +33,9 @@ describe('a member that serves and is exchanged for another host, with prune alo
     expect((await run(inputs, options)).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
   }
 
-  test('stays until the new one votes, and goes then', exchanged)
+  test('removes the old member only after the new one votes', exchanged)
 
-  test('also where it serves clients on its own host alone', async () => {
+  test('works if the old member serves clients only on loopback', async () => {
     await cluster.lab.on(
       3,
       'sed -i "s|--listen-client-urls=[^ ]*|--listen-client-urls=https://127.0.0.1:2379|" /etc/systemd/system/etcd.service && systemctl daemon-reload && systemctl restart etcd',
@@ -43,7 +43,7 @@ describe('a member that serves and is exchanged for another host, with prune alo
     await exchanged()
   })
 
-  test('is not removed for an empty item in hosts, and has its data compared before a removal', async () => {
+  test('refuses to prune for empty items in hosts, and compares the data before a removal', async () => {
     const { lab, options } = cluster
     const { address } = lab.hosts[0]!
     const pruneTo = async (hosts: readonly string[]) =>
@@ -56,7 +56,7 @@ describe('a member that serves and is exchanged for another host, with prune alo
     expect(shownLog(removal)).toContain(`etcd-${address} had the same data as etcd-`)
   })
 
-  test('and one that is off goes first', async () => {
+  test('replaces a stopped member too', async () => {
     await cluster.lab.on(3, 'systemctl stop etcd')
     await exchanged()
   })

@@ -19,7 +19,7 @@ const inputs = async (hosts: string, more: Readonly<Record<string, string>> = {}
 const go = async (hosts: string, more?: Readonly<Record<string, string>>): Promise<RunResult> =>
   run(await inputs(hosts, more), cluster.options)
 
-/** Something happens to a host while the run is about to change a member. */
+/** Returns a hook that runs `line` on a host just before the run changes a member. */
 const meanwhile = (host: number, line: string): Readonly<Record<string, string>> => ({
   'before-member': `${labCommand(cluster.lab)} exec ${host} -- sh -c '${line}'`,
 })
@@ -34,7 +34,7 @@ const beginWith = async (members: 3 | 4): Promise<void> => {
   if ((await memberNames()).length !== members) passed(await go(members === 4 ? WITH() : WITHOUT()))
 }
 
-/** The next run, with nothing in its way, makes the members those that were asked for. */
+/** Checks that the next, undisturbed run reaches the requested membership. */
 const converges = async (hosts: string, members: number): Promise<void> => {
   passed(await go(hosts))
   expect(await memberNames()).toHaveLength(members)
@@ -44,13 +44,13 @@ const converges = async (hosts: string, members: number): Promise<void> => {
 const blackhole = (): string =>
   `ip route replace blackhole ${address(1)}; ip route replace blackhole ${address(2)}`
 
-describe('a member that is to come, or to go', () => {
+describe('a fault while adding or removing a member', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     return () => cluster.leave()
   })
 
-  test('does not where its host cannot reach the others, or its clock is off', async () => {
+  test('refuses to add a host that cannot reach the others or has a wrong clock', async () => {
     await beginWith(3)
     await cluster.lab.command('clock', '4', '+3h')
     await cluster.lab.on(4, blackhole())
@@ -66,7 +66,7 @@ describe('a member that is to come, or to go', () => {
     expect(await memberNames()).toHaveLength(3)
   })
 
-  test('has no vote where it is cut off once it was added, and gets it in the next run', async () => {
+  test('leaves a new member as a learner if it is cut off, and the next run promotes it', async () => {
     await beginWith(3)
     const failed = await go(WITH(), meanwhile(4, `${blackhole()}; ip route replace blackhole ${address(3)}`))
     await cluster.lab.on(4, 'ip route flush type blackhole')
@@ -75,7 +75,7 @@ describe('a member that is to come, or to go', () => {
     await converges(WITH(), 4)
   })
 
-  test('has no vote where the quorum is lost before it gets one, and gets it once the others are back', async () => {
+  test('does not promote a learner after quorum loss, and promotes it once the others are back', async () => {
     await beginWith(3)
     const gates = await openGates(cluster.lab, [1, 2, 3])
     gates.decide(async ({ name }): Promise<Fate> => {
@@ -92,7 +92,7 @@ describe('a member that is to come, or to go', () => {
     await converges(WITH(), 4)
   })
 
-  test('waits where another one is stopped meanwhile', async () => {
+  test('does not remove a member if another one stops meanwhile', async () => {
     await beginWith(4)
     const failed = await go(WITHOUT(), meanwhile(2, 'systemctl stop etcd'))
     await cluster.lab.on(2, 'systemctl start etcd')
@@ -101,7 +101,7 @@ describe('a member that is to come, or to go', () => {
     await converges(WITHOUT(), 3)
   })
 
-  test('waits where another one is removed by hand meanwhile, which the next run brings back', async () => {
+  test('stops adding a member if another one is removed by hand, and the next run adds both', async () => {
     await beginWith(3)
     const id = `$(${etcdctl(cluster.lab, 1)} member list | grep -F ${address(3)}: | cut -d, -f1)`
     const failed = await go(WITH(), meanwhile(1, `${etcdctl(cluster.lab, 1)} member remove ${id}`))
@@ -109,7 +109,7 @@ describe('a member that is to come, or to go', () => {
     await converges(WITH(), 4)
   })
 
-  test('is left to the run that has begun with it', async () => {
+  test('refuses a second run while the first one removes a member', async () => {
     await beginWith(4)
     const first = await start(await inputs(WITHOUT(), { 'before-member': 'sleep 8' }), cluster.options)
     await first.sees('Remove 1 member')

@@ -8,7 +8,7 @@ import { etcdctl } from '../support/roll-faults.js'
 import { attend } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
 
-/** At which command each run is killed, one after the other, and whether that one is still done. */
+/** The commands at which successive runs are killed, and whether each command still runs. */
 const MOMENTS: readonly (readonly [command: string, fate: Fate])[] = [
   ['run etcdctl member add', 'orphan'],
   ['start etcd', 'drop'],
@@ -16,7 +16,7 @@ const MOMENTS: readonly (readonly [command: string, fate: Fate])[] = [
   ['run etcdctl member remove', 'orphan'],
 ]
 
-describe('runs that are killed while a member comes and another one goes', () => {
+describe('runs that are killed while they add one member and remove another', () => {
   let cluster: AtWork
   let gates: Gates
 
@@ -29,7 +29,7 @@ describe('runs that are killed while a member comes and another one goes', () =>
     await cluster?.leave()
   })
 
-  test('are gone on with by the next one, and nothing that was written is lost', async () => {
+  test('are finished by the next run without losing a write', async () => {
     const { lab, client, options } = cluster
     const [one, ...others] = lab.hosts.slice(0, 4).map(({ address }) => address)
     const inputs = await cluster.inputs(VERSION, { hosts: [...others, `${one} leave`].join('\n') })

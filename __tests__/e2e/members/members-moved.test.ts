@@ -10,9 +10,9 @@ import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
-describe('members that get other addresses', () => {
+describe('changing the addresses of members', () => {
   let cluster: AtWork
-  /** Each host has its new address beside the old one. */
+  /** Each host has its new address in addition to the old one. */
   let moved: readonly string[]
 
   shareUntilFailure(async () => {
@@ -31,7 +31,7 @@ describe('members that get other addresses', () => {
   const movedInputs = (): Promise<Record<string, string>> =>
     cluster.inputs(VERSION, { hosts: movedHosts(), 'certificate-sans': cluster.addresses.join('\n') })
 
-  test('get them one at a time, in one run, and no write fails', async () => {
+  test('moves one member at a time in one run, without failing a write', async () => {
     const { lab, addresses, client, options, name } = cluster
     expect(findingsOf(await cluster.go(VERSION, { hosts: movedHosts() }))).toContainEqual(
       finding(
@@ -53,7 +53,7 @@ describe('members that get other addresses', () => {
   })
 
   test(
-    'and one that is down, as its host has another one already, before a new one comes',
+    'moves a stopped member whose host already has another address, before adding a new member',
     { tags: ['long'] },
     async () => {
       const { lab, addresses, options, name } = cluster
@@ -76,7 +76,7 @@ describe('members that get other addresses', () => {
   )
 })
 
-describe('logs that get a disk of their own', () => {
+describe('moving the WAL to a separate disk', () => {
   let cluster: AtWork
   const LOG = '/mnt/fast/etcd'
 
@@ -95,7 +95,7 @@ describe('logs that get a disk of their own', () => {
     expect(await keysOn(cluster, 'old/')).toEqual([20, 20, 20])
   }
 
-  test('are moved there, and back, one member at a time, and no write fails', async () => {
+  test('moves it there and back, one member at a time, without failing a write', async () => {
     expect(findingsOf(await cluster.go(VERSION, { 'wal-dir': LOG }))).toContainEqual(
       finding('identity-flag-differs', cluster.name(1), '--wal-dir', LOG, 'move-data'),
     )
@@ -108,7 +108,7 @@ describe('logs that get a disk of their own', () => {
     await moved({ 'wal-dir': 'none' })
   })
 
-  test('are moved in the run that gives the members another client port', { tags: ['long'] }, async () => {
+  test('can be combined with a change of the client port', { tags: ['long'] }, async () => {
     for (const more of [
       { 'wal-dir': '/srv/other', 'client-port': '2479' },
       { 'wal-dir': 'none', 'client-port': '2379' },
@@ -118,7 +118,7 @@ describe('logs that get a disk of their own', () => {
     }
   })
 
-  test('are put back where a member does not start with them', { tags: ['long'] }, async () => {
+  test('moves it back if the member does not start', { tags: ['long'] }, async () => {
     const { lab } = cluster
     const dropIn = '/etc/systemd/system/etcd.service.d'
     const fails = '[Service]\\nExecStartPre=/usr/bin/test ! -e /srv/log/wal\\n'
@@ -131,7 +131,7 @@ describe('logs that get a disk of their own', () => {
   })
 })
 
-test('one member gets another address, and the others the certificates that this takes', async () => {
+test("changes the address of one member, and updates the other members' certificates for it", async () => {
   const cluster = await clusterAtWork(3, VERSION)
   onTestFinished(cluster.leave)
   const [first, ...others] = cluster.addresses
@@ -142,7 +142,7 @@ test('one member gets another address, and the others the certificates that this
   expect((await cluster.go(VERSION, { ...inputs, operation: 'plan' })).outputs['plan-kind']).toBe('none')
 })
 
-test('a member that an interrupted run has only listed at its new address gets there before all else', async () => {
+test('finishes an interrupted address change before it allows a data move', async () => {
   const cluster = await clusterAtWork(3, VERSION)
   onTestFinished(cluster.leave)
   const { lab, addresses, name } = cluster
@@ -161,7 +161,7 @@ ${etcdctl(lab, 1)} member update $id --peer-urls=https://${first}0:2380`,
   expect((await cluster.go(VERSION, withMove)).outputs['plan-summary']).toContain('move the data')
 })
 
-test('members leave wherever an interrupted change of their addresses has left them', async () => {
+test('removes a member at any stage of an interrupted address change', async () => {
   const cluster = await clusterAtWork(5, VERSION, { 'allow-even-members': 'true' })
   onTestFinished(cluster.leave)
   const { lab, addresses, name } = cluster
@@ -195,7 +195,7 @@ ${etcdctl(lab, 1)} member update $id --peer-urls=https://${address}:2380`,
   )
 })
 
-test('a member that has lost its data gets a new address under its name, as the refusal advises', async () => {
+test('a member that lost its data gets a new address under the same name with the advised prune', async () => {
   const cluster = await clusterAtWork(3, VERSION)
   onTestFinished(cluster.leave)
   const [first, ...others] = cluster.addresses

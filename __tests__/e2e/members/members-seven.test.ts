@@ -15,7 +15,7 @@ beforeAll(async () => {
 })
 afterAll(() => cluster?.leave())
 
-/** Members by the numbers of their hosts; who is gone for good has no line. */
+/** Members by host number. A dead host is omitted from `hosts`. */
 const STEPS: readonly (readonly [
   what: string,
   stay: readonly number[],

@@ -8,7 +8,10 @@ import { attend } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
 
 const DATABASE_MIB = 1024
-/** Less than a disk has to do that is taken for one that works: the time for all of it is over before it has come. */
+/**
+ * Below the slowest disk speed that the action assumes, so the catch-up timeout expires before all data
+ * arrives.
+ */
 const LINK = '16mbit'
 
 let cluster: AtWork
@@ -19,14 +22,14 @@ beforeAll(async () => {
 }, 1_200_000)
 afterAll(() => cluster?.leave())
 
-test('a member whose link is too slow for 1 GiB gets no vote, and gets it in the next run', async () => {
+test('a new member stays a learner if its link is too slow for 1 GiB, and the next run promotes it', async () => {
   const { lab, addresses, client } = cluster
   const hosts = [...addresses, lab.hosts[3]!.address].join('\n')
   const asked = { hosts, 'allow-even-members': 'true', 'health-timeout': '10s', snapshot: 'never' }
   const learners = async (): Promise<number> =>
     (await lab.on(1, `${etcdctl(lab, 1)} member list`)).split('\n').filter((row) => row.endsWith('true'))
       .length
-  // Its release comes as quick as ever.
+  // The link slows down only after the release was uploaded.
   const slow = `${labCommand(lab)} slow 4 ${LINK}`
   const seen = await attend(
     { addresses, client },

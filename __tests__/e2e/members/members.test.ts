@@ -13,7 +13,7 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 import { fewestVoters } from './voters.js'
 
-/** On a busy machine a slow answer does not tell that a member is down. */
+/** On a busy machine, a slow answer does not mean that a member is down. */
 const PATIENCE = { answerMs: 2000 }
 
 let cluster: AtWork
@@ -34,7 +34,7 @@ const lines = (hosts: readonly number[], ...more: readonly string[]): string =>
 const go = async (hosts: string, more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
   run(await cluster.inputs(VERSION, { hosts, ...more }), cluster.options)
 
-/** Has the members become those in `hosts` while others write through `by`; nothing of what was written may fail, or be lost. */
+/** Changes the membership to `hosts` while clients write through `by`. No write may fail or be lost. */
 const changes = async (
   by: readonly number[],
   hosts: string,
@@ -64,7 +64,7 @@ const votersBy = async (host: number): Promise<readonly string[]> => {
     .sort()
 }
 
-/** Makes these hosts the members. Host 1 is one of them, and a cluster that has just these is left as it is. */
+/** Makes these hosts, which include host 1, the members. Does nothing if they already are. */
 const beginWith = async (hosts: readonly number[]): Promise<void> => {
   const voters = await votersBy(1).catch(() => [])
   if (voters.join() === hosts.map(addressOf).sort().join()) return
@@ -75,14 +75,14 @@ const beginWith = async (hosts: readonly number[]): Promise<void> => {
   if (hosts.length > 1) passed(await go(lines(hosts)))
 }
 
-// Each test begins with the members that the one before it ends with, so that one cluster does for all.
-describe('members', () => {
+// Each test starts with the members that the previous one left, so that all share one cluster.
+describe('membership changes', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(1, VERSION)
     return () => cluster.leave()
   })
 
-  test('grow from one to three, and nothing is done to the first', async () => {
+  test('grows from one member to three without restarting the first', async () => {
     await beginWith([1])
     const before = await processes(cluster)
     const planned = await go(lines([1, 2, 3]), { operation: 'plan' })
@@ -94,7 +94,7 @@ describe('members', () => {
     expect((await go(lines([1, 2, 3]))).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
   })
 
-  test('grow to five, shrink to three without the leader, and a removed host takes the place of a dead one', async () => {
+  test('grows to five, shrinks to three without the leader, and replaces a dead host with a removed one', async () => {
     await beginWith([1, 2, 3])
     await changes([1, 2, 3], lines([1, 2, 3, 4, 5]))
     expect(await votersBy(5)).toHaveLength(5)
@@ -106,7 +106,7 @@ describe('members', () => {
       ).toMatch(/^disabled\ninactive\nmember\.removed-[0-9a-f]+-\d{8}T\d{6}Z\n$/)
     }
 
-    // The dead host has no line any more, so its member is taken out by name alone.
+    // The dead host is no longer in `hosts`, so its member is removed by name only.
     await cluster.lab.on(5, 'systemctl disable --now etcd')
     expect(findingsOf(await go(lines([1, 3, 4])))).toContainEqual(
       expect.objectContaining({ kind: 'not-in-hosts', member: expect.stringContaining(nameOf(5)) }),
@@ -115,7 +115,7 @@ describe('members', () => {
     expect(await votersBy(1)).toEqual([1, 3, 4].map(addressOf).sort())
   })
 
-  test('take the place of an empty disk, but not of one that is not mounted', async () => {
+  test('replaces a member with an empty disk, but not one whose disk is not mounted', async () => {
     await beginWith([1, 3, 4])
     await cluster.lab.on(4, 'systemctl stop etcd; rm -rf /var/lib/etcd/member')
     await cluster.lab.on(4, 'echo /dev/gone /var/lib/etcd ext4 defaults 0 0 >>/etc/fstab')
@@ -127,7 +127,7 @@ describe('members', () => {
     expect(await votersBy(4)).toEqual([1, 3, 4].map(addressOf).sort())
   })
 
-  test('are replaced where their log is damaged, and what it holds is kept', { tags: ['long'] }, async () => {
+  test('replaces a member with a corrupt WAL, and sets its data aside', { tags: ['long'] }, async () => {
     await beginWith([1, 3, 4])
     await putKeys(cluster, 'damaged/', 20)
     await cluster.lab.on(4, DAMAGE)
@@ -138,7 +138,7 @@ describe('members', () => {
     expect(await cluster.lab.on(4, 'ls /var/lib/etcd')).toMatch(/^member\nmember\.removed-\S+\n/)
   })
 
-  test('all go to a host that was none of theirs', async () => {
+  test('moves the whole cluster to a new host', async () => {
     await beginWith([1, 3, 4])
     const { client, lab } = cluster
     await putKeys(cluster, 'kept/', 20)

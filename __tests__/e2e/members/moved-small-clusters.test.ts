@@ -12,7 +12,7 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const KEYS = 20
 
-/** Where the first member can be: at its host's own address or at a second one, and with which peer port. */
+/** Where the first member can be: at its host's own or second address, and on which peer port. */
 const PLACES = {
   home: { isSecond: false, port: '2380' },
   'another port': { isSecond: false, port: '2390' },
@@ -22,7 +22,7 @@ type Place = keyof typeof PLACES
 
 const DOWNTIME = { 'allow-downtime': 'true' }
 
-/** At which command a run is killed, and whether that one is still done. */
+/** The command at which a run is killed, and whether that command still runs. */
 const MOMENTS: readonly (readonly [command: string, fate: Fate])[] = [
   ['run etcdctl member update', 'orphan'],
   ['restart etcd', 'drop'],
@@ -66,7 +66,10 @@ const beginAt = async (place: Place): Promise<void> => {
   current = place
 }
 
-/** The run did all of it, the next one finds nothing to do, and all members serve the old keys where they are listed. */
+/**
+ * Checks that the run passed, the next one changes nothing, and all members serve the old keys at their
+ * listed addresses.
+ */
 const expectAt = async (place: Place, result: RunResult): Promise<void> => {
   passed(result)
   current = place
@@ -90,10 +93,10 @@ const expectAt = async (place: Place, result: RunResult): Promise<void> => {
   }
 }
 
-// While one of so few members is down there is no quorum, without which nobody can change the member list. So a
-// run must not depend on that between the stop of a member and its start.
+// With so few members, stopping one loses the quorum that a change of the member list needs. So a run must
+// not depend on such a change while a member is stopped.
 for (const size of [1, 2]) {
-  describe(`a cluster of ${size} that moves`, longUnless(size === 2), () => {
+  describe(`moving a member in a cluster of ${size}`, longUnless(size === 2), () => {
     shareUntilFailure(async () => {
       cluster = await clusterAtWork(size, VERSION, { 'allow-even-members': 'true' })
       current = 'home'
@@ -111,7 +114,7 @@ for (const size of [1, 2]) {
       ['another port', 'home'],
     ] as const) {
       test(
-        `gets from ${from} to ${to} in one run, once downtime is allowed`,
+        `moves from ${from} to ${to} in one run, only with allow-downtime`,
         longUnless(from === 'home'),
         async () => {
           await beginAt(from)
@@ -126,7 +129,7 @@ for (const size of [1, 2]) {
       ['another port', 'another address'],
       ['another address', 'home'],
     ] as const) {
-      const title = `is started where it is listed after it was left stopped between ${from} and ${to}`
+      const title = `starts a member at its listed URL if it was left stopped during a move from ${from} to ${to}`
       test(title, longUnless(to === 'another address'), async () => {
         await beginAt(from)
         const at = ask(addressAt(from))
@@ -137,7 +140,7 @@ for (const size of [1, 2]) {
       })
     }
 
-    test('is started at the new address of a host that has lost the old one', async () => {
+    test('starts the member at the new address if its host has lost the old one', async () => {
       await beginAt('another address')
       await cluster.lab.on(
         1,
@@ -147,13 +150,13 @@ for (const size of [1, 2]) {
       await addSecondAddress()
     })
 
-    test('is back where it was, for the others too, where it cannot start at the new one', async () => {
+    test('rolls back the member and the member list if it cannot start at the new address', async () => {
       await beginAt('home')
-      // No host has it.
+      // No host has this address.
       const nowhere = addressAt('home').replace(/\d+$/, '250')
       const inputs = { ...(await inputsFor('home', nowhere)), ...DOWNTIME, 'health-timeout': '20s' }
       expect(kindsOf(await run(inputs, cluster.options))).toEqual(['address-not-on-host'])
-      // Without this program the plan cannot know that.
+      // Without `ip`, the plan cannot detect that.
       const ip = (await cluster.lab.on(1, 'readlink -f "$(command -v ip)"')).trim()
       await cluster.lab.on(1, `chmod a-x ${ip}`)
       const result = await run(inputs, cluster.options).finally(() => cluster.lab.on(1, `chmod a+x ${ip}`))
@@ -166,7 +169,7 @@ for (const size of [1, 2]) {
       ['home', 'another address'],
       ['another address', 'home'],
     ] as const) {
-      test(`gets from ${from} to ${to} in one run`, longUnless(from === 'home'), async () => {
+      test(`moves from ${from} to ${to} in one run`, longUnless(from === 'home'), async () => {
         await beginAt(from)
         await expectAt(to, await go(to, DOWNTIME))
       })
@@ -174,25 +177,21 @@ for (const size of [1, 2]) {
 
     for (const [command, fate] of MOMENTS) {
       const isUsual = command === 'restart etcd' && fate === 'orphan'
-      test(
-        `is healed by the next run after one was killed: ${command}, ${fate}`,
-        longUnless(isUsual),
-        async () => {
-          await beginAt('home')
-          const inputs = { ...(await inputsFor('another address')), ...DOWNTIME }
-          const started = await start(inputs, { ...cluster.options, post: false })
-          gates.decide(async ({ name }) => {
-            if (!name.startsWith(command)) return 'run'
-            gates.decide(() => 'run')
-            started.signal('SIGKILL')
-            await started.done
-            return fate
-          })
-          const killed = await started.done
-          expect(killed.signal, shownLog(killed)).toBe('SIGKILL')
-          await expectAt('another address', await run(inputs, cluster.options))
-        },
-      )
+      test(`finishes the move after a run was killed: ${command}, ${fate}`, longUnless(isUsual), async () => {
+        await beginAt('home')
+        const inputs = { ...(await inputsFor('another address')), ...DOWNTIME }
+        const started = await start(inputs, { ...cluster.options, post: false })
+        gates.decide(async ({ name }) => {
+          if (!name.startsWith(command)) return 'run'
+          gates.decide(() => 'run')
+          started.signal('SIGKILL')
+          await started.done
+          return fate
+        })
+        const killed = await started.done
+        expect(killed.signal, shownLog(killed)).toBe('SIGKILL')
+        await expectAt('another address', await run(inputs, cluster.options))
+      })
     }
   })
 }

@@ -12,7 +12,7 @@ const QUICK = { 'certificate-key': 'ecdsa-p256', snapshot: 'never' }
 
 describe('members with listen= and peer=', () => {
   let cluster: AtWork
-  /** The hosts' IPv6 addresses, which are a network of their own. */
+  /** The hosts' IPv6 addresses, which form a separate network. */
   let second: readonly string[]
 
   shareUntilFailure(async () => {
@@ -38,7 +38,7 @@ describe('members with listen= and peer=', () => {
     expect((await readBack(addresses[0]!, tls, prefix)).size).toBe(acknowledged.length)
   }
 
-  test('get a network for peers and a second address for clients, keep them, and go back', async () => {
+  test('get a peer network and a second client address, keep both when omitted, and switch back', async () => {
     const partly = await cluster.go(
       VERSION,
       lines((_, at) => (at === 0 ? `peer=${second[0]}` : '')),
@@ -63,7 +63,7 @@ describe('members with listen= and peer=', () => {
   })
 })
 
-test('a cluster moves to a host with an IPv6 address, also if that is a learner already', async () => {
+test('a cluster moves to a host with an IPv6 address, even if that host is already a learner', async () => {
   const always = { ...QUICK, 'allow-even-members': 'true', 'allow-downtime': 'true' }
   const cluster = await clusterAtWork(1, VERSION, always)
   onTestFinished(cluster.leave)
@@ -84,7 +84,7 @@ test('a cluster moves to a host with an IPv6 address, also if that is a learner 
   expect(JSON.parse(moved.outputs['endpoints']!)).toMatchObject([{ name: 'next' }])
 })
 
-test('a member whose disk is lost comes back in a network for peers, and the others follow', async () => {
+test('a member that lost its disk rejoins on a new peer network, and the others move there too', async () => {
   const cluster = await clusterAtWork(3, VERSION, QUICK)
   onTestFinished(cluster.leave)
   const hosts = cluster.lab.hosts.slice(0, 3)
@@ -126,7 +126,7 @@ test('a cluster behind NAT is created, changed, backed up and restored, and repl
   await go({ operation: 'health' })
 })
 
-test("another tool's cluster with a network for peers grows, and keeps it in this action's layout", async () => {
+test('an adopted cluster with a peer network grows, and keeps that network with layout: own', async () => {
   const lab = await e2eLab()
   const lineOf = (host: number): string => {
     const { address, address6 } = lab.hosts[host - 1]!
@@ -135,7 +135,7 @@ test("another tool's cluster with a network for peers grows, and keeps it in thi
   const always = { ...QUICK, 'allow-even-members': 'true', 'allow-downtime': 'true' }
   const cluster = await clusterAtWork(1, VERSION, { ...always, hosts: lineOf(1) })
   onTestFinished(cluster.leave)
-  // Without these lines the unit is like one that somebody has written.
+  // Without these lines the unit looks hand-written.
   await lab.on(1, "sed -i '/^#/d; /^Assert/d' /etc/systemd/system/etcd.service; systemctl daemon-reload")
   const known = (await lab.inputs([1, 2], VERSION))['ssh-known-hosts']!
   const go = (inputs: Record<string, string>) => cluster.go(VERSION, { 'ssh-known-hosts': known, ...inputs })

@@ -10,8 +10,11 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const SSL = '/etc/kubernetes/ssl'
 
-/** States of docs/develop/states.md that no other test has on real hosts, each mended by the same deploy as ever. */
-describe('a member of three', () => {
+/**
+ * States from docs/develop/states.md that no other test covers on real hosts. An ordinary deploy repairs
+ * each.
+ */
+describe('repairing one member of three', () => {
   let cluster: AtWork
 
   shareUntilFailure(async () => {
@@ -27,7 +30,7 @@ describe('a member of three', () => {
     return result.log
   }
 
-  test('that has files of another CA gets those of the others', async () => {
+  test('replaces certificates from another CA', async () => {
     const names = `subjectAltName=IP:${cluster.addresses[2]},IP:127.0.0.1,DNS:localhost`
     await cluster.lab.on(
       3,
@@ -38,15 +41,15 @@ describe('a member of three', () => {
     await isWhole()
   })
 
-  test('that has an expired certificate gets another one before an empty disk beside it is filled', async () => {
+  test('renews an expired certificate before it replaces another member with an empty disk', async () => {
     const { certificate, key } = await expiredPair(cluster.lab, cluster.addresses[1]!)
     await cluster.lab.on(2, `echo '${key}' >${SSL}/etcd-key.pem; echo '${certificate}' >${SSL}/etcd.pem`)
     await cluster.lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
-    // Its disk may be another one now.
+    // The disk may be a new one, so it is measured again.
     expect(await isWhole()).toMatch(/disk .*[\d.]+ ms \(p50\), [\d.]+ ms \(p99\)/)
   })
 
-  test('that was given the data of another one is not started with them, and replaced once they are gone', async () => {
+  test("refuses to start a member with a copy of another member's data, and replaces it once the copy is gone", async () => {
     const { lab, addresses } = cluster
     await lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
     await lab.on(2, 'systemctl stop etcd')

@@ -3,7 +3,10 @@ import { type ClientTls, memberGateway } from '../support/member-gateway.js'
 
 const EVERY_MS = 100
 
-/** How many members vote by the list that the member at `address` has, the fewest at any moment of `work`; and what came of that. */
+/**
+ * Returns the result of `work`, and the lowest number of voters that the member at `address` listed
+ * meanwhile.
+ */
 export const fewestVoters = async <T>(
   address: string,
   tls: ClientTls,

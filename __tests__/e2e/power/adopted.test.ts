@@ -47,4 +47,4 @@ step('a backup, and its restore', async () => {
   await expectValue(saved)
 })
 
-step('the migration to our layout', () => change({ layout: 'own' }))
+step('the migration to layout: own', () => change({ layout: 'own' }))

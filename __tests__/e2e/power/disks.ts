@@ -13,7 +13,7 @@ export const FILE_SYSTEMS = [
   [3, 'btrfs'],
 ] as const
 
-/** Boots a lab for the tests of a file, and returns a function that gives it to them. */
+/** Boots a lab for the tests of a file, and returns its getter. */
 export const usePowerLab = (): (() => Lab) => {
   let lab: Lab
   beforeAll(async () => void (lab = await labOfKind('power', FILE_SYSTEMS.length)))
@@ -59,8 +59,8 @@ const filesOf = (lab: Lab, host: number): readonly string[] => {
 }
 
 /**
- * Cuts the power of the hosts and boots them. Returns the files that the cut has lost, and those that it has
- * brought back. The lab fails if a disk has kept its unsynced control file.
+ * Cuts the power of the hosts and boots them. Returns the files that were lost, and deleted files that
+ * reappeared. The lab fails if a disk has kept its unsynced control file.
  */
 export const cutPower = async (lab: Lab, hosts: readonly number[]) => {
   const numbers = hosts.map(String)

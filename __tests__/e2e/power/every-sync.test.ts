@@ -69,7 +69,7 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
 
 const lab = usePowerLab()
 
-describe.each(FILE_SYSTEMS)('host %i, on %s', (host, fileSystem) => {
+describe.each(FILE_SYSTEMS)('a power loss at every sync on host %i (%s)', (host, fileSystem) => {
   test.for(Object.entries(OPERATIONS))(
     '%s',
     { timeout: 3_600_000 },

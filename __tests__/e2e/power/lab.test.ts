@@ -6,7 +6,7 @@ import { addDisks, FILE_SYSTEMS, usePowerLab } from './disks.js'
 const lab = usePowerLab()
 beforeAll(() => addDisks(lab(), HOSTS, '/srv'))
 
-describe.each(FILE_SYSTEMS)('host %i, on %s', (host, fileSystem) => {
+describe.each(FILE_SYSTEMS)("the lab's disk on host %i (%s)", (host, fileSystem) => {
   const on = (line: string) => lab().on(host, line)
   const command = (...words: readonly string[]) => lab().command(...words, String(host))
   const writeBoth = (name: string) =>
@@ -32,7 +32,7 @@ describe.each(FILE_SYSTEMS)('host %i, on %s', (host, fileSystem) => {
     expect([await survivors('early'), await survivors('late')]).toEqual(['yes\nyes\n', ''])
   })
 
-  test('has a disk that can be filled and freed', async () => {
+  test('can be filled and freed', async () => {
     const write = () => on('head -c 4M /dev/zero >/srv/large && sync /srv/large')
     await lab().command('fill', String(host), 'on')
     await expect(write()).rejects.toThrow('No space left')

@@ -17,7 +17,7 @@ test('without syncs, a deploy loses files on btrfs', async () => {
   expect(lost).toContainEqual(expect.stringContaining('multi-user.target.wants/etcd.service'))
 })
 
-describe.each(FILE_SYSTEMS)('host %i, on %s', (host) => {
+describe.each(FILE_SYSTEMS)('a power loss after an operation on host %i (%s)', (host) => {
   const step = story()
   const others = HOSTS.filter((other) => other !== host)
   let cluster: PowerCluster

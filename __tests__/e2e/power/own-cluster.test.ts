@@ -24,7 +24,7 @@ const change = async (more: Texts): Promise<void> => {
 }
 
 step('the first deploy', async () => {
-  // On a disk of its own, the state directory gains nothing from the syncs of etcd.
+  // On a separate disk, the state directory does not benefit from etcd's syncs.
   await addDisks(lab(), HOSTS, '/srv', '/var/lib/etcd-deploy')
   cluster = await powerCluster(lab(), HOSTS)
   confirm = (await cluster.survive('deploy')).outputs['cluster-id']!
@@ -82,13 +82,16 @@ step('a cancelled restore', async () => {
 
 step('a new service name and user', () => change({ 'service-name': 'store', 'service-user': 'store' }))
 
-step('a refusal that knows of the restore before the rename, and its advice', async () => {
-  const plan = (id: string) => run(cluster.inputsFor('plan', { 'expect-cluster-id': id }), cluster.options)
-  const refused = await plan(firstId)
-  expect(refused.outputs['failure']).toContain('a restore has given the expected cluster a new ID')
-  expect(refused.outputs['failure']).toContain(`set expect-cluster-id to ${confirm}`)
-  expect((await plan(confirm)).outputs['plan-kind']).toBe('none')
-})
+step(
+  'a stale expect-cluster-id is explained by the restore before the rename, and the advice works',
+  async () => {
+    const plan = (id: string) => run(cluster.inputsFor('plan', { 'expect-cluster-id': id }), cluster.options)
+    const refused = await plan(firstId)
+    expect(refused.outputs['failure']).toContain('a restore has given the expected cluster a new ID')
+    expect(refused.outputs['failure']).toContain(`set expect-cluster-id to ${confirm}`)
+    expect((await plan(confirm)).outputs['plan-kind']).toBe('none')
+  },
+)
 
 step('a backup that deletes the old data, also from before the rename', async () => {
   const oldData = () => onAll(lab(), 'ls /srv/etcd | grep -c "^member\\." || :')

@@ -16,14 +16,14 @@ const newDirectory = async (name: string): Promise<string> => {
   return path
 }
 
-test('the keys and files of init survive', async () => {
+test('the keys and files that init writes survive a power loss on the runner', async () => {
   const directory = await newDirectory('init')
   await initCluster(lab(), directory, release(lab(), VERSION))
   await expectDurable(lab(), [3])
   expect(await readdir(join(directory, 'keys'))).toContain('ca-key.pem')
 })
 
-test('client keys and a downloaded snapshot survive', async () => {
+test('client keys and a downloaded snapshot survive a power loss on the runner', async () => {
   const directory = await newDirectory('job')
   const cluster = await powerCluster(lab(), [1])
   await cluster.go('deploy', { 'client-certificates': `app=${directory}/new/app` })

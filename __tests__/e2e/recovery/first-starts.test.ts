@@ -23,7 +23,7 @@ const deploy = async (hosts: readonly number[], more = {}) =>
     cache.options,
   )
 
-describe('a database that a full disk has cut off at the first start', () => {
+describe('a database that a full disk truncated at the first start', () => {
   /** Fails a deploy at the last host, where no file can grow beyond one page, and then lifts that limit. */
   const cutOff = async (hosts: readonly number[]): Promise<void> => {
     const host = hosts.at(-1)!
@@ -51,7 +51,7 @@ describe('a database that a full disk has cut off at the first start', () => {
   })
 })
 
-test('the drop-in of the manual lets a host finish its boot while its member has no quorum', async () => {
+test('the documented drop-in lets a host finish booting while its member has no quorum', async () => {
   const page = await readFile('docs/troubleshooting.md', 'utf8')
   const [, dropIn] = /## A boot that does not finish[^#]*?```ini\n([^`]+)```/.exec(page)!
   await resetHosts(lab)
@@ -59,7 +59,7 @@ test('the drop-in of the manual lets a host finish its boot while its member has
   await lab.on(1, `mkdir ${DROP_INS}; printf %s '${dropIn}' >${DROP_INS}/boot.conf; systemctl daemon-reload`)
   expect((await deploy([1, 2])).outputs['changed']).toBe('false')
 
-  /** Boots one of the two hosts alone, and returns whether its boot and its member are through. */
+  /** Boots one of the two hosts alone, and returns the state of multi-user.target. */
   const bootAlone = async (host: number): Promise<string> => {
     await lab.command('kill', '1', '2')
     await lab.command('on', String(host))

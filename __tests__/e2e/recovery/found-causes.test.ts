@@ -8,7 +8,10 @@ import { makeToolCache, passed } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
 
-/** By host: a setting of a drop-in that systemd fails at before etcd runs, and how its explanation begins. */
+/**
+ * For each host: a drop-in setting that makes systemd fail before etcd runs, and the start of the
+ * explanation.
+ */
 const STEPS: Readonly<Record<number, readonly [setting: string, words: string]>> = {
   1: ['User=nobody-of-that-name', '217/USER: its user'],
   2: ['ReadWritePaths=/not/there', '226/NAMESPACE: its sandbox'],
@@ -16,7 +19,7 @@ const STEPS: Readonly<Record<number, readonly [setting: string, words: string]>>
 }
 const DROP_IN = '/etc/systemd/system/etcd.service.d/theirs.conf'
 
-describe('why a member is down is said where it is noticed', () => {
+describe('reporting why a member is down', () => {
   let lab: Lab
   let inputs: Record<string, string>
   let health: Record<string, string>
@@ -36,7 +39,7 @@ describe('why a member is down is said where it is noticed', () => {
     await blankHosts(lab, HOSTS)
   })
 
-  test('what systemd could not do: by a bootstrap and by a health check, and the next run goes on once that is put right', async () => {
+  test("deploy and health report systemd's own start failures, and the next run succeeds after the fix", async () => {
     await Promise.all(
       HOSTS.map((host) =>
         lab.on(
@@ -62,7 +65,7 @@ describe('why a member is down is said where it is noticed', () => {
   })
 
   test(
-    'which members a deploy starts where there is no quorum, as it then does',
+    'health lists the members that a deploy would start after quorum loss, and the deploy succeeds',
     { tags: ['long'] },
     async () => {
       passed(await run(inputs, cache.options))

@@ -12,7 +12,7 @@ import { makeToolCache, passed } from '../support/shape.js'
 const HOSTS = [1, 2, 3]
 const VERSION = '3.5.16'
 
-describe('a runner that dies at the end of a bootstrap', () => {
+describe('a runner that is killed at the end of a bootstrap', () => {
   let lab: Lab
   let gates: Gates
   let inputs: Record<string, string>
@@ -33,14 +33,17 @@ describe('a runner that dies at the end of a bootstrap', () => {
     'grep -c ^AssertPathExists= /etc/systemd/system/etcd.service; ls /var/lib/etcd-deploy/etcd | grep -c bootstrap; true'
   const [BEGUN, GUARDED, DONE] = ['0\n1', '1\n1', '1\n0']
 
-  /** Returns after a minute where they never are: what is left then says so. */
+  /** Gives up after a minute. The caller's assertion then shows the state. */
   const othersAre = async (wanted: string): Promise<void> => {
     const until = Date.now() + 60_000
     while ((await onEach([1, 3], STATE)).some((state) => state !== wanted) && Date.now() < until)
       await sleep(200)
   }
 
-  /** Kills the run at this command on host 2, or on any, which then never comes there, while hosts 1 and 3 are as far as this. */
+  /**
+   * Kills the run instead of sending this command to host 2 (or any host), once hosts 1 and 3 are in state
+   * `others`.
+   */
   const killAt = async (command: RegExp, others: string, on?: 'any'): Promise<void> => {
     await resetHosts(lab)
     gates = await openGates(lab, HOSTS)
@@ -55,7 +58,7 @@ describe('a runner that dies at the end of a bootstrap', () => {
     gates.decide(() => 'run')
   }
 
-  /** Kills the run once it has started one member alone, which waits for the others. */
+  /** Kills the run after it has started only one member, which waits for the others. */
   const killWithoutQuorum = async (): Promise<void> => {
     await resetHosts(lab)
     gates = await openGates(lab, HOSTS)
@@ -70,7 +73,7 @@ describe('a runner that dies at the end of a bootstrap', () => {
     gates.decide(() => 'run')
   }
 
-  test('a cluster that never had a quorum is founded once more where its data were put away', async () => {
+  test('the next run bootstraps again if the cluster never had a quorum and its data was moved away', async () => {
     await killWithoutQuorum()
     expect(await onAll(STATE)).toEqual([BEGUN, BEGUN, BEGUN])
     await onAll('systemctl stop etcd; mv /var/lib/etcd/member /root/ || true')
@@ -78,7 +81,7 @@ describe('a runner that dies at the end of a bootstrap', () => {
     expect(await onAll(STATE)).toEqual([DONE, DONE, DONE])
   })
 
-  test('one that had, and that nobody saw healthy, is not founded again by a majority without its disks', async () => {
+  test('the next run refuses to bootstrap again if the cluster had a quorum and most disks are then lost', async () => {
     await killAt(/endpoint health/, GUARDED, 'any')
     expect(await onAll(STATE)).toEqual([GUARDED, GUARDED, GUARDED])
     await onAll('systemctl stop etcd')
@@ -105,10 +108,10 @@ describe('a runner that dies at the end of a bootstrap', () => {
     expect(again.outputs['changed']).toBe('false')
   }
 
-  test('leaves to the next run what is missing: before a unit asks for its log', () =>
+  test("the next run adds the unit's missing WAL assertion without a restart", () =>
     leavesToNextRun(/have systemd read it/, GUARDED, [GUARDED, BEGUN, GUARDED]))
 
-  test('leaves to the next run what is missing: before a note is taken away', { tags: ['long'] }, () =>
+  test('the next run removes the leftover bootstrap marker file without a restart', { tags: ['long'] }, () =>
     leavesToNextRun(/^remove/, DONE, [DONE, GUARDED, DONE]),
   )
 })

@@ -18,11 +18,11 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 const VERSION = '3.5.16'
 const UNIT = '/etc/systemd/system/etcd.service'
 
-/** All that a member holds, whatever else is on its host. */
+/** Checksums of all of a member's data. */
 const DATA = 'find /var/lib/etcd -type f -exec sha256sum {} + | sort'
 
-/** Units of an older deploy, or of a person, do not keep etcd from this. */
-describe('a majority that lost its disks and founded an empty cluster with the ids of the old one', () => {
+/** Hand-written units and those of older releases do not prevent this. */
+describe('an empty cluster with the old IDs, formed by a majority that lost its disks', () => {
   let cluster: AtWork
   let before: string
 
@@ -39,13 +39,13 @@ describe('a majority that lost its disks and founded an empty cluster with the i
     for (const host of [2, 3]) {
       await lab.on(host, 'timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.2; done"')
     }
-    // It takes writes like any other, more than the old one ever had.
+    // The new cluster accepts more writes than the old one ever had.
     await putKeys(cluster, 'new/', 200, 2)
     before = await lab.on(1, DATA)
     return () => cluster.leave()
   })
 
-  test('is not joined by the member that still holds the data of the old one', async () => {
+  test('is not joined by the member that still holds the old data', async () => {
     const { lab, name } = cluster
     expect(findingsOf(await refusedAlike(cluster, VERSION))).toContainEqual(
       finding('data-of-unstarted-member', name(1), 'keep /var/lib/etcd'),
@@ -57,14 +57,14 @@ describe('a majority that lost its disks and founded an empty cluster with the i
     expect(await lab.on(1, DATA)).toBe(before)
   })
 
-  test('is not started beside that member either, once all are stopped', async () => {
+  test('is not started together with that member after all were stopped', async () => {
     await cluster.onAll('systemctl stop etcd')
     expect(findingsOf(await refusedAlike(cluster, VERSION))).toContainEqual(
       finding('data-of-unstarted-member', cluster.name(1)),
     )
   })
 
-  test('can be undone: with the old disks back all keys are there', async () => {
+  test('is undone by bringing the old disks back, which restores all keys', async () => {
     await cluster.onAll('systemctl stop etcd')
     await bringBack(cluster, [2, 3])
     passed(await cluster.go(VERSION))
@@ -88,7 +88,7 @@ describe('one member that lost its disk', { tags: ['long'] }, () => {
     return () => cluster.leave()
   })
 
-  test('stays down until a deploy gives its place to one that begins empty, and leaves the others alone', async () => {
+  test('stays down until a deploy replaces it, without restarting the others', async () => {
     const { name } = cluster
     const others = (await processes(cluster)).slice(0, 2)
     expect(await refusedStart(cluster, 3)).toBe('inactive no 0 ')

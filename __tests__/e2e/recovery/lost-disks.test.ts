@@ -26,15 +26,15 @@ const UNIT = '/etc/systemd/system/etcd.service'
 const LOG = '/var/lib/etcd/member/wal'
 const every = <T>(value: T): readonly T[] => [value, value, value]
 
-/** How a cluster came to be; each ends up with units that ask for a log, without a restart. */
+/** The origins of a cluster. Each gets units that assert that the WAL exists, without a restart. */
 const CLUSTERS: readonly [
   name: string,
   make: (cluster: AtWork) => Promise<unknown>,
   states: readonly string[],
 ][] = [
-  ['founded by a deploy', () => Promise.resolve(), ['new', 'new', 'new']],
-  // As a deploy left it before units asked for a log.
-  ['of an older deploy', ({ onAll }) => onAll(UNGUARDED), ['new', 'new', 'new']],
+  ['created by a deploy', () => Promise.resolve(), ['new', 'new', 'new']],
+  // As a deploy left it before units had that assertion.
+  ['created by an older release', ({ onAll }) => onAll(UNGUARDED), ['new', 'new', 'new']],
   ['grown by hand from one member', growByHand, ['new', 'existing', 'existing']],
 ]
 
@@ -60,7 +60,7 @@ for (const [history, make, states] of CLUSTERS) {
       expect(result.outputs['changed']).toBe('false')
     }
 
-    test('has units that ask for the log of their member, and was not restarted for it', async () => {
+    test('gets units that assert that the WAL exists, without a restart', async () => {
       const before = await processes(cluster)
       const guarded = await isGuarded()
       const { plan } = reportOf(await cluster.go(VERSION, { operation: 'plan' }))
@@ -85,7 +85,7 @@ for (const [history, make, states] of CLUSTERS) {
       expect(again.outputs['changed']).toBe('false')
     })
 
-    test('founds nothing where a majority loses its disks and all hosts boot, every run says so, and it is whole once they are back', async () => {
+    test('does not bootstrap again if a majority boots without its disks, reports that, and recovers when they return', async () => {
       await beginGuarded()
       await putKeys(cluster, 'old/', 60)
       await loseDisks(cluster, [2, 3])
@@ -109,7 +109,7 @@ for (const [history, make, states] of CLUSTERS) {
       expect(await keysOn(cluster, 'old/')).toEqual(every(60))
     })
 
-    test('is not founded anew where all disks are gone', async () => {
+    test('is not bootstrapped again if all disks are lost', async () => {
       await beginGuarded()
       const { lab, hosts, name, onAll } = cluster
       await onAll('systemctl stop etcd; mkdir -p /root/disk && mv /var/lib/etcd/member /root/disk/')

@@ -4,15 +4,19 @@ import { loseDisks, putKeys } from '../support/lost-disks.js'
 import { passed } from '../support/shape.js'
 import { readBack } from '../support/writers.js'
 
-/** With `--force-new-cluster` it drops what its log does not call committed, even if it has applied that. */
+/**
+ * With `--force-new-cluster`, this release drops entries that its WAL does not mark as committed, even
+ * applied ones.
+ */
 const RELEASE = '3.5.16'
 
-test('all members of a cluster that is rebuilt from a crashed one have its last write', async () => {
+test('force-new-cluster from a crashed member keeps its last write on all members', async () => {
   const cluster = await clusterAtWork(3, RELEASE)
   onTestFinished(() => cluster.leave())
   const confirm = (await cluster.go(RELEASE)).outputs['cluster-id'] ?? ''
   await putKeys(cluster, 'kept/', 5)
-  // The database has the last entry within 100 ms. The log calls it committed only with the next one.
+  // The last entry reaches the database within 100 ms, but the WAL marks it as committed only with the next
+  // one.
   await cluster.onAll('sleep 0.5; systemctl kill -s KILL etcd; systemctl stop etcd')
   await loseDisks(cluster, [2, 3])
   const rebuilt = await cluster.go(RELEASE, { 'force-new-cluster': cluster.name(1), confirm })

@@ -10,8 +10,11 @@ import { passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
-/** Members 1 and 2 are left, and 2 has less; the disks of 3 and 4 are lost, and host 5 is gone with its data. Host 4 is given up as well. */
-describe('a cluster of five of which two are left', () => {
+/**
+ * Members 1 and 2 survive, and 2 is behind. Hosts 3 and 4 lost their disks, and host 5 is gone with its data.
+ * Host 4 is given up as well.
+ */
+describe('force-new-cluster with two survivors of five', () => {
   let cluster: AtWork
   let gates: Gates
   let inputs: Record<string, string>
@@ -39,7 +42,7 @@ describe('a cluster of five of which two are left', () => {
     }
   })
 
-  test('is forced for the one that has most, and once it is said who is gone', async () => {
+  test('requires the most up-to-date member, and all missing hosts in gone-members', async () => {
     const refused = async (more: Readonly<Record<string, string>>) =>
       findingsOf(await run({ ...inputs, ...more }, cluster.options))
     expect(await refused({ 'force-new-cluster': cluster.name(2) })).toContainEqual(
@@ -50,7 +53,7 @@ describe('a cluster of five of which two are left', () => {
     expect(unnamed).not.toContainEqual(finding('member-may-return', cluster.name(4)))
   })
 
-  test('is whole again though the run is killed in the middle, and whoever comes back late is no member', async () => {
+  test('resumes after a kill, and a former member that returns later stays out', async () => {
     const started = await start(inputs, { ...cluster.options, post: false })
     gates.decide(async ({ name }) => {
       if (!name.startsWith('rebuild the cluster from this member')) return 'run'

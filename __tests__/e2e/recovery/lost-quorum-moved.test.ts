@@ -3,10 +3,10 @@ import { clusterAtWork } from '../support/cluster-at-work.js'
 import { loseDisks, putKeys } from '../support/lost-disks.js'
 import { passed } from '../support/shape.js'
 
-/** Its database keeps the peer URL with which a member joined, and no name. */
+/** This release's database keeps the peer URL with which a member joined, and no name. */
 const RELEASE = '3.5.16'
 
-test('members that joined and then moved are known to be on their hosts when the quorum is lost', async () => {
+test('force-new-cluster matches members that joined and then changed their peer port to their hosts', async () => {
   const cluster = await clusterAtWork(3, RELEASE, { 'etcd-args': '--snapshot-count=10' }, 1)
   onTestFinished(() => cluster.leave())
   const moved = await cluster.go(RELEASE, { 'peer-port': '2480' })
@@ -14,7 +14,7 @@ test('members that joined and then moved are known to be on their hosts when the
   await putKeys(cluster, 'kept/', 30)
   await loseDisks(cluster, [2, 3])
   const force = { 'force-new-cluster': cluster.name(1), confirm: moved.outputs['cluster-id'] ?? '' }
-  // Once the log is purged, only the raft snapshot tells. This hides the entries, and is undone.
+  // Once the WAL is purged, only the raft snapshot has the URLs. This hides the WAL entries temporarily.
   const replace = (one: string, other: string) =>
     cluster.lab.on(1, `LC_ALL=C sed -i 's/"${one}":/"${other}":/g' /var/lib/etcd/member/wal/*.wal`)
   await cluster.lab.on(1, 'systemctl stop etcd')

@@ -9,11 +9,11 @@ import { passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { readBack } from '../support/writers.js'
 
-/** The host on which a file is. */
+/** Returns the host that has a file. */
 const holderOf = async ({ onAll }: AtWork, path: string): Promise<number> =>
   (await onAll(`test ! -e '${path}' || echo here`)).indexOf('here') + 1
 
-describe('a cluster whose quorum is lost for good', () => {
+describe('permanent quorum loss', () => {
   let cluster: AtWork
   let id = ''
   let before: ReadonlyMap<string, unknown>
@@ -32,7 +32,7 @@ describe('a cluster whose quorum is lost for good', () => {
     return () => cluster.leave()
   })
 
-  test('is told what is left, and each way out with what it takes', async () => {
+  test('deploy and health report the surviving data and each recovery option', async () => {
     const { name } = cluster
     const toBringBack = ['quorum of 2', '1 more member', `${name(2)} or ${name(3)}`]
     const toForce = [`force-new-cluster: ${name(1)}`, `confirm: ${id}`, 'docs/lost-quorum.md']
@@ -49,7 +49,7 @@ describe('a cluster whose quorum is lost for good', () => {
     for (const fact of [...toBringBack, ...toForce]) expect(ill.failure).toContain(fact)
   })
 
-  test('is not forced for a member that holds nothing, nor under the id of another one', async () => {
+  test('force-new-cluster refuses a member without data, and a wrong cluster ID', async () => {
     expect(findingsOf(await force(2, id))).toContainEqual(
       finding('data-missing', cluster.name(2), 'force-new-cluster', cluster.name(1)),
     )
@@ -58,7 +58,7 @@ describe('a cluster whose quorum is lost for good', () => {
     )
   })
 
-  test('is whole again by way of the member that is left, with every write that it had', async () => {
+  test('force-new-cluster rebuilds the cluster from the survivor with all of its writes', async () => {
     const result = await force(1, id)
     passed(result)
     expect(result.outputs['cluster-id']).toBe(id)
@@ -71,7 +71,7 @@ describe('a cluster whose quorum is lost for good', () => {
     expect(again.outputs['changed']).toBe('false')
   })
 
-  test('comes back from a snapshot that etcdutl has restored on one host', async () => {
+  test('deploy rebuilds the cluster from a snapshot that etcdutl restored on one host', async () => {
     // A snapshot needs a cluster that serves.
     const states = await cluster.onAll('systemctl is-active etcd || true')
     if (states.includes('inactive')) passed(await force(1, id))

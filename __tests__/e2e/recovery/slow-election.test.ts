@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { clusterAtWork } from '../support/cluster-at-work.js'
 import { VERSION } from '../support/lab.js'
 
-test('a run that begins during a long election finds the cluster, and not a lost quorum', async () => {
+test('a run that starts during a long election does not report quorum loss', async () => {
   const cluster = await clusterAtWork(3, VERSION, {
     'etcd-args': '--election-timeout=8000\n--heartbeat-interval=250',
   })

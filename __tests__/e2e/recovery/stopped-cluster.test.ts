@@ -19,10 +19,10 @@ const LOSE_DISK = `${STOP}; rm -r /var/lib/etcd/member`
 
 let cluster: AtWork
 
-/** Stops all members, each by its own line, before any is looked at. */
+/** Stops all members with `line`. */
 const stopAll = (line = STOP): Promise<readonly string[]> => cluster.onAll(line)
 
-/** This deploy has started the members: they have their data, and start at boot. */
+/** Checks that the deploy passed, and that the members have their data and start at boot. */
 const expectBack = async (result: RunResult, id?: string): Promise<void> => {
   passed(result)
   if (id !== undefined) expect(result.outputs['cluster-id']).toBe(id)
@@ -30,7 +30,7 @@ const expectBack = async (result: RunResult, id?: string): Promise<void> => {
   expect(await cluster.onAll('systemctl is-enabled etcd')).toEqual(cluster.hosts.map(() => 'enabled'))
 }
 
-describe('three members that are stopped', () => {
+describe('a stopped cluster of three', () => {
   let id = ''
 
   shareUntilFailure(async () => {
@@ -40,7 +40,7 @@ describe('three members that are stopped', () => {
     return () => cluster.leave()
   })
 
-  test('are started by a deploy alone: plan shows it, and health, backup and defrag say so', async () => {
+  test('is started only by deploy, as plan shows and as health, backup and defrag advise', async () => {
     await stopAll('systemctl disable --now etcd')
     const before = await tracesOf(cluster.lab, cluster.hosts)
     const plan = await cluster.go(VERSION, { operation: 'plan' })
@@ -63,7 +63,7 @@ describe('three members that are stopped', () => {
     expect(again.outputs['changed']).toBe('false')
   })
 
-  test('and failed are started, and the rest of the run follows', async () => {
+  test('is started after a crash, and gets the requested change in the same run', async () => {
     await stopAll('systemctl kill -s KILL etcd; systemctl stop etcd; systemctl is-active etcd || true')
     const result = await cluster.go(VERSION, { 'etcd-args': '--snapshot-count=20000' })
     passed(result)
@@ -73,7 +73,7 @@ describe('three members that are stopped', () => {
     await expectBack(await cluster.go(VERSION), id)
   })
 
-  test('are started at the client port that they had, and get another one in the same run', async () => {
+  test('is started on its old client port, and moves to a new one in the same run', async () => {
     await stopAll()
     const moved = await cluster.go(VERSION, { 'client-port': '2479' })
     passed(moved)
@@ -81,7 +81,7 @@ describe('three members that are stopped', () => {
     await expectBack(await cluster.go(VERSION, { 'client-port': '2379' }), id)
   })
 
-  test('with expired certificates get new ones, by the advice also if their CA has expired', async () => {
+  test('gets new certificates if they have expired, after an expired CA was replaced as advised', async () => {
     await stopAll(`${STOP}; echo '${await expiredCa(cluster.lab)}' >${SSL}/ca.pem`)
     for (const host of cluster.hosts) {
       const { certificate, key } = await expiredPair(cluster.lab, cluster.addresses[host - 1]!)
@@ -94,13 +94,13 @@ describe('three members that are stopped', () => {
     await expectBack(await cluster.go(VERSION), id)
   })
 
-  test('of which one has lost its disk: the others are started, and that one is replaced', async () => {
+  test('is started if one member lost its disk, and that member is replaced', async () => {
     await stopAll()
     await cluster.lab.on(3, 'rm -r /var/lib/etcd/member')
     await expectBack(await cluster.go(VERSION), id)
   })
 
-  test('of which one is masked: the others are started, and it is said what to do', async () => {
+  test('is started except for a masked member, with advice to unmask it', async () => {
     const unit = '/etc/systemd/system/etcd.service'
     await stopAll()
     await cluster.lab.on(3, `mv ${unit} /root/; ln -s /dev/null ${unit}; systemctl daemon-reload`)
@@ -112,7 +112,7 @@ describe('three members that are stopped', () => {
     await expectBack(await cluster.go(VERSION), id)
   })
 
-  test('with data of two clusters stay as they are', async () => {
+  test('is left alone if its members hold data of two clusters', async () => {
     await stopAll()
     await cluster.lab.on(
       3,
@@ -127,7 +127,7 @@ describe('three members that are stopped', () => {
     await expectBack(await cluster.go(VERSION), id)
   })
 
-  test('of which one host is gone: nothing is done while it is in hosts, and the others are started without it', async () => {
+  test('is left alone while hosts lists a dead host, and is started once that host is pruned', async () => {
     await stopAll()
     await cluster.lab.command('kill', '3')
     onTestFinished(async () => {
@@ -164,12 +164,12 @@ for (const size of [1, 2, 5]) {
     })
 
     if (size === 5) {
-      test('is started where a majority is stopped and the others wait for it', async () => {
+      test('is started if a majority is stopped and the others are running', async () => {
         for (const host of [1, 2, 3]) await cluster.lab.on(host, STOP)
         await expectBack(await cluster.go(VERSION))
       })
 
-      test('has a stopped member started before one that has lost its disk is replaced', async () => {
+      test('has a stopped member started before a member that lost its disk is replaced', async () => {
         await cluster.lab.on(1, STOP)
         await cluster.lab.on(2, LOSE_DISK)
         await expectBack(await cluster.go(VERSION))

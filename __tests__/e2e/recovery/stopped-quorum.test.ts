@@ -14,12 +14,12 @@ import { secondAddress } from '../support/second-address.js'
 import { passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
-/** A release that never writes a member's row a second time: promoted learners stay learners there. */
+/** A release that never updates a member's database row, so promoted learners stay learners there. */
 const OLD_ROWS = '3.5.16'
 
 const RUNNING = 'timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.2; done"'
 
-/** Returns the findings that a run with these inputs is refused for. It must touch no host. */
+/** Returns the findings of a run that must be refused without touching a host. */
 const refusal = async (
   cluster: AtWork,
   version: string,
@@ -31,7 +31,7 @@ const refusal = async (
   return findingsOf(result)
 }
 
-describe('a stopped cluster that has grown on an old 3.5', () => {
+describe('a stopped cluster that added members on an early 3.5 release', () => {
   let cluster: AtWork
   let force: Readonly<Record<string, string>>
 
@@ -45,7 +45,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
     return () => cluster.leave()
   })
 
-  test('is not given up for one of its members while a majority has its data', async () => {
+  test('refuses force-new-cluster while a majority still has its data', async () => {
     expect(await refusal(cluster, OLD_ROWS, force)).toContainEqual(
       finding('force-not-needed', undefined, '2 of them'),
     )
@@ -55,7 +55,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
     expect([plan.exitCode, plan.log]).toEqual([0, expect.stringContaining('start 3 stopped members')])
   })
 
-  test('is not given up either where the hosts of the others are left out', async () => {
+  test('refuses force-new-cluster if the other members are merely omitted from hosts', async () => {
     const findings = await refusal(cluster, OLD_ROWS, { ...force, hosts: cluster.addresses[0]! })
     for (const address of cluster.addresses.slice(1)) {
       expect(findings).toContainEqual(
@@ -64,7 +64,7 @@ describe('a stopped cluster that has grown on an old 3.5', () => {
     }
   })
 
-  test('is told what is left once two disks are lost, and is rebuilt from that, also after etcd has failed to start', async () => {
+  test('reports the recovery options after losing two disks, and is rebuilt even after a failed start', async () => {
     await cluster.onAll('systemctl start --no-block etcd')
     await cluster.onAll(RUNNING)
     await loseDisks(cluster, [2, 3])
@@ -114,7 +114,7 @@ describe('a cluster that was restored from a snapshot on all hosts', () => {
     return () => cluster.leave()
   })
 
-  test('is told what gives the data to etcd, before anything else', async () => {
+  test('is refused with advice to chown its data, before any other problem', async () => {
     const { lab, hosts, name } = cluster
     await lab.on(1, 'chown -R etcd: /var/lib/etcd')
     for (const more of [{}, { 'force-new-cluster': name(1), confirm: 'c0ffee' }]) {
@@ -134,7 +134,7 @@ describe('a cluster that was restored from a snapshot on all hosts', () => {
     }
   })
 
-  test('is counted by the members that it has since then', async () => {
+  test('counts only the members since the restore for its quorum', async () => {
     const { name, onAll } = cluster
     await onAll('chown -R etcd: /var/lib/etcd; systemctl reset-failed etcd; systemctl start --no-block etcd')
     await onAll(RUNNING)
@@ -146,13 +146,13 @@ describe('a cluster that was restored from a snapshot on all hosts', () => {
     expect(await refusal(cluster, VERSION, force)).toContainEqual(
       finding('force-not-needed', undefined, '2 of them'),
     )
-    // With the members of before the restore counted too, these three would be no quorum.
+    // If the members from before the restore were counted too, these three would not be a quorum.
     const { plan } = reportOf(await cluster.go(VERSION, { operation: 'plan' }))
     expect(membersIn(plan?.stages ?? [], 'start')).toEqual(cluster.hosts.map(name))
   })
 })
 
-describe('a cluster whose hosts all have other addresses', () => {
+describe('a cluster whose hosts all changed their addresses', () => {
   let cluster: AtWork
   let moved: readonly string[]
   let inputs: Readonly<Record<string, string>>
@@ -174,16 +174,16 @@ describe('a cluster whose hosts all have other addresses', () => {
     }
     await address('add', moved)
     await address('del', addresses)
-    // The network drops the second address of a network with the first one, unless it is told otherwise.
+    // By default, Linux removes a secondary address together with the primary one of its subnet.
     await address('add', moved).catch(() => undefined)
     await cluster.onAll('timeout 20 systemctl restart etcd || true')
     return () => cluster.leave()
   })
 
-  test('is told so, and nobody is disarmed for one that could not start either', async () => {
+  test('is refused with the lost addresses, even with force-new-cluster, and no data is set aside', async () => {
     const { addresses, name } = cluster
     for (const more of [{}, { 'force-new-cluster': name(1), confirm: 'c0ffee' }]) {
-      // systemd starts them again and again meanwhile, which leaves traces.
+      // systemd keeps restarting the members, so the hosts cannot be compared before and after.
       const result = failed(await cluster.go(VERSION, { ...inputs, ...more }))
       expect(result.outputs['changed']).toBe('false')
       expect(await cluster.onAll('ls /var/lib/etcd')).toEqual(addresses.map(() => 'member'))
@@ -195,7 +195,7 @@ describe('a cluster whose hosts all have other addresses', () => {
     }
   })
 
-  test('gets there with the old addresses beside the new ones, as it was told', async () => {
+  test('moves to the new addresses once the old ones are added back, as advised', async () => {
     await address('add', cluster.addresses)
     for (const host of cluster.hosts) {
       const own = cluster.addresses[host - 1]!

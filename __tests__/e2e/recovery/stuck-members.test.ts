@@ -45,7 +45,7 @@ const expectRestartedFirst = async (host: number): Promise<void> => {
   await expectKeys()
 }
 
-describe('three members', () => {
+describe('stuck members in a cluster of three', () => {
   shareCluster(3)
 
   test('deploy advises restart for a frozen member, which restarts it first', async () => {
@@ -97,7 +97,7 @@ describe('three members', () => {
   })
 })
 
-describe('a single member', () => {
+describe('a stuck single member', () => {
   shareCluster(1)
 
   test('gets its deleted database back from defrag', async () => {

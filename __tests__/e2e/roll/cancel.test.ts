@@ -13,18 +13,18 @@ import { shownLog } from '../support/shape.js'
 const HOSTS = [1, 2, 3]
 
 /**
- * A member that has begun and never comes to join; not the etcd that judges its certificate before that. To be begun in good time: on a
- * busy machine a member may have joined before a login is through.
+ * Freezes a member that has started but not yet joined. The pattern skips the temporary etcd that checks the
+ * certificate. Start this early: on a busy machine a member may join before a login completes.
  */
 const HOLD_ETCD = `timeout 120 sh -c "until pkill -STOP -f '[-]-initial-cluster-token='; do sleep 0.02; done"`
 const LET_ETCD_GO = 'pkill -CONT -x etcd'
 const AWAIT_UPLOAD =
   'timeout 30 sh -c "until ls -d /opt/kube/bin/.etcd/.upload-* >/dev/null 2>&1; do sleep 0.05; done"'
 
-describe('cancelling a bootstrap with the timings of a runner', () => {
+describe("cancelling a bootstrap with a CI runner's signal timing", () => {
   let lab: Lab
   let inputs: Record<string, string>
-  /** A cache that has the release already, so that only what is cancelled takes its time. */
+  /** A shared tool cache, so that only the cancelled step takes time. */
   let cache: string
 
   beforeAll(async () => {
@@ -37,7 +37,10 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
 
   const env = () => ({ RUNNER_TOOL_CACHE: cache })
 
-  /** The run was cancelled in its time during `part`, says so once, and has let go of everything. */
+  /**
+   * Checks that the run ended in time after a cancel during `part`, reported it, and left nothing to clean
+   * up.
+   */
   const cancelled = (result: RunResult, at: number, part: string): ReportedFailure => {
     expect(result.signal, shownLog(result)).toBe(null)
     expect(result.endedAt - at).toBeLessThan(CANCEL.sigtermAfterMs)
@@ -68,7 +71,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     expect(result.exitCode).toBe(0)
   }
 
-  test('while a host does not answer the login: nothing was changed', async () => {
+  test('changes nothing if cancelled while a login hangs', async () => {
     await lab.on(3, 'pkill -STOP -x sshd')
     try {
       const started = await start(inputs, { env: { ...env(), RUNNER_DEBUG: '1' } })
@@ -80,7 +83,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     }
   })
 
-  test('during a slow download: nothing was changed, nothing is left on the runner', async () => {
+  test('changes nothing and leaves no file on the runner if cancelled during a slow download', async () => {
     const own = await mkdtemp(join(tmpdir(), 'etcd-deploy-cache-'))
     try {
       const slow = { ...inputs, 'download-base-url': `${lab.mirror.url}/slow` }
@@ -95,8 +98,8 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     await runsAgain()
   })
 
-  test('during a slow upload: no member was started, no host keeps half a release', async () => {
-    // The first in the scripts' PATH: a host that takes nothing for a while.
+  test('starts no member if cancelled during a slow upload, and the next run removes the partial upload', async () => {
+    // Shadows `tee` in the scripts' PATH, so that the host accepts no data for a while.
     const slowly =
       'printf \'#!/bin/sh\\nsleep 5\\nexec /usr/bin/tee "$@"\\n\' >/usr/local/sbin/tee && chmod +x /usr/local/sbin/tee'
     await Promise.all(HOSTS.map((host) => lab.on(host, slowly)))
@@ -115,7 +118,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     expect(left).toEqual(['', '', ''])
   })
 
-  test('while the members wait for each other: they are left as they are and the next run goes on', async () => {
+  test('leaves the members running if cancelled while they wait for each other, and the next run resumes', async () => {
     const started = await start(inputs, { env: env() })
     await lab.on(3, HOLD_ETCD)
     await started.sees('starting etcd-')
@@ -125,7 +128,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     await runsAgain()
   })
 
-  test('a second signal ends it at once, and the locks are free all the same', async () => {
+  test('exits at once on a second signal, and still releases the locks', async () => {
     const started = await start(inputs, { env: env() })
     await lab.on(3, HOLD_ETCD)
     await started.sees('starting etcd-')
@@ -142,7 +145,7 @@ describe('cancelling a bootstrap with the timings of a runner', () => {
     await runsAgain()
   })
 
-  test('the post step cleans up after a kill and says where it was', async () => {
+  test('the post step cleans up after a kill, and reports the interrupted step', async () => {
     const own = await mkdtemp(join(tmpdir(), 'etcd-deploy-cache-'))
     try {
       const slow = { ...inputs, 'download-base-url': `${lab.mirror.url}/slow` }

@@ -24,13 +24,13 @@ const inputs = async (more: Readonly<Record<string, string>> = {}) => ({
   ...more,
 })
 const go = async (more: Readonly<Record<string, string>> = {}): Promise<RunResult> => run(await inputs(more))
-/** Writes until etcd takes no more, and raises the alarm. */
+/** Writes until etcd raises the NOSPACE alarm. */
 const fill = (): Promise<string> =>
   lab.on(
     1,
     `head -c 900000 /dev/zero | tr '\\0' x >/run/value; timeout 120 sh -c 'until ${etcdctl(1)} alarm list | grep NOSPACE; do ${etcdctl(1)} put k </run/value >/dev/null 2>&1 || true; done'`,
   )
-/** A plan and a deploy that are refused say the same, and change nothing. */
+/** Checks that plan and deploy are refused with the same message, and change nothing. */
 const bothRefused = async (more: Readonly<Record<string, string>>) => {
   const deploy = await refused(lab, await inputs(more), HOSTS)
   const plan = await go({ ...more, operation: 'plan' })
@@ -38,19 +38,19 @@ const bothRefused = async (more: Readonly<Record<string, string>>) => {
   return deploy
 }
 
-describe('what etcd itself has to allow', () => {
+describe("preflight checks of etcd's state", () => {
   shareUntilFailure(async () => {
     lab = await e2eLab()
     await resetHosts(lab)
     passed(await go())
   })
 
-  test('a full database: plan, deploy and health name the order that works, and it works', async () => {
+  test('plan, deploy and health advise compact, defrag and disarm for a full database, and that works', async () => {
     await fill()
     const roll = await bothRefused({ version: VERSION })
     expect(findingsOf(roll)).toContainEqual(finding('alarm', undefined, 'NOSPACE'))
     expect(roll.failure).toMatch(/compact.*defrag.*alarm disarm/)
-    // Nothing is restarted, so a deploy goes on; neither it nor a plan calls that healthy.
+    // Nothing needs a restart, so the plan is not blocked, but every operation still reports the alarm.
     const plan = await go({ operation: 'plan' })
     expect([plan.exitCode, reportOf(plan).plan?.kind, kindsOf(plan)]).toEqual([1, 'none', ['alarm']])
     expect(plan.outputs['failure']).toContain('NOSPACE')
@@ -60,7 +60,7 @@ describe('what etcd itself has to allow', () => {
       expect(result.failure).toMatch(/NOSPACE.*compact/s)
     }
 
-    // A stopped cluster is started with its alarm, and that is the cause that the run names.
+    // A stopped cluster is started despite its alarm, and the run then fails for that alarm.
     await Promise.all(HOSTS.map((host) => lab.on(host, 'systemctl stop etcd')))
     const started = await go()
     expect([started.exitCode, kindsOf(started)], shownLog(started)).toEqual([
@@ -69,7 +69,7 @@ describe('what etcd itself has to allow', () => {
     ])
     expect(started.log).toContain('serve again')
 
-    // The words, in their order.
+    // Follow the advice in order.
     await lab.on(
       1,
       `rev=$(${etcdctl(1)} endpoint status -w json | grep -o '"revision":[0-9]*' | grep -o '[0-9]*'); ${etcdctl(1)} compact "$rev"`,
@@ -81,11 +81,12 @@ describe('what etcd itself has to allow', () => {
   })
 
   test(
-    'a full database in which nothing is to be deleted gets a larger quota, and takes writes again',
+    'a full database accepts writes again after a deploy raises its quota',
     { tags: ['long'] },
     async () => {
       await fill()
-      // Each member raises its own alarm once it has applied the write: on a busy machine one does after the first disarm.
+      // Each member raises its own alarm when it applies the write, on a busy machine even after the first
+      // disarm.
       await lab.on(
         1,
         `timeout 60 sh -c 'until ${etcdctl(1)} alarm disarm >/dev/null && sleep 3 && [ -z "$(${etcdctl(1)} alarm list)" ]; do :; done'`,
@@ -96,7 +97,7 @@ describe('what etcd itself has to allow', () => {
   )
 
   test(
-    'authentication: a roll asks for the user and the role that it needs, and begins once they are there',
+    'with authentication, a rolling change is refused until the advised user and role exist',
     { tags: ['long'] },
     async () => {
       passed(await go(WIDER))
@@ -113,7 +114,7 @@ describe('what etcd itself has to allow', () => {
       expect(none).not.toMatch(/disk|lsattr/)
       const said = (command: string): string => command.replace('etcdctl', `${etcdctl(1)} --user=root:pw`)
       await lab.on(1, said(add))
-      // What restarts nothing goes on without.
+      // Runs that restart nothing do not need the role.
       passed(await go(WIDER))
       passed(await go({ operation: 'health' }))
       expect(findingsOf(await bothRefused({ ...WIDER, version: VERSION }))).toContainEqual(

@@ -16,7 +16,7 @@ const inputs = async (more: Readonly<Record<string, string>> = {}) => ({
   soak: '0s',
   ...more,
 })
-/** Everything but the digests' and the runner's own: a plan and a deploy that are refused say the same. */
+/** Checks that plan and deploy are refused with the same message, apart from times and free space. */
 const bothRefused = async (more: Readonly<Record<string, string>>): Promise<RunResult> => {
   const deploy = await refused(lab, await inputs(more), HOSTS)
   const plan = await run(await inputs({ ...more, operation: 'plan' }))
@@ -31,7 +31,7 @@ const noexec = (host: number): Promise<string> =>
     'mkdir -p /opt/kube/bin /run/lab && mount --bind /opt/kube/bin /opt/kube/bin && mount -o remount,bind,noexec /opt/kube/bin && echo /opt/kube/bin >>/run/lab/mounts',
   )
 
-describe('a running cluster', () => {
+describe("preflight checks of a running cluster's hosts", () => {
   beforeAll(async () => {
     lab = await e2eLab()
     await resetHosts(lab)
@@ -39,7 +39,7 @@ describe('a running cluster', () => {
     passed(await run(await inputs()))
   })
 
-  test('is neither rolled nor renewed while a member could not be started again, and is once that is put right', async () => {
+  test('refuse an upgrade or renewal while a member could not restart, and allow it after the fix', async () => {
     await Promise.all([
       noexec(1),
       lab.on(
@@ -61,8 +61,8 @@ describe('a running cluster', () => {
     expect(roll.outputs['failure']).toMatch(/\/var\/lib\/etcd has [23] MiB/)
     expect(roll.outputs['failure']).not.toMatch(/architecture|permission denied, even/)
 
-    // A run with nothing to change goes on, and is told what a restart would meet.
-    // Where no program can be started from bin-dir, its release is put there anew, and that cannot be.
+    // A run with nothing to change passes, and warns about what would block a restart. The noexec mount is
+    // removed first, because with it the run would try to reinstall the release and fail.
     await lab.on(1, 'umount /opt/kube/bin')
     const result = await run(await inputs())
     passed(result)
@@ -70,7 +70,7 @@ describe('a running cluster', () => {
     expect(result.log).toContain(`${member(2)}: /var/lib/etcd has`)
     expect(result.log).toMatch(/would block a restart/)
 
-    // No certificate is issued that a host would judge by a clock that is off.
+    // No certificate is issued for a host whose clock is wrong.
     const names = { 'certificate-sans': 'etcd.example' }
     expect(findingsOf(await bothRefused(names))).toContainEqual(finding('clock-skew', member(3)))
 
@@ -80,8 +80,8 @@ describe('a running cluster', () => {
   })
 })
 
-describe('fresh hosts', () => {
-  test('are told of noexec and of a missing group before anything is sent', async () => {
+describe('preflight checks of blank hosts', () => {
+  test('report noexec, a missing group and a shared UID before anything is uploaded', async () => {
     lab = await e2eLab()
     await blankHosts(lab)
     await noexec(1)

@@ -55,7 +55,7 @@ afterAll(async () => {
   await cluster.leave()
 })
 
-test('a reboot stops at the first host, and continues only when its port is open again', async () => {
+test('a reboot stops at the first host whose client port is closed afterwards, until it is open again', async () => {
   const always = { 'reboot-when': 'always' }
   const { result, closed } = await closingPortsAt(/^reboot/, () => operate('reboot', { ...always, ...SHORT }))
   expect(closed).toHaveLength(1)
@@ -74,7 +74,7 @@ test('a reboot stops at the first host, and continues only when its port is open
   await cluster.expectClean()
 })
 
-test('ports that drop packets on every host stop nothing, and health reports them as not checked', async () => {
+test('client ports that drop packets on every host block nothing, and health reports them as not checked', async () => {
   await Promise.all(cluster.hosts.map((host) => firewall(host, 'drop', '2379')))
   const health = await operate('health')
   expect(portFindings(health)).toEqual([])
@@ -82,7 +82,7 @@ test('ports that drop packets on every host stop nothing, and health reports the
   passed(await operate('restart'))
 })
 
-test('without port forwarding, a deploy rolls the member back, and the closed port can be accepted', async () => {
+test('a deploy rolls back a member whose client port closes, even without SSH forwarding, unless that is accepted', async () => {
   const config = '/etc/ssh/sshd_config.d/00-no-forwarding.conf'
   await cluster.onAll(`echo 'AllowTcpForwarding no' >${config} && ${SSHD_ANEW}`)
   onTestFinished(async () => void (await cluster.onAll(`rm ${config} && ${SSHD_ANEW}`)))

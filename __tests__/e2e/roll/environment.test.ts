@@ -19,16 +19,16 @@ import { passed } from '../support/shape.js'
 
 const VERSION = '3.5.30'
 const ALL_UP = 6
-/** Nobody is there. */
+/** Nothing listens at this address. */
 const PROXY = 'http://proxy-user:proxy-password@10.255.255.1:3128'
 
 let cluster: AtWork
 let roll = 0
-/** Those that the members run with. */
+/** The inputs that the members currently run with. */
 let current: Readonly<Record<string, string>> = {}
-/** Inputs that take a restart of every member, other ones each time. */
+/** Returns new inputs on each call, which need a restart of every member. */
 const rolling = () => ({ 'etcd-args': `--snapshot-count=${10_000 + 100 * roll++}` })
-/** A member that was started before another one is back opens its connections to that one a moment later. */
+/** A member that started before another one connects to it a moment later. */
 const expectAllUp = (): Promise<void> => expect.poll(() => linksUp(cluster), { timeout: 30_000 }).toBe(ALL_UP)
 
 shareUntilFailure(async () => {
@@ -37,10 +37,10 @@ shareUntilFailure(async () => {
   return () => cluster.leave()
 })
 
-describe('a proxy that is set for the whole host', () => {
+describe('a host-wide proxy setting', () => {
   afterEach(() => takeFromAll(cluster))
 
-  test('does not come between the members of a roll', async () => {
+  test('is not used between members after a rolling restart', async () => {
     await giveAll(cluster, cluster.hosts, `HTTPS_PROXY=${PROXY}`)
     current = rolling()
     passed(await cluster.go(VERSION, current))
@@ -51,7 +51,7 @@ describe('a proxy that is set for the whole host', () => {
     expect(environments).toEqual(['', '', ''])
   })
 
-  test('does not come between members that are founded', { tags: ['long'] }, async () => {
+  test('is not used between members of a new cluster', { tags: ['long'] }, async () => {
     await resetHosts(cluster.lab)
     await giveAll(cluster, cluster.hosts, `https_proxy=${PROXY} ALL_PROXY=${PROXY}`)
     current = {}
@@ -59,31 +59,27 @@ describe('a proxy that is set for the whole host', () => {
     await expectAllUp()
   })
 
-  test(
-    'that members run with already is named, and taken away from those that it cuts off',
-    { tags: ['long'] },
-    async () => {
-      const hosts = [1, 2]
-      await giveAll(cluster, hosts, `HTTPS_PROXY=${PROXY}`)
-      // A unit as it was before: nothing in it takes variables away.
-      for (const host of hosts) {
-        await cluster.lab.on(
-          host,
-          'sed -i /^UnsetEnvironment/d /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl restart etcd',
-        )
-      }
-      await expect.poll(() => linksUp(cluster), { timeout: 60_000 }).toBeLessThan(ALL_UP)
-      const health = await cluster.go(VERSION, { ...current, operation: 'health' })
-      passed(health)
-      expect(health.warnings.join('\n')).toMatch(/no outgoing connection.* etcd-/)
-      current = {}
-      const repaired = await cluster.go(VERSION)
-      passed(repaired)
-      expect(repaired.log).toMatch(/HTTPS_PROXY=http:\/\/10\.255\.255\.1:3128.*no outgoing connection/)
-      expect(repaired.log).not.toContain('proxy-password')
-      await expectAllUp()
-    },
-  )
+  test('is reported and removed if it already cuts off running members', { tags: ['long'] }, async () => {
+    const hosts = [1, 2]
+    await giveAll(cluster, hosts, `HTTPS_PROXY=${PROXY}`)
+    // Recreate a unit of an earlier release, which unsets no variables.
+    for (const host of hosts) {
+      await cluster.lab.on(
+        host,
+        'sed -i /^UnsetEnvironment/d /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl restart etcd',
+      )
+    }
+    await expect.poll(() => linksUp(cluster), { timeout: 60_000 }).toBeLessThan(ALL_UP)
+    const health = await cluster.go(VERSION, { ...current, operation: 'health' })
+    passed(health)
+    expect(health.warnings.join('\n')).toMatch(/no outgoing connection.* etcd-/)
+    current = {}
+    const repaired = await cluster.go(VERSION)
+    passed(repaired)
+    expect(repaired.log).toMatch(/HTTPS_PROXY=http:\/\/10\.255\.255\.1:3128.*no outgoing connection/)
+    expect(repaired.log).not.toContain('proxy-password')
+    await expectAllUp()
+  })
 })
 
 const FOR_ALL_SERVICES = '/etc/systemd/system/service.d/test.conf'
@@ -91,19 +87,19 @@ const FOR_ALL_SERVICES = '/etc/systemd/system/service.d/test.conf'
 /** Drop-ins with which etcd would not start as asked, and the finding that each one causes. */
 const DROP_INS = [
   {
-    name: 'a variable',
+    name: 'a variable that conflicts with a flag',
     lines: 'Environment=ETCD_SNAPSHOT_COUNT=5',
     kind: 'variable-conflicts-with-flag',
     facts: ['ETCD_SNAPSHOT_COUNT=5', `${DROP_IN}, line 2`, '--snapshot-count'],
   },
   {
-    name: 'an equal one in a file',
+    name: 'a variable in a file that duplicates a flag',
     lines: 'EnvironmentFile=-/etc/default/etcd-test',
     kind: 'variable-conflicts-with-flag',
     facts: ['ETCD_CLIENT_CERT_AUTH=true', '/etc/default/etcd-test, line 1', '--client-cert-auth'],
   },
   {
-    name: 'one for all services',
+    name: 'a variable for all services',
     lines: 'Environment="ETCD_NAME=x y"',
     path: FOR_ALL_SERVICES,
     kind: 'variable-conflicts-with-flag',
@@ -116,7 +112,7 @@ const DROP_INS = [
     facts: ['ETCD_CONFIG_FILE', '/etc/etcd.yml'],
   },
   {
-    name: 'a file that is not there',
+    name: 'a missing environment file',
     lines: 'EnvironmentFile=/etc/default/gone',
     kind: 'environment-file-missing',
     facts: ['/etc/default/gone', `${DROP_IN}, line 2`],
@@ -129,12 +125,12 @@ const DROP_INS = [
   },
 ]
 
-describe('what a drop-in sets', () => {
+describe("a user's systemd drop-in", () => {
   afterEach(() => removeDropIns(cluster, FOR_ALL_SERVICES))
 
   for (const { name, lines, path, kind, facts } of DROP_INS)
     test(
-      `${name}: no member is stopped for it, and the plan says so too`,
+      `that sets ${name} blocks plan and deploy before any member is stopped`,
       longUnless(name === 'another command'),
       async () => {
         await cluster.lab.on(2, 'echo ETCD_CLIENT_CERT_AUTH=true >/etc/default/etcd-test')
@@ -147,14 +143,14 @@ describe('what a drop-in sets', () => {
         expect(deployed.failure).toBe(planned.outputs['failure'])
         expect(deployed.outputs['changed']).toBe('false')
         expect(await cluster.starts()).toEqual(before)
-        // Nothing asks for a restart: the cluster is left as it is, and the next start is warned of.
+        // If no restart is needed, the plan passes and warns about the next start.
         const unasked = await cluster.go(VERSION, { ...current, operation: 'plan' })
         expect(unasked.exitCode).toBe(0)
         expect(unasked.warnings.join('\n')).toContain(`${cluster.name(2)} would not come back`)
       },
     )
 
-  test('timings of one member alone are said', async () => {
+  test('that changes the raft timings of only one member causes a warning', async () => {
     await dropIn(cluster, 3, 'Environment=ETCD_HEARTBEAT_INTERVAL=250 ETCD_ELECTION_TIMEOUT=2500')
     await cluster.lab.on(3, 'systemctl restart etcd')
     const planned = await cluster.go(VERSION, { ...current, operation: 'plan' })
@@ -169,7 +165,7 @@ describe('what a drop-in sets', () => {
 })
 
 describe('a member that cannot open connections to another one', () => {
-  test('is not confirmed, and no other one is stopped', async () => {
+  test('fails its health check after the restart, and no other member is stopped', async () => {
     const leader = await cluster.leaderNow()
     const [first = 0, second = 0] = cluster.hosts.filter((host) => host !== leader)
     await cutOneWay(cluster, first, second)
@@ -181,7 +177,7 @@ describe('a member that cannot open connections to another one', () => {
       const after = await cluster.starts()
       const [rolled = 0, ...others] = cluster.hosts.filter((host) => after[host - 1] !== before[host - 1])
       expect(others).toEqual([])
-      // Nobody keeps another one from leading by the time that the run looks.
+      // Leadership may have moved by the time that the run chose the order.
       expect((await cluster.leaderNow()) === leader ? [first] : cluster.hosts).toContain(rolled)
       expect(stopped?.where).toBe(cluster.name(rolled))
       expect(await cluster.versions()).toEqual([VERSION, VERSION, VERSION])

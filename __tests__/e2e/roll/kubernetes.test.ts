@@ -13,7 +13,7 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 import { passed, shownLog } from '../support/shape.js'
 import { findTool } from '../support/tools.js'
 
-const TITLE = 'a Kubernetes API server, while its etcd'
+const TITLE = 'a running Kubernetes API server'
 const tool = findTool('kube-apiserver')
 const missing = 'missing' in tool ? tool.missing : undefined
 
@@ -22,7 +22,7 @@ let api: ApiServer
 let storage: Storage
 let folder: string
 let version: string
-/** Hosts of the members as they are now, and what every run has since the CA was changed. */
+/** The hosts of the current members, and the inputs that all later runs get. */
 let members: readonly number[]
 let always: Readonly<Record<string, string>>
 
@@ -31,7 +31,7 @@ const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
 const go = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
   cluster.go(version, { hosts: members.map(addressOf).join('\n'), ...always, ...more })
 
-/** Another API server takes over with these settings, as they are exchanged one by one where there are several. */
+/** Replaces the API server with one that has these settings, as in a rolling update of several servers. */
 const exchangeApiServer = async (settings: Partial<Storage>): Promise<void> => {
   const before = api
   storage = { ...storage, ...settings }
@@ -39,7 +39,7 @@ const exchangeApiServer = async (settings: Partial<Storage>): Promise<void> => {
   await before.stop()
 }
 
-/** No call may fail beyond one retry meanwhile, and no event of a watch may be lost, or come twice. */
+/** Runs `work`. No API call may fail after one retry, and no watch event may be lost or duplicated. */
 const unnoticed = async (what: string, work: () => Promise<RunResult>): Promise<void> => {
   const watch = await startWatch(target)
   const load = startLoad(target, `${what.toLowerCase().replaceAll(' ', '-')}-`)
@@ -58,7 +58,7 @@ const unnoticed = async (what: string, work: () => Promise<RunResult>): Promise<
   expect(watch.seen()).toEqual(created)
 }
 
-describe.skipIf(missing)(missing ? `${TITLE} is changed (skipped: ${missing})` : TITLE, () => {
+describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     members = cluster.hosts
@@ -74,7 +74,9 @@ describe.skipIf(missing)(missing ? `${TITLE} is changed (skipped: ${missing})` :
     }
   })
 
-  test('is upgraded, gets another host, is rolled and changes its CA, notices nothing', async ({ skip }) => {
+  test('is not disturbed by an etcd upgrade, a replaced host, rolling restarts or a CA rotation', async ({
+    skip,
+  }) => {
     skip(version === VERSION, 'there is no newer etcd on this machine')
     await unnoticed('upgrade', () => go())
 
@@ -92,7 +94,7 @@ describe.skipIf(missing)(missing ? `${TITLE} is changed (skipped: ${missing})` :
       })
     }
 
-    // The API server gets a pair from the new CA between the two runs.
+    // The API server gets a certificate from the new CA between the two runs.
     await unnoticed('other CA', async () => {
       const { ca } = cluster.lab
       const [cert, key] = [await readFile(ca.ecdsaCertFile, 'utf8'), await readFile(ca.ecdsaKeyFile, 'utf8')]
@@ -105,7 +107,7 @@ describe.skipIf(missing)(missing ? `${TITLE} is changed (skipped: ${missing})` :
     })
   })
 
-  test('is restored from a snapshot, has the objects of then, and its watches go on', async () => {
+  test("serves the snapshot's objects after a manual restore, and its watches resume", async () => {
     passed(await go())
     const before = (await listObjects(target)).names
     const { snapshot = '' } = (await go({ operation: 'backup' })).outputs

@@ -14,7 +14,7 @@ import { passed } from '../support/shape.js'
 const HOSTS = [1, 2, 3]
 const FROM = '3.5.16'
 
-/** What people see of a deploy with debug output, and of a roll. */
+/** What users see of a bootstrap and an upgrade with debug output. */
 describe('log and summary', () => {
   let lab: Lab
   let deployed: RunResult
@@ -59,19 +59,19 @@ describe('log and summary', () => {
     expect(found).toEqual([])
   })
 
-  test('without being asked for there is none', async () => {
+  test('debug output is off by default', async () => {
     const health = await run({ ...(await lab.inputs(HOSTS, VERSION)), operation: 'health' })
     expect(health.log).not.toContain('::debug::')
   })
 
-  test('the log tells what is waited for and how long already, and what was sent', () => {
+  test('the log shows what the run waits for and for how long, and the upload progress', () => {
     expect(rolled.log).toMatch(/^etcd-\S+: .* \(\d.* so far\)$/m)
     expect(rolled.log).toMatch(
       new RegExp(`^${nameOf(1)}: etcd ${VERSION} sent, (\\S+) of \\1 MB \\(100 %\\)$`, 'm'),
     )
   })
 
-  test('decisions are notices, and there are no more annotations than are shown', () => {
+  test("decisions are notices, and annotations stay within GitHub's limit of ten", () => {
     const said = notices(rolled)
     expect(said.join('\n')).toMatch(/^leadership transferred from etcd-\S+ to etcd-\S+ at \S+ UTC$/m)
     expect(said.join('\n')).toMatch(/^snapshot of etcd-\S+: \/var\/backups\/etcd\//m)
@@ -91,7 +91,7 @@ describe('log and summary', () => {
     expect(rolled.summary).toMatch(/\| leader → follower \|/)
   })
 
-  test('every member has a bar that mermaid reads, its write gap, and its phases in the report', async () => {
+  test('every member has a bar in a valid mermaid chart, a write gap, and its phases in the report', async () => {
     const diagrams = await Promise.all(diagramsIn(rolled.summary).map(parseDiagram))
     expect(diagrams.map(({ kind }) => kind)).toEqual(['gantt'])
     const { tasks } = diagrams[0]!
@@ -117,14 +117,14 @@ describe('log and summary', () => {
     ).toMatch(/Roll 3 members/)
   })
 
-  test('the report holds the phases for machines', () => {
+  test('the JSON report lists the phases and matches its schema', () => {
     const { phases, roll } = rolled.report as { phases: unknown[]; roll: { rolled: string[] } }
     expect(phases.length).toBeGreaterThan(15)
     expect([...roll.rolled].sort()).toEqual(HOSTS.map(nameOf).sort())
     for (const { report } of [deployed, rolled]) expect(schemaFaults(report)).toEqual([])
   })
 
-  test('each plan can be made once more from its report, where no host is reached', async () => {
+  test('replay reproduces each plan from its report without contacting a host', async () => {
     for (const { report } of [deployed, rolled]) {
       const { plan } = report as { plan: { summary: string } }
       const { log, exitCode } = await replayed(report)

@@ -37,7 +37,7 @@ const expectNoNotes = async () => expect(await cluster.onAll(NOTES)).toEqual(clu
 const onItsHost = (line: string): string =>
   `${labCommand(cluster.lab)} exec $((\${ETCD_DEPLOY_MEMBER##*.} - 10)) -- sh -c '${line}'`
 
-/** Returns hooks that note their calls, and a function that reads those as "before 2". */
+/** Returns hooks that record their calls, and a function that reads them as "before 2". */
 const notingHooks = () => {
   const file = join(tmpdir(), `etcd-deploy-hooks-${process.pid}-${Date.now()}`)
   onTestFinished(() => rm(file, { force: true }))
@@ -56,7 +56,7 @@ const runDisturbed = async (inputs: Texts, disturbance: Disturbance): Promise<Ru
   return result
 }
 
-/** Reboots all hosts under a writer, and checks order, proof and canary. */
+/** Reboots all hosts under a writer, and checks the order, the boot IDs and the canary. */
 const expectWholeReboot = async (reboot: () => Promise<RunResult>): Promise<RunResult> => {
   const [before, leader] = await Promise.all([bootIds(), cluster.leaderNow()])
   const result = await cluster.underWrites(reboot)
@@ -68,7 +68,7 @@ const expectWholeReboot = async (reboot: () => Promise<RunResult>): Promise<RunR
   return result
 }
 
-describe('three members', () => {
+describe('restart and reboot of three members', () => {
   beforeAll(async () => {
     cluster = await clusterWithAuthentication(3)
     for (const host of cluster.hosts) {
@@ -81,7 +81,7 @@ describe('three members', () => {
   const expectServicesRun = async () =>
     expect(await cluster.onAll('systemctl is-active api shop')).toEqual(Array(3).fill('active\nactive'))
 
-  test('a restart that is killed is finished by the next run, and the one after that begins anew', async () => {
+  test('the next run finishes a killed restart, and the run after that starts a new one', async () => {
     const [boots, before, leader] = await Promise.all([bootIds(), cluster.starts(), cluster.leaderNow()])
     const [first, second] = cluster.hosts.filter((host) => host !== leader)
     await cluster.underWrites(async () => {
@@ -100,7 +100,7 @@ describe('three members', () => {
     expect((await cluster.operate('plan-restart')).outputs['plan-summary']).toMatch(/^restart 3 of 3 members/)
   })
 
-  test('all hosts are rebooted, no second run gets in, and each host is locked again', async () => {
+  test('reboots all hosts, keeps a second run out, and locks each host again after its boot', async () => {
     let second: RunResult | undefined
     const act = async () => {
       second = await cluster.operate('backup')
@@ -119,7 +119,7 @@ describe('three members', () => {
     await expectServicesRun()
   })
 
-  test('only hosts that need it are rebooted, also if before-member brings that about', async () => {
+  test('reboots only hosts that need it, including one that before-member marks', async () => {
     const before = await bootIds()
     expect((await cluster.operate('reboot')).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
     const patch = onItsHost('case $(hostname) in *-2) touch /run/reboot-required ;; esac')
@@ -130,11 +130,11 @@ describe('three members', () => {
     await expectNoNotes()
   })
 
-  test('a host that falls silent stops the run, and the next one goes on with the rest', async () => {
+  test('stops at a host that does not come back, and the next run continues with the rest', async () => {
     const [before, leader] = await Promise.all([bootIds(), cluster.leaderNow()])
     const [first, second] = cluster.hosts.filter((host) => host !== leader)
     const { hooks, calls } = notingHooks()
-    // Without its link, the host ends no connection.
+    // Without its link, the host cannot close its connections.
     const act: Disturbance['act'] = async (_, host) => {
       await cluster.lab.command('cut', String(host))
       return 'run' as const
@@ -160,7 +160,7 @@ describe('three members', () => {
     await expectNoNotes()
   })
 
-  test('a service that does not come back stops this run and the next, whose notes count for less than a day', async () => {
+  test('a service that does not come back stops this run and the next, and the marker files expire after a day', async () => {
     await cluster.onAll('touch /run/reboot-required /run/once')
     for (const host of cluster.hosts)
       await startService(cluster.lab, host, 'frail', 'ExecStartPre=/bin/test -e /run/once', ...AT_BOOT)
@@ -183,7 +183,7 @@ describe('three members', () => {
     expect(await summary()).toMatch(/^reboot 3 of 3 hosts/)
   })
 
-  test('what would not come back is refused, all at once', async () => {
+  test('reports at once everything that would keep a member from starting after a reboot', async () => {
     const { lab, name, addresses, login } = cluster
     await lab.on(
       1,

@@ -23,14 +23,14 @@ let cluster: Rollable
 let lab: Lab
 let base: Record<string, string>
 
-describe('a member that cannot start as asked is reverted, and those after it are not touched', () => {
+describe('a rolling change stops at the first failure, and leaves the remaining members alone', () => {
   shareUntilFailure(async () => {
     cluster = await rollable()
     lab = cluster.lab
     base = await cluster.inputs(FROM)
   })
 
-  test('the first one: a value that only etcd itself refuses', async () => {
+  test("rolls back the first member if etcd rejects a flag's value", async () => {
     const before = await mainPids(lab)
     const result = failed(await run({ ...base, ...FAILS_AT_START }))
     const { member, what, why, state, rolled, reverted, untouched } = saidOf(cluster, result)
@@ -50,7 +50,7 @@ describe('a member that cannot start as asked is reverted, and those after it ar
     expect(again.outputs).toMatchObject({ changed: 'false', healthy: 'true' })
   })
 
-  test('the last one: its binary is not what was sent', async () => {
+  test('rolls back the last member if its binary was corrupted after the upload', async () => {
     const before = await mainPids(lab)
     const inputs = {
       ...(await cluster.inputs(VERSION)),
@@ -74,14 +74,14 @@ describe('a member that cannot start as asked is reverted, and those after it ar
     expect(next.outputs['version']).toBe(VERSION)
   })
 
-  test('someone adds a member in the middle: the rest is left alone', { tags: ['long'] }, async () => {
+  test('stops if someone adds a member meanwhile', { tags: ['long'] }, async () => {
     const before = await mainPids(lab)
     const add = (host: number) =>
       `${etcdctl(lab, host)} member add other --learner --peer-urls=https://${lab.bridge}:2380`
     const inputs = {
       ...(await cluster.inputs(VERSION)),
       'etcd-args': '--heartbeat-interval=120',
-      // etcd takes no new member while one has been connected for less than 5 s.
+      // etcd accepts no new member while one has been connected for less than 5 s.
       'before-member': atTurn(
         lab,
         2,

@@ -21,11 +21,13 @@ let base: Record<string, string>
 const written: Acknowledged[] = []
 
 const WRITTEN = 'outside/'
-/** As long as etcdctl tries (its --command-timeout): where disks fill up on a busy machine, a leader may miss its own heartbeats. */
+/**
+ * etcdctl's --command-timeout. When disks fill up on a busy machine, a leader may miss its own heartbeats.
+ */
 const PATIENCE_MS = 5000
 const addresses = (): readonly string[] => HOSTS.map((host) => lab.hosts[host - 1]!.address)
 
-/** Writes through whoever takes it all the while. */
+/** Runs `work` while a client writes through any member that accepts writes. */
 const underWrites = async (work: () => Promise<RunResult>): Promise<RunResult> => {
   const prefix = `${WRITTEN}${Date.now()}/`
   const writer = startWriter({
@@ -45,7 +47,7 @@ const underWrites = async (work: () => Promise<RunResult>): Promise<RunResult> =
   }
 }
 
-/** Two megabytes a second, whether they are taken or not: a disk that is full shows when something is to be put on it. */
+/** Writes 2 MB per second and ignores failures, because a full disk shows only when something is written. */
 const underLoad = async <T>(work: () => Promise<T>): Promise<T> => {
   const gateways = addresses().map((address) => memberGateway(address, tls))
   const key = Buffer.from('large').toString('base64')
@@ -62,7 +64,7 @@ const underLoad = async <T>(work: () => Promise<T>): Promise<T> => {
   }
 }
 
-/** All that was ever acknowledged, asked of each member for itself. */
+/** Checks that each member has every acknowledged write. */
 const nothingIsLost = async (): Promise<void> => {
   for (const address of addresses()) {
     const has = await readBack(address, tls, WRITTEN)
@@ -72,10 +74,10 @@ const nothingIsLost = async (): Promise<void> => {
   }
 }
 
-/** Which member of the run that is, and how many it rolls before: the roll goes on from one place to the next. */
+/** The turn of the run at which the member fails. Each run continues where the previous one stopped. */
 const TURNS: Readonly<Record<Place, number>> = { first: 1, middle: 2, last: 2 }
 
-/** Lets the roll fail at one member, and takes the cause away again. */
+/** Makes the rolling change fail at one member, and then removes the cause. */
 const failsAt = async (cause: Cause, place: Place): Promise<void> => {
   const before = await mainPids(lab)
   const inputs = {
@@ -98,7 +100,7 @@ const failsAt = async (cause: Cause, place: Place): Promise<void> => {
   ])
   expect(await changedSince(lab, before)).toEqual([...rolled, member].sort())
   expect(result.outputs).toMatchObject({ changed: 'true', 'failed-writes': '0' })
-  // Of the start that failed, and of the one after it only where that failed too.
+  // The journal of the failed start is shown, and that of the rollback only if it failed too.
   expect(result.log.match(/^journalctl -u etcd on /gm)).toHaveLength(cause.stays ? 2 : 1)
   if (cause.stays) {
     expect(state).toMatch(/was rolled back.*still not healthy.*no space left on device/)
@@ -114,7 +116,10 @@ const failsAt = async (cause: Cause, place: Place): Promise<void> => {
   await Promise.all(HOSTS.map((host) => lab.on(host, cause.cure)))
 }
 
-/** The last member has no way back once it has served the new minor. It dies then, and systemd starts it again. */
+/**
+ * The last member cannot be rolled back once it has served the new minor. It is killed then, and systemd
+ * restarts it.
+ */
 const diesPastReturn = async (cause: Cause): Promise<void> => {
   const before = await mainPids(lab)
   const inputs = { ...base, ...cause.change }
@@ -149,7 +154,7 @@ const diesPastReturn = async (cause: Cause): Promise<void> => {
   await nothingIsLost()
 }
 
-describe('a member that cannot start as asked is reverted, and those after it are not touched', () => {
+describe('a member that fails to start is rolled back, and the remaining members are left alone', () => {
   shareUntilFailure(async () => {
     cluster = await rollable(OLD, giveSmallDisks)
     lab = cluster.lab
@@ -162,7 +167,7 @@ describe('a member that cannot start as asked is reverted, and those after it ar
     Promise.all(HOSTS.map(async (host) => cause.prepare?.(lab, host)))
 
   for (const [index, cause] of CAUSES.entries()) {
-    test(`${cause.name}: the first, the middle and the last one, and then the roll ends`, async () => {
+    test(`${cause.name}: at the first, middle and last member, after which the change completes`, async () => {
       const previous = CAUSES[index - 1]
       if (previous !== undefined) {
         await prepare(previous)

@@ -3,29 +3,29 @@ import { VERSION } from '../support/lab.js'
 import { foreignCertificate } from '../support/openssl.js'
 import { HOSTS } from '../support/roll-faults.js'
 
-/** Where of a roll a member fails: with nobody rolled, between two others, with nobody left. */
+/** The position of the failing member in a rolling change. */
 export type Place = 'first' | 'middle' | 'last'
 
-/** Why a member cannot start as asked, though all was well when it was prepared. */
+/** A reason for a member to fail at its start, although the preflight checks passed. */
 export interface Cause {
   readonly name: string
-  /** What the roll is to change, of a cluster that runs what the cause before it has left. */
+  /** The inputs to change, starting from the cluster that the previous cause left. */
   readonly change: Readonly<Record<string, string>>
-  /** What the failure says of it. */
+  /** What the failure message must match. */
   readonly says: Readonly<Record<Place, RegExp>>
-  /** The member is in the same trouble when it is reverted. */
+  /** The problem persists after the rollback. */
   readonly stays?: true
-  /** Done on a host before anything is wrong. */
+  /** Runs on each host before the problem is introduced. */
   readonly prepare?: (lab: Lab, host: number) => Promise<unknown>
-  /** Shell line for the host, a moment before the member's turn. */
+  /** Shell command that introduces the problem just before the member's turn. */
   readonly breaks: (place: Place) => string
-  /** Shell line for the host that takes the cause away. */
+  /** Shell command that removes the problem. */
   readonly cure: string
 }
 
 /**
- * Lets `line` happen on the host as root when etcd is started next, once: between the moment when everything was checked and that
- * when etcd looks, which is where trouble of this kind cannot be seen before.
+ * Runs `line` once as root at etcd's next start. That is after all checks, so none of them can detect the
+ * problem.
  */
 const atNextStart = (line: string): string => {
   const folder = '/run/systemd/system/etcd.service.d'
@@ -53,7 +53,7 @@ const FOREIGN_KEY = `install -m 600 -o etcd /run/foreign-key.pem ${PKI}/etcd-key
 
 const everywhere = (says: RegExp): Cause['says'] => ({ first: says, middle: says, last: says })
 
-/** In this order, each from where the one before it has led. */
+/** The order matters: each cause starts from the state that the previous one left. */
 export const CAUSES: readonly Cause[] = [
   {
     name: 'its binary is broken',
@@ -70,7 +70,7 @@ export const CAUSES: readonly Cause[] = [
     cure: 'true',
   },
   {
-    name: 'a flag names a file that is not there',
+    name: 'a flag refers to a missing file',
     change: {
       'etcd-args':
         '--auth-token=jwt,pub-key=/etc/jwt/public.pem,priv-key=/etc/jwt/private.pem,sign-method=RS256',
@@ -121,12 +121,14 @@ export const CAUSES: readonly Cause[] = [
   },
 ]
 
-/** A disk for the data of each member that is soon filled, with room for what a restart takes while it is not. */
+/** Gives each member a small data disk that fills quickly, but has enough space for a restart. */
 export const giveSmallDisks = async (lab: Lab): Promise<void> => {
   await Promise.all(HOSTS.map((host) => lab.command('tmpfs', String(host), '/var/lib/etcd', '1200M')))
 }
 
-/** Kills the member of the host once it has been ready for a while, so that it was seen healthy on a busy machine too. */
+/**
+ * Kills the host's member some seconds after it is ready, so that even on a busy machine it was seen healthy.
+ */
 export const DIES_ONCE_READY = atNextStart(
   'systemd-run --quiet sh -c "until systemctl is-active -q etcd; do sleep 0.1; done; sleep 6; systemctl kill -s KILL etcd; systemctl daemon-reload"',
 )

@@ -15,7 +15,7 @@ const SWAP = 'put the new files of the member in place'
 const RESTART = 'restart etcd'
 const CONFIRM = 'confirm the change'
 
-describe('a roll that loses the network to one host', () => {
+describe('a rolling change that loses the network', () => {
   let lab: Lab
   let victims: Victims
 
@@ -41,7 +41,7 @@ describe('a roll that loses the network to one host', () => {
     ['before it is confirmed', CONFIRM],
   ] as const)
     test(
-      `to the second member ${when}, until its host has confirmed or reverted the change`,
+      `to the second member ${when} fails, and that host confirms or rolls back by itself`,
       longUnless(command === RESTART),
       async () => {
         const endured = await victims.endure(async () => {
@@ -67,25 +67,21 @@ describe('a roll that loses the network to one host', () => {
     ['when it is to be restarted', RESTART],
     ['before it is confirmed', CONFIRM],
   ] as const)
-    test(
-      `to the second member ${when} for a moment: the roll goes on`,
-      longUnless(command === CONFIRM),
-      async () => {
-        const endured = await victims.endure(async () => {
-          const act = async (_started: unknown, its: number): Promise<Fate> => {
-            await lab.command('cut', String(its))
-            void sleep(2500).then(() => lab.command('mend', String(its)))
-            return 'run'
-          }
-          const result = await victims.disturb({ command, turn: 2, act })
-          expect(result.outputs).toMatchObject({ failure: '', healthy: 'true', changed: 'true' })
-        }, 'at once')
-        expect(endured.problems).toEqual([])
-      },
-    )
+    test(`briefly to the second member ${when} continues`, longUnless(command === CONFIRM), async () => {
+      const endured = await victims.endure(async () => {
+        const act = async (_started: unknown, its: number): Promise<Fate> => {
+          await lab.command('cut', String(its))
+          void sleep(2500).then(() => lab.command('mend', String(its)))
+          return 'run'
+        }
+        const result = await victims.disturb({ command, turn: 2, act })
+        expect(result.outputs).toMatchObject({ failure: '', healthy: 'true', changed: 'true' })
+      }, 'at once')
+      expect(endured.problems).toEqual([])
+    })
 
   test(
-    'to another member while the second one restarts: that one is reverted, and no other is begun',
+    'to another member while the second one restarts fails, and the cluster recovers',
     { tags: ['long'] },
     async () => {
       const endured = await victims.endure(async () => {

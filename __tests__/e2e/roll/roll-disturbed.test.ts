@@ -18,18 +18,18 @@ const FROM = '3.5.16'
 let cluster: AtWork
 let folder: string
 
-/** The leader, and the others in the order in which a roll takes them. */
+/** Returns the leader, and the followers in the order in which they are restarted. */
 const roles = async () => {
   const leader = await cluster.leaderNow()
   const [first, second] = cluster.hosts.filter((host) => host !== leader)
   return { leader, first: first!, second: second! }
 }
 const places = (...hosts: readonly number[]): readonly number[] => hosts.map((host) => host - 1)
-/** Hosts whose etcd is another process than it was. */
+/** Returns the hosts whose etcd was restarted. */
 const restartedSince = async (before: readonly number[]): Promise<readonly number[]> =>
   (await cluster.starts()).flatMap((at, place) => (at === before[place] ? [] : [place + 1]))
 
-describe('a cluster that others work on too', () => {
+describe('outside interference with a rolling change', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, FROM)
     folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-disturbed-'))
@@ -39,7 +39,7 @@ describe('a cluster that others work on too', () => {
     }
   })
 
-  test('a second run is refused and names the first, which rolls on as if alone', async () => {
+  test('refuses a second run and reports the first, which continues undisturbed', async () => {
     const goOn = join(folder, 'go-on')
     const inputs = await cluster.inputs(FROM, {
       'etcd-args': '--snapshot-count=40000',
@@ -65,7 +65,7 @@ describe('a cluster that others work on too', () => {
   })
 
   test(
-    'the leader is moved by hand onto the very member in hand: it is moved on, to one that is rolled',
+    'transfers leadership to an updated member if it was moved by hand to the member whose turn it is',
     { tags: ['long'] },
     async () => {
       const { leader, first, second } = await roles()
@@ -88,7 +88,7 @@ describe('a cluster that others work on too', () => {
     },
   )
 
-  test('a member is down: it is repaired first, and no other one is touched before it serves', async () => {
+  test('repairs a stopped member before it touches any other', async () => {
     const { leader, first, second } = await roles()
     await cluster.lab.on(second, 'systemctl stop etcd')
     const watched = await watch(cluster, () => cluster.go(FROM, { 'etcd-args': '--snapshot-count=20000' }))
@@ -114,7 +114,7 @@ describe('a cluster that others work on too', () => {
       fix: 'umount /var/lib/etcd',
     },
   ])(
-    'a member $problem: the run is refused, and its advice works',
+    'refuses a run if a member $problem, and the advice works',
     { tags: ['long'] },
     async ({ inject, inputs, advice, fix }) => {
       const { second } = await roles()
@@ -127,27 +127,35 @@ describe('a cluster that others work on too', () => {
     },
   )
 
-  test('a member is down and cannot be repaired: the others are left alone', { tags: ['long'] }, async () => {
-    const { second } = await roles()
-    // No plan notices an empty log file, but etcd panics on it.
-    const stray = '/var/lib/etcd/member/wal/0000000000000005-0000000000000000.wal'
-    await cluster.lab.on(second, `systemctl stop etcd; install -o etcd -m 600 /dev/null ${stray}`)
-    const before = await cluster.starts()
-    const inputs = { 'etcd-args': '--snapshot-count=10000', 'health-timeout': '10s' }
-    const result = failed(await cluster.go(FROM, inputs))
-    const { member, what, why, state, rolled, untouched } = saidOf(cluster, result)
-    expect([member, rolled, untouched]).toEqual([second, [], cluster.hosts.filter((host) => host !== second)])
-    expect(what).toContain('did not become healthy')
-    expect(why).toContain('panic: cannot use none as id')
-    expect(state).toMatch(/was rolled back.*still not healthy.*cannot use none as id/)
-    expect(result.outputs['changed']).toBe('true')
-    expect(await restartedSince(before)).toEqual([second])
-    await cluster.lab.on(second, `rm ${stray}`)
-    passed(await cluster.go(FROM, inputs))
-  })
+  test(
+    'leaves the other members alone if a stopped member cannot be repaired',
+    { tags: ['long'] },
+    async () => {
+      const { second } = await roles()
+      // No plan notices an empty log file, but etcd panics on it.
+      const stray = '/var/lib/etcd/member/wal/0000000000000005-0000000000000000.wal'
+      await cluster.lab.on(second, `systemctl stop etcd; install -o etcd -m 600 /dev/null ${stray}`)
+      const before = await cluster.starts()
+      const inputs = { 'etcd-args': '--snapshot-count=10000', 'health-timeout': '10s' }
+      const result = failed(await cluster.go(FROM, inputs))
+      const { member, what, why, state, rolled, untouched } = saidOf(cluster, result)
+      expect([member, rolled, untouched]).toEqual([
+        second,
+        [],
+        cluster.hosts.filter((host) => host !== second),
+      ])
+      expect(what).toContain('did not become healthy')
+      expect(why).toContain('panic: cannot use none as id')
+      expect(state).toMatch(/was rolled back.*still not healthy.*cannot use none as id/)
+      expect(result.outputs['changed']).toBe('true')
+      expect(await restartedSince(before)).toEqual([second])
+      await cluster.lab.on(second, `rm ${stray}`)
+      passed(await cluster.go(FROM, inputs))
+    },
+  )
 
   test(
-    'a member that was rolled is taken back by hand: the roll stops there, and the next one puts it right',
+    'stops if an updated member is downgraded by hand, and the next run corrects it',
     { tags: ['long'] },
     async () => {
       const { leader, first, second } = await roles()

@@ -7,13 +7,13 @@ import { expectUndisturbed, watch } from '../support/roll-watch.js'
 import { runningArgv } from '../support/shape.js'
 
 const MIDDLE = '3.5.16'
-/** On a busy machine a slow answer does not tell that a member is down. */
+/** On a busy machine, a slow answer does not mean that a member is down. */
 const PATIENCE = { answerMs: 4000 }
 const FLAGS = { 'etcd-args': '--snapshot-count=40000' }
 
 let cluster: AtWork
 
-/** Rolls all five members under watch. */
+/** Applies a rolling change to all five members while clients write. */
 const rolled = async (what: string, version: string, more: Readonly<Record<string, string>> = {}) => {
   const watched = await watch(cluster, () => cluster.go(version, more), PATIENCE)
   expectUndisturbed(`5 members, ${what}`, watched)
@@ -23,13 +23,13 @@ const rolled = async (what: string, version: string, more: Readonly<Record<strin
   return watched
 }
 
-describe('five members at work', () => {
+describe('five members under writes', () => {
   beforeAll(async () => {
     cluster = await clusterAtWork(5, OLD)
   })
   afterAll(() => cluster?.leave())
 
-  test('are upgraded by a minor and a patch, get another flag, and learn of a second CA', async () => {
+  test('get a minor and a patch upgrade, a new flag and a second trusted CA', async () => {
     const minor = await rolled(`${OLD} -> ${MIDDLE}`, MIDDLE)
     expect(minor.result.log).toMatch(/5 voters, 1 down.*quorum 3/)
 

@@ -24,8 +24,8 @@ const beginAt = async (version: string): Promise<void> => {
   if ((await cluster.versions()).some((served) => served !== version)) passed(await cluster.go(version))
 }
 
-/** One cluster of three members, brought from release to release while others write to it. */
-describe('three members at work', () => {
+/** The tests share one cluster of three members, which is upgraded step by step while clients write. */
+describe('a rolling change of three members under writes', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(HOSTS.length, OLD)
     folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-roll-'))
@@ -35,7 +35,7 @@ describe('three members at work', () => {
     }
   })
 
-  test('are upgraded by a minor as planned: the plan changed nothing, the leader went last, hooks and journals tell of it', async () => {
+  test('applies a planned minor upgrade with the leader last, runs the hooks, and logs to the journals', async () => {
     const before = await worldOf(cluster.lab, HOSTS)
     const planned = await cluster.go(MIDDLE, { operation: 'plan' })
     expect(planned.errors).toEqual([])
@@ -99,7 +99,7 @@ describe('three members at work', () => {
     await cluster.expectClean()
   })
 
-  test('are not touched where the plan that was reviewed is no longer the one, and are upgraded where it is', async () => {
+  test('refuses a stale approved plan, and upgrades once the plan matches again', async () => {
     await beginAt(MIDDLE)
     const planned = await cluster.go(VERSION, { operation: 'plan' })
     const digest = planned.outputs['plan-digest'] ?? ''
@@ -123,28 +123,24 @@ describe('three members at work', () => {
     await cluster.expectClean()
   })
 
-  test(
-    'have only that member restarted which runs with other flags than its unit has',
-    { tags: ['long'] },
-    async () => {
-      await beginAt(VERSION)
-      await cluster.lab.on(
-        2,
-        'sed -i s/snapshot-count=50000/snapshot-count=40000/ /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl restart etcd',
-      )
-      await cluster.lab.on(
-        2,
-        'sed -i s/snapshot-count=40000/snapshot-count=50000/ /etc/systemd/system/etcd.service',
-      )
-      const result = await cluster.go(VERSION)
-      passed(result)
-      expect(reportOf(result).roll?.rolled).toEqual([cluster.name(2)])
-      expect(await runningArgv(cluster.lab, 2)).toContain('--snapshot-count=50000')
-    },
-  )
+  test('restarts only the member whose running flags differ from its unit', { tags: ['long'] }, async () => {
+    await beginAt(VERSION)
+    await cluster.lab.on(
+      2,
+      'sed -i s/snapshot-count=50000/snapshot-count=40000/ /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl restart etcd',
+    )
+    await cluster.lab.on(
+      2,
+      'sed -i s/snapshot-count=40000/snapshot-count=50000/ /etc/systemd/system/etcd.service',
+    )
+    const result = await cluster.go(VERSION)
+    passed(result)
+    expect(reportOf(result).roll?.rolled).toEqual([cluster.name(2)])
+    expect(await runningArgv(cluster.lab, 2)).toContain('--snapshot-count=50000')
+  })
 
   test(
-    'keep the member that before-member did not let go, and the next run continues from there',
+    'stops at the member for which before-member fails, and the next run continues there',
     { tags: ['long'] },
     async () => {
       await beginAt(VERSION)
@@ -176,7 +172,7 @@ describe('three members at work', () => {
     },
   )
 
-  test('learn of a second CA, and are left alone when all is as asked', { tags: ['long'] }, async () => {
+  test('adds a second trusted CA, and changes nothing when repeated', { tags: ['long'] }, async () => {
     await beginAt(VERSION)
     const bundle = [cluster.lab.ca.certFile, cluster.lab.ca.ecdsaCertFile].map((file) =>
       readFile(file, 'utf8'),

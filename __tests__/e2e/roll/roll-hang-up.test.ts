@@ -24,7 +24,7 @@ const slowPeer = (address: string): string =>
 
 for (const version of RELEASES)
   test(
-    `etcd ${version} is ended early, counts as stopped cleanly, and loses no write if all hosts then lose power`,
+    `etcd ${version} ends early on SIGHUP, counts as stopped cleanly, and loses no write if all hosts then lose power`,
     longUnless(version === VERSION),
     async ({ skip }) => {
       skip(missing.includes(version))

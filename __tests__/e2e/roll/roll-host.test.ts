@@ -31,7 +31,7 @@ const stage = (host: number): Promise<void> =>
   })
 const versions = async (): Promise<readonly (string | undefined)[]> =>
   (await world.observe()).members.map(({ ready, status }) => (ready ? status?.version : undefined))
-/** Looks until the members serve these versions; fails after the time, with what was seen last. */
+/** Polls until the members serve these versions. On a timeout it fails with the last observation. */
 const untilServing = async (wanted: readonly (string | undefined)[], withinMs: number): Promise<void> => {
   let seen = await versions()
   for (const end = Date.now() + withinMs; seen.join() !== wanted.join() && Date.now() < end;) {
@@ -47,8 +47,8 @@ const traces = (host: number): Promise<string> =>
   )
 const dataBefore = (host: number): Promise<string> => lab.on(host, 'stat -c %i /var/lib/etcd/member/wal')
 
-/** What the hosts do by themselves, tried on the three members of a real cluster. */
-describe('a member in the middle of a change', () => {
+/** Tests the host scripts on the three members of a real cluster. */
+describe('the SSH driver on real hosts', () => {
   shareUntilFailure(async () => {
     members = await threeMembers()
     lab = members.lab
@@ -56,8 +56,8 @@ describe('a member in the middle of a change', () => {
     return () => Promise.all(sessions.map((open) => open.close()))
   })
 
-  // journald does not know of every process that ends at once which start of the service it was.
-  test('is heard to the last word, however short it lived', async () => {
+  // journald cannot always attribute the output of a short-lived process to a start of its service.
+  test('reads the exit reason of a service, however briefly it ran', async () => {
     const unit = `[Service]\nType=notify\nExecStart=/bin/sh -c 'echo "$(date +%%N) is not what I want" >&2; exit 3'`
     await lab.on(1, `cat >/etc/systemd/system/lab-short.service <<'U'\n${unit}\nU\nsystemctl daemon-reload`)
     for (let start = 1; start <= 20; start++) {
@@ -70,7 +70,7 @@ describe('a member in the middle of a change', () => {
     }
   })
 
-  test('is seen as it is', async () => {
+  test('observes the state of every member', async () => {
     const view = await world.observe()
     expect(view.members.map((member) => member.name)).toEqual(HOSTS.map(name))
     for (const member of view.members) {
@@ -89,7 +89,7 @@ describe('a member in the middle of a change', () => {
     expect(view.clusterVersion).toBe('3.5.0')
   })
 
-  test('hashes alike on all, and hands over the leadership when asked', async () => {
+  test('gets equal hashes from all members, and transfers leadership', async () => {
     const hashes = await world.hashKv('0', 'one by one')
     expect(hashes.map(({ member }) => member)).toEqual(HOSTS.map(name))
     expect(new Set(hashes.map(({ hash }) => hash)).size).toBe(1)
@@ -106,7 +106,7 @@ describe('a member in the middle of a change', () => {
     await expect(world.moveLeader(leader.name, heir(leader))).rejects.toThrow(/cannot transfer leadership to/)
   })
 
-  test('goes back by itself when its run died, and nobody but root could see the key meanwhile', async () => {
+  test('a host rolls back by itself after its run died, and only root could read the key meanwhile', async () => {
     const wal = await dataBefore(1)
     const key = await lab.on(1, 'cat /etc/kubernetes/ssl/etcd-key.pem')
     const [own] = await members.connect([1])
@@ -125,7 +125,7 @@ describe('a member in the middle of a change', () => {
     await dying.arm(name(1), 6)
     await dying.swap(name(1))
     await dying.restart(name(1))
-    // The session is lost, not closed by us.
+    // Simulate a lost connection rather than closing the session.
     await lab.on(1, `pkill -KILL -f 'sshd: root@[n]otty'; true`)
     use(await members.connect(HOSTS))
     await untilServing([VERSION, OLD, OLD], 5000)
@@ -140,7 +140,7 @@ describe('a member in the middle of a change', () => {
     expect(await world.disarm(name(1))).toBe('reverted')
   })
 
-  test('stays changed once it is confirmed, and the host tells who did it', async () => {
+  test('a confirmed change stays, and the journal records who made it', async () => {
     await stage(1)
     await world.audit(name(1), `${OLD} -> ${VERSION}: restarting`)
     await world.arm(name(1), 5)
@@ -160,7 +160,7 @@ describe('a member in the middle of a change', () => {
   const DROP_IN = `${UNIT}.d/lab.conf`
   const described = (text: string) => `printf '[Unit]\\nDescription=${text}\\n' >${DROP_IN}`
   test.each([
-    ['a unit that it has read', 0, 'true'],
+    ['a unit that systemd has read', 0, 'true'],
     [
       'a unit that was edited',
       1,
@@ -171,14 +171,14 @@ describe('a member in the middle of a change', () => {
       1,
       `sed -i 's/^Description=.*/Description=stale/' ${UNIT} && systemctl daemon-reload && touch -d yesterday /tmp/unit && mv /tmp/unit ${UNIT}`,
     ],
-    ['a drop-in that it has read', 0, `${described('read')} && systemctl daemon-reload`],
+    ['a drop-in that systemd has read', 0, `${described('read')} && systemctl daemon-reload`],
     [
       'a drop-in with an older time',
       1,
       `${described('stale')} && systemctl daemon-reload && ${described('older')} && touch -d yesterday ${DROP_IN}`,
     ],
     ['a drop-in that was removed', 1, `${described('stale')} && systemctl daemon-reload && rm ${DROP_IN}`],
-  ])('with %s, has systemd reload %i times in a turn', async (_, times, change) => {
+  ])('with %s, reloads systemd %i times in a turn', async (_, times, change) => {
     const reloads = async () =>
       Number(await lab.on(1, `journalctl --sync; journalctl -q _PID=1 -o cat | grep -c '^Reloading\\.'`))
     await lab.on(
@@ -199,7 +199,7 @@ describe('a member in the middle of a change', () => {
     }
   })
 
-  test('leaves no unit loaded if somebody else had systemd reload meanwhile', async () => {
+  test('leaves no rollback unit loaded if someone else reloaded systemd meanwhile', async () => {
     await stage(1)
     await world.arm(name(1), 60)
     await lab.on(1, 'systemctl daemon-reload')
@@ -207,7 +207,7 @@ describe('a member in the middle of a change', () => {
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
   })
 
-  test('goes back at once when asked, twice, and when timer and run come together', async () => {
+  test('rolls back on request, only once when asked twice or when the timer fires at the same time', async () => {
     const [first] = await versions()
     await stage(2)
     await world.arm(name(2), 60)
@@ -234,7 +234,7 @@ describe('a member in the middle of a change', () => {
     expect(await lab.on(2, `journalctl -q -t etcd-deploy -o cat | grep -c 'was not confirmed'`)).toBe('2\n')
   })
 
-  test('is not restarted where it never saw the change', async () => {
+  test('rolls back without a restart if etcd never ran with the change', async () => {
     await stage(3)
     const { mainPid } = (await world.observe()).members[2]!
     await world.arm(name(3), 60)
@@ -244,7 +244,7 @@ describe('a member in the middle of a change', () => {
     expect(await lab.on(3, 'readlink /opt/kube/bin/etcd')).toContain(OLD)
   })
 
-  test('is back before its etcd starts where the host lost power with the change unconfirmed', async () => {
+  test('a host that lost power rolls back an unconfirmed change before etcd starts', async () => {
     const [first] = await versions()
     await stage(3)
     await world.arm(name(3), 300)

@@ -12,15 +12,15 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 import { shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
-/** The lock of a run, and the one of earlier versions, which is held too. */
+/** A run holds both its own lock and that of earlier releases. */
 const LOCK = '/run/etcd-deploy/etcd.lock'
 const OLD_LOCK = '/run/etcd-deploy-etcd.lock'
 const tried = (lock: string): string => `flock -n ${lock} true || echo locked`
 
-/** On a busy machine the few seconds that a cancel leaves may be too short; then it is tried once more. */
+/** On a busy machine the few seconds that a cancel allows may be too short, so the test tries again. */
 const TRIES = 2
 
-describe('a roll that is cancelled inside the step of its second member', () => {
+describe("a rolling change cancelled during the second member's turn", () => {
   let lab: Lab
   let victims: Victims
 
@@ -32,7 +32,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
 
   const pids = (): Promise<readonly string[]> =>
     Promise.all(HOSTS.map(async (host) => (await lab.on(host, 'pidof etcd || true')).trim()))
-  /** Hosts whose lock somebody holds. */
+  /** Returns for each host whether its locks are held. */
   const locked = async (): Promise<readonly string[]> =>
     Promise.all(HOSTS.map((host) => lab.on(host, `${tried(OLD_LOCK)}; ${tried(LOCK)}`)))
 
@@ -41,11 +41,11 @@ describe('a roll that is cancelled inside the step of its second member', () => 
     /** From the signal to the end of the run. */
     readonly tookMs: number
     readonly host: number
-    /** Numbers of the hosts whose etcd is another process than before. */
+    /** The hosts whose etcd was restarted. */
     readonly restarted: readonly number[]
   }
 
-  /** Does something to the run when it sends that command to its second member, `afterMs` later. */
+  /** Calls `act` on the run, `afterMs` after it sends `command` to its second member. */
   const signalled = async (
     command: string,
     afterMs: number,
@@ -77,7 +77,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
     ['when it is confirmed', 'confirm the change', 0],
   ] as const)
     test(
-      `${when}: that one is finished or reverted, the third is not begun, all is released`,
+      `${when}: finishes or rolls back that member, skips the third, and releases the locks`,
       longUnless(when === 'while it becomes healthy'),
       async () => {
         let tries = 0
@@ -93,7 +93,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
           expect(restarted.length).toBeLessThan(3)
           isOverdue = failure.includes('not everything could be')
           if (isOverdue) {
-            // True in any case: it says what it left, and endure shows that the next run makes all of it as asked.
+            // Even then the run reports what it left, and `endure` verifies that the next run converges.
             expect(failure, shownLog(result)).toMatch(/still in progress: \S.*change was not/s)
             expect(tookMs, shownLog(result)).toBeLessThan(CANCEL.sigkillAfterMs)
             return
@@ -113,7 +113,7 @@ describe('a roll that is cancelled inside the step of its second member', () => 
     )
 
   test(
-    'and once more at once: it ends, the post step says so, and the next run settles what is left',
+    'exits at once on a second signal, the post step warns, and the next run finishes the change',
     { tags: ['long'] },
     async () => {
       const endured = await victims.endure(async () => {

@@ -4,10 +4,10 @@ import { changes, type KillPoint, killPoints, oneOfEachKind, pointName } from '.
 import { lineOf, makeVictims, type Victims } from '../support/roll-kill.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
-/** The commands in which the runner is killed every time. `script/kill-points roll` tries every point of all. */
+/** The commands at which the runner is always killed. `script/kill-points roll` tries all points. */
 const USUAL = ['check whether the login runs commands', 'restart etcd', 'run etcdctl move-leader']
 
-describe('a roll whose runner is killed leaves hosts that heal, and the next run converges', () => {
+describe('the hosts recover and the next run converges if the runner is killed in a rolling change', () => {
   let victims: Victims
   /** One point in each kind of command that changes something. */
   let points: readonly KillPoint[]
@@ -18,7 +18,7 @@ describe('a roll whose runner is killed leaves hosts that heal, and the next run
     return () => victims.close()
   })
 
-  /** Kills a roll at each of these points, and returns what is not as it should be afterwards. */
+  /** Kills a rolling change at each of these points, and returns the problems found afterwards. */
   const problemsAt = async (chosen: readonly KillPoint[]): Promise<readonly string[]> => {
     const problems: string[] = []
     for (const point of chosen) {
@@ -29,13 +29,13 @@ describe('a roll whose runner is killed leaves hosts that heal, and the next run
     return problems
   }
 
-  test('inside its login, a restart, and the move of the leadership', async () => {
+  test('during the login, a restart and the leadership transfer', async () => {
     const chosen = points.filter(({ command }) => USUAL.includes(command))
     expect(new Set(chosen.map(({ command }) => command))).toEqual(new Set(USUAL))
     expect(await problemsAt(chosen)).toEqual([])
   })
 
-  test('inside a change of any other kind', { tags: ['long'], timeout: 2_400_000 }, async () => {
+  test('during each other kind of modifying command', { tags: ['long'], timeout: 2_400_000 }, async () => {
     const chosen = points.filter(({ command }) => !USUAL.includes(command))
     expect(chosen.length).toBeGreaterThan(8)
     expect(await problemsAt(chosen)).toEqual([])

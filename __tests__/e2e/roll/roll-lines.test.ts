@@ -12,7 +12,7 @@ const [V35, V36, V37] = LATEST
 const missing = missingIn(await e2eLab(), LATEST)
 const why = missing.length > 0 ? ` (skipped: this machine cannot have etcd ${missing.join(', ')})` : ''
 
-describe.skipIf(missing.length > 0)(`three members on the lines of today${why}`, () => {
+describe.skipIf(missing.length > 0)(`three members on the current etcd minor versions${why}`, () => {
   let cluster: AtWork
   beforeEach(async () => {
     cluster = await clusterAtWork(3, V35)

@@ -4,9 +4,9 @@ import type { RunResult } from '../../../lab/runner.js'
 import { reportOf } from '../support/findings.js'
 import { HOSTS, mainPids, type Rollable } from '../support/roll-faults.js'
 
-/** What the report of a roll that failed says of the members, as numbers of hosts. */
+/** What the report of a failed rolling change contains, with members as host numbers. */
 export interface Said {
-  /** The member that the roll stopped at. */
+  /** The member at which the change stopped. */
   readonly member: number
   readonly what: string
   readonly why: string
@@ -33,6 +33,6 @@ export const saidOf = ({ name }: Pick<Rollable, 'name'>, result: RunResult): Sai
   }
 }
 
-/** Hosts whose members are not the processes that they were. */
+/** Returns the hosts whose etcd was restarted. */
 export const changedSince = async (lab: Lab, before: readonly string[]): Promise<readonly number[]> =>
   (await mainPids(lab)).flatMap((pid, at) => (pid === before[at] ? [] : [at + 1]))

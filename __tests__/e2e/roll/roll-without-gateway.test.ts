@@ -9,8 +9,8 @@ import { passed } from '../support/shape.js'
 const OFF = '--enable-grpc-gateway=false'
 const ON = '--enable-grpc-gateway=true'
 
-describe('a cluster whose JSON gateway is switched off', () => {
-  test('is rolled all the same, by etcdctl alone: as it is switched off, and on again', async () => {
+describe('a cluster whose JSON gateway is disabled', () => {
+  test('is changed with etcdctl as the write probe, both when disabling and when enabling the gateway', async () => {
     const { lab, inputs } = await rollable()
     const rolls = async (version: string, flags: string): Promise<RunResult> => {
       const before = await mainPids(lab)

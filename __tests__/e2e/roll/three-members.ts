@@ -12,7 +12,7 @@ import { desiredOf } from '../../etcd/desired.fixture.js'
 import { siteOf } from '../../host/site.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 
-/** What the members are deployed with; VERSION is in their stores. */
+/** The deployed release. VERSION is uploaded too, but not in use. */
 export const DEPLOYED = '3.5.16'
 const HOSTS = [1, 2, 3]
 
@@ -25,7 +25,7 @@ export interface ThreeMembers {
   worldOver(sessions: readonly HostSession[]): ClusterDriver
 }
 
-/** Deploys a cluster onto three fresh hosts with the action, and sends them a newer release that nothing uses yet. */
+/** Deploys a cluster to three blank hosts, and uploads a newer release that nothing uses yet. */
 export const threeMembers = async (): Promise<ThreeMembers> => {
   const lab = await e2eLab()
   await resetHosts(lab)

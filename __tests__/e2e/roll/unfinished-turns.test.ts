@@ -41,7 +41,7 @@ const flag = (count: number): Texts => ({ 'etcd-args': `--snapshot-count=${count
 const markerFiles = async (): Promise<readonly string[]> =>
   (await cluster.onAll('ls /var/lib/etcd-deploy/etcd | grep ^turn; true')).filter(Boolean)
 
-describe('a turn that a run leaves unfinished', () => {
+describe("a member's turn that a run left unfinished", () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, OLD)
     folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-turns-'))
@@ -75,7 +75,7 @@ describe('a turn that a run leaves unfinished', () => {
     expect(await markerFiles()).toEqual([])
   })
 
-  test('outlasts a kill after before-member and a run without hooks, and another operation finishes it', async () => {
+  test('persists through a kill after before-member and a run without hooks, and another operation finishes it', async () => {
     const starts = await cluster.starts()
     const killed = await cluster.go(OLD, { ...flag(50_002), ...hooks({ before: 'kill -KILL $PPID' }) })
     expect(killed.signal).toBe('SIGKILL')

@@ -1,4 +1,4 @@
-/** One cluster that kubespray has set up, from the first look at it to the action's own layout and the next minor. */
+/** Takes one kubespray cluster from the first plan to `layout: own` and the next minor version. */
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { LAYOUT_VERSION } from '../../../lab/layouts/lay-out.js'
@@ -82,7 +82,7 @@ step('backup leaves a snapshot on one host', async () => {
   await cluster.expectFilesUnchanged()
 })
 
-step("a newer release comes by a drop-in, and kubespray's files stay", async () => {
+step("an upgrade uses a drop-in, and leaves kubespray's files unchanged", async () => {
   await change({ ...KEYLESS, version: VERSION })
   expect(await versions()).toEqual(thrice(VERSION))
   expect(await onAll(lab, 'ls /etc/systemd/system/etcd.service.d')).toEqual(thrice('zz-etcd-deploy.conf'))
@@ -106,7 +106,7 @@ longStep('certificates are renewed in place and without a restart, and the other
 })
 
 longStep(
-  "layout: own gives the members the action's unit, program and user, with their settings",
+  "layout: own gives the members the action's unit, binary and user, and keeps their settings",
   async () => {
     const members = () => cluster.etcdctl('member', 'list', '--command-timeout=60s')
     const before = await members()

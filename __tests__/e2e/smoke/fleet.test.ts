@@ -10,7 +10,7 @@ import { outcome } from '../../report/samples.js'
 import { reportOf } from '../support/findings.js'
 import { shownLog } from '../support/shape.js'
 
-test('clusters names the waves of a file, and overview is red until each cluster has a report', async () => {
+test('clusters lists the waves of a cluster file, and overview fails until each cluster has a report', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-fleet-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   const [config, reports] = [join(folder, 'clusters.yml'), join(folder, 'reports')]

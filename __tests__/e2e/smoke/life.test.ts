@@ -1,4 +1,4 @@
-/** One cluster of the action's own, from `init` to `destroy`: every operation, on real hosts. */
+/** Runs every operation on one cluster on real hosts, from `init` to `destroy`. */
 import { createHash } from 'node:crypto'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -74,7 +74,7 @@ step('the same deploy again changes nothing', async () => {
   expect(result.outputs).toMatchObject({ healthy: 'true', changed: 'false', 'plan-kind': 'none' })
 })
 
-step('health tells what the members say', async () => {
+step('health reports the name, ID and health of each member', async () => {
   const { outputs } = await cluster.underWrites(() => cluster.look('health'))
   expect(outputs).toMatchObject({ healthy: 'true', version: FROM, 'cluster-id': await clusterId() })
   expect(JSON.parse(outputs['endpoints']!)).toMatchObject(
@@ -86,7 +86,7 @@ step('health tells what the members say', async () => {
   )
 })
 
-step('backup takes a snapshot and proves it, and snapshots lists it', async () => {
+step('backup takes a snapshot and verifies it, and snapshots lists it', async () => {
   for (const key of ['deleted', 'edited']) await put(`shop/${key}`, `${key} later`)
   const asked = { 'snapshot-verify': 'restore', 'snapshot-download': join(folder, 'copies') }
   const { outputs } = await cluster.underWrites(async () => {
@@ -101,7 +101,7 @@ step('backup takes a snapshot and proves it, and snapshots lists it', async () =
   backup = { name: basename(path), revision }
 })
 
-step('status shows the members and that snapshot', async () => {
+step('status shows the members and the newest snapshot', async () => {
   const { log } = await cluster.look('status')
   expect(log.match(new RegExp(` ok +(leader|follower) +${FROM} .* GiB .* ms +\\d+ d$`, 'gm'))).toHaveLength(3)
   expect(log).toMatch(/^Newest snapshot +\d.* old /m)
@@ -133,14 +133,14 @@ step('an upgrade needs the digest of its own plan, and restarts the leader last'
   expect(await versions()).toEqual(thrice(VERSION))
   await expectNothingLeft(lab)
 
-  // On a busy machine members may elect another leader by themselves, and then the order tells nothing.
+  // On a busy machine members may elect another leader by themselves, which makes the order meaningless.
   const elections = Number((await cluster.statuses())[0]!.raftTerm) - Number(before[0]!.raftTerm)
   const leader = before.findIndex(({ header, leader }) => header.member_id === leader)
   const starts = (await onAll(lab, 'systemctl show -P ExecMainStartTimestampMonotonic etcd')).map(Number)
   if (elections <= 1 && leader >= 0) expect(starts[leader]).toBe(Math.max(...starts))
 })
 
-step('defrag gives unused space back', async () => {
+step('defrag reclaims unused space', async () => {
   const sizes = async () => (await cluster.statuses()).map(({ dbSize }) => Number(dbSize))
   await fill(cluster.addresses[0]!, cluster.client, 8)
   const filled = { key: base64('bench-fill/'), range_end: base64('bench-fill0') }
@@ -166,7 +166,7 @@ step('restart gives every member a new process', async () => {
   expect((await pids(lab)).filter((pid) => before.includes(pid))).toEqual([])
 })
 
-step('reboot takes the one host that needs it', async () => {
+step('reboot restarts only the host that needs it', async () => {
   const before = await onAll(lab, BOOT_ID)
   await lab.on(2, 'touch /run/reboot-required')
   const plan = await cluster.look('plan-reboot')
@@ -175,7 +175,7 @@ step('reboot takes the one host that needs it', async () => {
   await expectNothingLeft(lab)
 })
 
-step('restore-keys brings a deleted key back, and leaves a newer value', async () => {
+step('restore-keys restores a deleted key, and keeps a newer value', async () => {
   await cluster.ask(1, '/v3/kv/deleterange', { key: base64('shop/deleted') })
   await put('shop/edited', 'newer')
   const asked = { 'restore-from': backup.name, 'restore-keys': 'shop/' }
@@ -189,7 +189,7 @@ step('restore-keys brings a deleted key back, and leaves a newer value', async (
   expect(await pids(lab)).toEqual(before)
 })
 
-step('restore makes a new cluster with the data of the snapshot', async () => {
+step('restore creates a new cluster with the data of the snapshot', async () => {
   const { header } = (await cluster.statuses())[0]!
   const confirm = hex(header.cluster_id)
   const asked = { 'restore-from': backup.name }
@@ -205,7 +205,7 @@ step('restore makes a new cluster with the data of the snapshot', async () => {
     expect(BigInt(status.header.revision)).toBeGreaterThan(BigInt(header.revision))
 })
 
-longStep('a lost quorum is refused, until force-new-cluster names the member that is left', async () => {
+longStep('deploy refuses after quorum loss until force-new-cluster is set to the survivor', async () => {
   const confirm = await clusterId()
   await cluster.underWrites(() => put('shop/edited', 'after the restore'))
   await Promise.all([2, 3].map((host) => lab.on(host, `systemctl kill -s KILL etcd; ${WIPE}`)))
@@ -218,7 +218,7 @@ longStep('a lost quorum is refused, until force-new-cluster names the member tha
 })
 
 step(
-  'destroy needs the ID of the cluster, keeps to its plan, removes the service and sets the data aside',
+  'destroy requires the cluster ID and an unchanged plan, removes the service and sets the data aside',
   async () => {
     await expectNoSecretIn(lab, cluster.published)
     const confirm = await clusterId()

@@ -17,13 +17,15 @@ import { shownLog, succeeded } from '../support/shape.js'
 import { type Acknowledged, readBack } from '../support/writers.js'
 import { changingNothing, HOSTS, publishedBy, type Texts } from './runs.js'
 
-/** A member of a busy machine is slow, and not down. One that is down refuses at once. */
+/** On a busy machine a slow member is not down. One that is down refuses connections at once. */
 const PATIENCE = { answerMs: 20_000, calm: 2 }
 
-/** Where `attend` has its clients write. */
+/** The prefix under which the clients of `attend` write. */
 const WRITTEN = 'writers/'
 
-/** The directories in which support/ looks for programs and keys, and a key type that is quick to generate. */
+/**
+ * The directories in which support/ looks for programs and keys, and a key type that is quick to generate.
+ */
 export const BASE_INPUTS: Texts = {
   'bin-dir': '/opt/kube/bin',
   'ca-dir': '/etc/kubernetes/ssl',
@@ -37,7 +39,7 @@ export const release = ({ mirror }: Lab, version: string): Texts => ({
   'archive-sha256': mirror.archives[version]!.sha256,
 })
 
-/** Runs `init` without a terminal. Returns its log, and the inputs in the file that it has written with the keys. */
+/** Runs `init` without a terminal. Returns its log, and the inputs that it wrote together with the keys. */
 const init = async (lab: Lab, folder: string, given: Texts) => {
   const flags = {
     ...given,
@@ -53,7 +55,7 @@ const init = async (lab: Lab, folder: string, given: Texts) => {
   )
   const inputs = {
     ...describedInputs(join(folder, 'etcd-clusters.yml')),
-    // The hosts go on trusting the lab's key alone.
+    // The hosts still trust only the lab's key.
     'ssh-private-key': await readFile(lab.ssh.keyFile, 'utf8'),
     'ca-key': await readFile(join(folder, 'keys/ca-key.pem'), 'utf8'),
   }
@@ -121,11 +123,11 @@ export const describedCluster = (lab: Lab, folder: string, inputs: Texts, client
     /** Runs an operation that must pass and change nothing. */
     look: (operation: OperationWord, more: Texts = {}): Promise<RunResult> =>
       changingNothing(lab, async () => succeeded(await go(operation, more))),
-    /** What each member says of itself. */
+    /** Returns each member's status. */
     statuses: () => Promise.all(HOSTS.map((host) => ask<Status>(host, '/v3/maintenance/status'))),
     /**
-     * Does `work` while clients write through `hosts`. No write of the client that fails over may fail, no write
-     * may be lost, and no two members may be down at once.
+     * Does `work` while clients write through `hosts`. No write of the client that fails over may fail, no
+     * write may be lost, and no two members may be down at once.
      */
     underWrites: async <T>(work: () => Promise<T>, hosts = HOSTS): Promise<T> => {
       const through = hosts.map((host) => addresses[host - 1]!)
@@ -135,7 +137,9 @@ export const describedCluster = (lab: Lab, folder: string, inputs: Texts, client
       await expectNoWriteLost()
       return result
     },
-    /** Checks that every member has the writes up to `revision` and no later ones, which are then given up. */
+    /**
+     * Checks that every member has the writes up to `revision` and no later ones, which are then given up.
+     */
     expectRewoundTo: async (revision: bigint): Promise<void> => {
       const later = acknowledged.filter((write) => write.revision > revision)
       acknowledged = acknowledged.filter((write) => write.revision <= revision)

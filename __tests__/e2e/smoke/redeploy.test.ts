@@ -1,4 +1,7 @@
-/** `deploy` on an existing cluster: renewal, rollback and repair. It runs beside life.test.ts, in the second lab. */
+/**
+ * `deploy` on an existing cluster: renewal, rollback and repair. It runs beside life.test.ts, in the second
+ * lab.
+ */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -45,7 +48,7 @@ step('certificates are renewed without a restart', async () => {
   expect(await pids(lab)).toEqual(before)
 })
 
-step('a flag that etcd refuses is reverted on the first member, and reaches no other', async () => {
+step('a flag that etcd rejects is rolled back on the first member, and reaches no other', async () => {
   const units = () => onAll(lab, 'systemctl cat etcd')
   const [pidsBefore, unitsBefore] = await Promise.all([pids(lab), units()])
   const result = failed(await cluster.underWrites(() => cluster.go('deploy', FAILS_AT_START)))
@@ -61,12 +64,12 @@ step('a flag that etcd refuses is reverted on the first member, and reaches no o
   await expectNothingLeft(lab)
 })
 
-step('a roll whose runner is killed is completed by the next run', async () => {
+step('a rolling change whose runner is killed is finished by the next run', async () => {
   const flag = '--snapshot-count=20000'
   const haveFlag = async () => (await commandLines(lab)).filter((line) => line.includes(flag)).length
   cluster.edit({ 'etcd-args': flag })
   await cluster.underWrites(async () => {
-    // The second member has its new unit then, and the timer that would revert it is set.
+    // At this point the second member has its new unit, and its rollback timer is set.
     const point = { command: 'restart etcd', turn: 2, act: killing({ fate: 'drop' }) }
     const gates = await openGates(lab, HOSTS)
     const options = { ...cluster.options, post: false }
@@ -92,7 +95,7 @@ step('a member whose data is wiped is replaced, once its host reaches the others
 
 step('a stopped cluster is unhealthy, and deploy starts it', async () => {
   const before = await memberIds(cluster)
-  // A leader would wait for seconds to hand over to a member that is stopping too.
+  // A leader would wait for seconds to transfer leadership to a member that is stopping too.
   await onAll(lab, 'systemctl kill -s KILL etcd; systemctl stop etcd')
   const health = failed(await changingNothing(lab, () => cluster.go('health')))
   expect(kindsOf(health)).toContain('down')
@@ -101,4 +104,4 @@ step('a stopped cluster is unhealthy, and deploy starts it', async () => {
   await cluster.expectNoWriteLost()
 })
 
-step('no run has published a secret', () => expectNoSecretIn(lab, cluster.published))
+step('no run has leaked a secret', () => expectNoSecretIn(lab, cluster.published))

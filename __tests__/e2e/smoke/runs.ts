@@ -17,7 +17,8 @@ export const onAll = (lab: Lab, line: string): Promise<readonly string[]> =>
 
 /** Does `work`, and checks that the files, processes and listeners of all hosts are as before. */
 export const changingNothing = async <T>(lab: Lab, work: () => Promise<T>): Promise<T> => {
-  // A plan of a restore reads the snapshot in a scratch member below /var/lib, which changes that folder's times.
+  // A restore plan opens the snapshot in a temporary etcd below /var/lib, which changes that directory's
+  // times.
   const lines = async () =>
     (await tracesOf(lab, HOSTS)).map((all) => all.split('\n').filter((one) => !one.startsWith('/var/lib d ')))
   const before = await lines()
@@ -32,13 +33,16 @@ export const approving = ({ outputs }: RunResult): Texts => {
   return { 'expect-plan': outputs['plan-digest']! }
 }
 
-/** All that a run has shown or left for later steps of its job. */
+/** Returns everything that a run printed or left for later steps of its job. */
 export const publishedBy = ({ log, post, summary, outputs, report }: RunResult): string =>
   [log, post.log, summary, JSON.stringify([outputs, report])].join('\n')
 
-/** Checks texts, and the journals of `hosts`, for the keys of the CA, of the login and of the members on `hosts`. */
+/**
+ * Checks texts, and the journals of `hosts`, for the keys of the CA, of the login and of the members on
+ * `hosts`.
+ */
 export const expectNoSecretIn = async (lab: Lab, texts: readonly string[], hosts = HOSTS): Promise<void> => {
-  // To sample processes and temporary files would take much of a core.
+  // Sampling processes and temporary files would use much of a core.
   const noSamples = { seen: new Map<string, string>(), stop: () => Promise.resolve() }
   expect(await secretsSeen(lab, noSamples, texts.join('\n'), hosts)).toEqual([])
 }

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { connect } from 'node:tls'
 import { CLIENT_PORT, type ClientTls } from '../support/member-gateway.js'
 
-/** The certificate that each member shows to a new client. Rejects if that client would not trust one. */
+/** Returns the certificate that each member serves. Rejects if the client does not trust one. */
 export const servedCertificates = (
   addresses: readonly string[],
   tls: ClientTls,

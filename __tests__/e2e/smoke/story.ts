@@ -4,8 +4,8 @@ import { IS_LONG_RUN } from '../../long.js'
 type Act = (context: TestContext) => Promise<void> | void
 
 /**
- * Returns a function that declares the steps of one story, each as a test that builds on those before it.
- * After a step has failed, the rest is skipped. A step that is chosen with `-t` first does those before it.
+ * Returns a function that declares the steps of a scenario, each as a test that builds on the previous ones.
+ * After a step fails, the rest is skipped. A step selected with `-t` first runs the previous ones.
  */
 export const story = (): ((name: string, act: Act) => void) => {
   const acts: Act[] = []
@@ -20,6 +20,8 @@ export const story = (): ((name: string, act: Act) => void) => {
   }
 }
 
-/** Returns a function for steps that only a long run takes. A shard tries each of them by itself. */
+/**
+ * Returns a function for steps that only a long run includes. The shards also test each of them separately.
+ */
 export const inLongRuns = (step: ReturnType<typeof story>): typeof step =>
   IS_LONG_RUN ? step : () => undefined

@@ -19,14 +19,14 @@ import { shownLog } from './shape.js'
 
 type Texts = Readonly<Record<string, string>>
 
-/** The forms with a CA whose hosts are alike. The others have files of their own, with every operation. */
+/** The layouts that have a CA and identical hosts. The others have their own test files. */
 export const UNIFORM = FORM_NAMES.filter((name) => name !== 'motley' && !(name in GUIDE_FORMS))
 
-/** Those of them that systemd runs, which a deploy may change. */
+/** The uniform layouts that systemd runs, which a deploy may change. */
 export const CHANGEABLE: readonly FormName[] = UNIFORM.filter((name) => FORMS[name].placesOn(1).service)
 
 export interface Adopted extends LaidOut {
-  /** Hosts, login, the CA if the form has one, the lab's mirror and `soak: 0s`. */
+  /** Hosts, login, the CA if the layout has one, the lab's mirror and `soak: 0s`. */
   readonly inputs: Texts
   /** Runs an operation that must succeed. */
   succeed(operation: string, more?: Texts): Promise<RunResult>
@@ -34,18 +34,18 @@ export interface Adopted extends LaidOut {
   refusal(operation: string, more?: Texts): Promise<RunResult & { readonly failure: string }>
   /** Does `work` while a client writes. No write may fail, and none may be lost. */
   underWrites<T>(work: () => Promise<T>): Promise<T>
-  /** Checks that the other tool's files are as it has laid them out. */
+  /** Checks that the other tool's files are unchanged. */
   expectFilesUnchanged(): Promise<void>
 }
 
-/** Returns the input `hosts` for a form on these hosts: what its members advertise, and where to log in. */
+/** Returns the `hosts` input for a layout: what its members advertise, and where to log in. */
 export const hostLines = (lab: Lab, form: FormName, hosts: readonly number[]): string =>
   hosts
     .map((number) => lab.hosts[number - 1]!)
     .map(({ name, address }) => (FORMS[form].advertisesNames ? `${name} ssh=${address}` : address))
     .join('\n')
 
-/** Blanks the hosts, and lays a form out on them. */
+/** Resets the hosts, and sets up a cluster with another tool's layout on them. */
 export const adopt = async (
   lab: Lab,
   name: FormName,

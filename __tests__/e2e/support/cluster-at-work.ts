@@ -8,16 +8,16 @@ import { clientCertificate } from './openssl.js'
 import { saidBy } from './sampler.js'
 import { makeToolCache, passed } from './shape.js'
 
-/** A cluster that the action deployed, for tests that roll it and look at it from outside. */
+/** A cluster that the action deployed, for tests that change it and observe it from outside. */
 export interface AtWork {
   readonly lab: Lab
   /** Numbers from 1. */
   readonly hosts: readonly number[]
   /** In the order of `hosts`. */
   readonly addresses: readonly string[]
-  /** With a certificate that another program than ours made. */
+  /** Has a certificate that the action did not issue. */
   readonly client: ClientTls
-  /** So that the action downloads each release once. */
+  /** A shared tool cache, so that the action downloads each release once. */
   readonly options: StartOptions
   inputs(version: string, more?: Readonly<Record<string, string>>): Promise<Record<string, string>>
   go(version: string, more?: Readonly<Record<string, string>>): Promise<RunResult>
@@ -26,29 +26,29 @@ export interface AtWork {
   onAll(line: string): Promise<readonly string[]>
   /** The version that each member serves. */
   versions(): Promise<readonly string[]>
-  /** Number of the host that leads, as the members say; 0 where none does. */
+  /** Returns the leader's host number, or 0 if there is no leader. */
   leaderNow(): Promise<number>
   /** When each member's etcd was started; hosts of one machine share that clock. */
   starts(): Promise<readonly number[]>
-  /** Nothing is left of a roll on any host, or in etcd, but what it was for. */
+  /** Checks that a rolling change left no temporary files, units, keys or leases. */
   expectClean(): Promise<void>
   leave(): Promise<void>
 }
 
-/** What a change may leave on a host: the store of releases, how it ended, and the folders of its moves. */
+/** Lists leftovers on a host. Only the releases, the outcome and the record of data moves may stay. */
 const LEFT_OVER =
   'ls -A /var/lib/etcd-deploy/etcd | grep -vx -e outcome -e data-folders; ls -A /etc/systemd/system /etc/systemd/system/*.wants /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin | grep -i deploy; ' +
   'systemctl list-units --all --no-legend "etcd-deploy*"; systemctl list-timers --all --no-legend "*etcd*"; true'
 
-/** A client of these hosts that trusts the lab's CA and has a certificate which another program than ours made. */
+/** Returns a client that trusts the lab's CA, with a certificate that the action did not issue. */
 export const outsideClient = async (lab: Lab): Promise<ClientTls> => {
   const { 'client-cert': cert = '', 'client-key': key = '' } = await clientCertificate(lab)
   return { ca: await readFile(lab.ca.certFile, 'utf8'), cert, key }
 }
 
 /**
- * Deploys `version` onto the first `size` hosts of the lab, blank before; `always`: inputs that all its runs have; `founders`: so many of them found the
- * cluster, and the others join it in a second run.
+ * Resets the lab and deploys `version` to its first `size` hosts. All runs get the inputs in `always`. The
+ * first `founders` hosts bootstrap the cluster, and the others join in a second run.
  */
 export const clusterAtWork = async (
   size: number,

@@ -18,7 +18,7 @@ export const diagnosisOf = (result: RunResult): Diagnosis => {
 
 export const causesIn = ({ findings }: Diagnosis): readonly string[] => findings.map(({ kind }) => kind)
 
-/** Returns the causes but those that a machine can have which is busy with other tests. */
+/** Returns the causes, except those that a machine busy with other tests can produce. */
 export const lastingCausesIn = (diagnosis: Diagnosis): readonly string[] =>
   causesIn(diagnosis).filter((kind) => !['slow-disk', 'slow-requests', 'leader-changes'].includes(kind))
 

@@ -1,6 +1,6 @@
 /**
- * kubeasz's unit (docs/setup/02-install_etcd.md) for one member, line by line, without blank lines and
- * continuation signs: its own form, with the plain listener on loopback.
+ * kubeasz's unit (docs/setup/02-install_etcd.md) for one member, without blank lines and line continuations.
+ * It includes the plain HTTP listener on loopback.
  */
 export const documentUnit = (address: string, cluster: string): readonly string[] => [
   '[Unit]',
@@ -42,7 +42,7 @@ export const documentUnit = (address: string, cluster: string): readonly string[
   'WantedBy=multi-user.target',
 ]
 
-/** Those lines as systemd takes them: the flags belong to one command. */
+/** Joins the lines into a unit file, with the flags as continuation lines of ExecStart. */
 export const unitText = (lines: readonly string[]): string =>
   lines
     .map((line, index) =>
@@ -52,8 +52,8 @@ export const unitText = (lines: readonly string[]): string =>
     .concat('\n')
 
 /**
- * What a unit of ours has besides kubeasz's lines where hardening is off: TLS on both sides, metrics, no start limit, no start
- * without the log, and no proxy between members.
+ * What the action adds to kubeasz's unit without hardening: mutual TLS, metrics, no start timeout, no start
+ * without the WAL, and no proxy between members.
  */
 const OURS = [
   'AssertPathExists=/var/lib/etcd/member/wal',
@@ -65,7 +65,7 @@ const OURS = [
   'UnsetEnvironment=HTTP_PROXY HTTPS_PROXY ALL_PROXY http_proxy https_proxy all_proxy',
 ]
 
-/** A unit's lines that kubeasz's unit must also have, in their order; throws where one of our own additions is missing. */
+/** Returns a unit's lines without the action's additions. Throws if one of those is missing. */
 export const documentPart = (unit: string): readonly string[] => {
   const lines = unit
     .split('\n')

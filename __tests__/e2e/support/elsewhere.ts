@@ -6,19 +6,19 @@ import { promisify } from 'node:util'
 import { BUNDLE } from '../../../lab/runner.js'
 
 export interface Start {
-  /** All of the environment but PATH, HOME and CI, which is `true` where it is not given. */
+  /** The whole environment except PATH and HOME. CI defaults to `true`. */
   readonly env?: Readonly<Record<string, string>>
-  /** Words of the command line. */
+  /** Command-line arguments. */
   readonly words?: readonly string[]
-  /** Files that are there before, below its working directory, which is its home too. */
+  /** Files to create first in the working directory, which is also the home directory. */
   readonly before?: Readonly<Record<string, string>>
-  /** The program of another release, in place of today's. */
+  /** The bundle of another release, instead of the current one. */
   readonly bundle?: string
-  /** On a terminal of its own. */
+  /** Runs in a pseudo-terminal. */
   readonly terminal?: boolean
-  /** Gives what is typed at that terminal once a question for yes or no appears. */
+  /** Returns what to type at the terminal when a yes/no prompt appears. */
   readonly answer?: () => Promise<string>
-  /** Called with all that was written so far. */
+  /** Called with all output so far. */
   readonly onText?: (log: string, signal: (name: NodeJS.Signals) => void) => void
 }
 
@@ -32,7 +32,7 @@ export interface ElsewhereResult {
   readonly files: Readonly<Record<string, string>>
 }
 
-/** Starts the bundle as a program in a folder of its own, as no GitHub runner does, and waits for its end. */
+/** Runs the bundle as a CLI in its own directory, outside a GitHub runner, and waits for it to exit. */
 export const startElsewhere = async ({
   env = {},
   words = [],
@@ -100,7 +100,7 @@ const named = (pairs: readonly (readonly [string, string])[]): Readonly<Record<s
     pairs.map(([name, value]) => [name.slice(PREFIX.length).toLowerCase().replaceAll('_', '-'), value]),
   )
 
-/** Outputs as a step reads them that sources the file in its shell. */
+/** Returns the outputs as a step sees them that sources the env file. */
 export const bySourcing = async ({ files }: ElsewhereResult): Promise<Readonly<Record<string, string>>> => {
   const { stdout } = await promisify(execFile)('sh', [
     '-c',
@@ -114,7 +114,7 @@ export const bySourcing = async ({ files }: ElsewhereResult): Promise<Readonly<R
   return named(pairs.filter(([name]) => name.startsWith(PREFIX)))
 }
 
-/** Outputs as GitLab reads a dotenv report: what is before the first `=` of a line, and all that is behind it. */
+/** Returns the outputs as GitLab reads a dotenv report, splitting each line at the first `=`. */
 export const asGitlab = async ({ files }: ElsewhereResult): Promise<Readonly<Record<string, string>>> => {
   const text = files['etcd-deploy.env'] ?? ''
   if (Buffer.byteLength(text) > 5 * 1024) throw new Error('GitLab takes no more than 5 KB')

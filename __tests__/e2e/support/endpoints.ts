@@ -1,7 +1,10 @@
 import type { AtWork } from './cluster-at-work.js'
 import { clientCertificate } from './openssl.js'
 
-/** The inputs for a cluster's endpoints, with a certificate for `monitor` and the programs of `version`. */
+/**
+ * Returns the inputs for a cluster's endpoints, with a certificate for `monitor` and the binaries of
+ * `version`.
+ */
 export const endpointInputs = async (at: AtWork, version: string): Promise<Record<string, string>> => {
   const ofHosts = await at.inputs(version)
   const shared = ['ca-cert', 'version', 'download-base-url', 'archive-sha256']

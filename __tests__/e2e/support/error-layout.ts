@@ -1,7 +1,9 @@
 import { expect } from 'vitest'
 import { FIX_LISTED_PROBLEMS } from '../../../src/failure.js'
 
-/** Checks that an error in the log has every clause of the `failure` output, which it lays out differently. */
+/**
+ * Checks that an error in the log has every clause of the `failure` output, which it lays out differently.
+ */
 export const expectSameFacts = (error: string, failure: string): void => {
   // A single problem's own next step replaces the general one.
   const facts = failure.replace(FIX_LISTED_PROBLEMS, '')

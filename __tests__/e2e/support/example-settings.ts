@@ -9,7 +9,7 @@ import { textOf } from '../../docs/pages.js'
 import type { Context } from '../../workflows/workflow.js'
 import { clientCertificate } from './openssl.js'
 
-/** What a repository that uses the examples on these hosts would have in its settings, and what only a lab needs besides. */
+/** The settings of a repository that uses the examples on these hosts, plus what only the lab needs. */
 export interface ExampleSettings {
   readonly vars: Readonly<Record<string, string>>
   readonly secrets: Readonly<Record<string, string>>
@@ -52,7 +52,7 @@ export const exampleSettings = async (
 export const clustersText = ({ described }: ExampleSettings, cluster = 'production'): string =>
   stringify({ clusters: { [cluster]: described } })
 
-/** Runs the action with the inputs of an example's step, and a file that describes the cluster they name. */
+/** Runs the action with the inputs of an example's step, and a cluster file that describes their cluster. */
 export const runDescribed = async (
   settings: ExampleSettings,
   inputs: Readonly<Record<string, string>>,

@@ -3,7 +3,7 @@ import { type Ask, base64, type ClientTls, memberGateway } from './member-gatewa
 const MEGABYTE = 1 << 20
 const AT_ONCE = 4
 
-/** Puts values of a megabyte through the member at `address`, under keys of their own, until there are so many. */
+/** Writes this many 1 MiB values, each under its own key, through the member at `address`. */
 export const fill = async (address: string, tls: ClientTls, megabytes: number): Promise<void> => {
   const { ask, close } = memberGateway(address, tls, { timeoutMs: 60_000 })
   const value = base64('x'.repeat(MEGABYTE))

@@ -1,4 +1,6 @@
-/** Why a run was refused or found unhealthy, by the names that stay when a sentence is reworded. */
+/**
+ * Reads why a run was refused or unhealthy from stable identifiers, so that tests do not depend on wording.
+ */
 import { expect } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import type { FindingDocument, ReportDocument } from '../../../src/report/json.js'
@@ -8,7 +10,7 @@ export const reportOf = ({ report }: RunResult): ReportDocument => report as Rep
 /** The kinds of the findings or health problems that a run failed for, each once; empty if it has none. */
 export const kindsOf = (result: RunResult): readonly string[] => reportOf(result).failed?.kinds ?? []
 
-/** The titles of the parts that a run has gone through, whether or not its log shows them. */
+/** Returns the titles of the sections that a run went through, whether or not its log shows them. */
 export const partsOf = (result: RunResult): string =>
   reportOf(result)
     .timings.map(({ label }) => label)
@@ -26,8 +28,8 @@ export const advisedInputs = (result: RunResult, kind: string): Readonly<Record<
 }
 
 /**
- * Matches an entry of `findingsOf` by its kind, its subject if that is given, and facts such as a path or
- * the name of an input, each of which must be in its problem or its remedy.
+ * Matches an entry of `findingsOf` by its kind, optionally its subject, and facts such as a path or an input
+ * name, each of which must appear in its problem or advice.
  */
 export const finding = (kind: string, member?: string, ...facts: readonly string[]): unknown =>
   expect.toSatisfy(

@@ -1,4 +1,4 @@
-/** A client as Patroni and APISIX are: it speaks JSON to etcd's gateway, and logs in with a password. */
+/** A client like Patroni and APISIX: it sends JSON to etcd's gateway, and logs in with a password. */
 import { request as plainRequest } from 'node:http'
 import { request, type RequestOptions } from 'node:https'
 import { json } from 'node:stream/consumers'
@@ -19,7 +19,7 @@ interface Answer {
 
 const coded = (text: string): string => Buffer.from(text).toString('base64')
 
-/** Returns a client that logs in where it has to, and tries each member before a call fails. */
+/** Returns a client that logs in when needed, and tries each member before a call fails. */
 export const gatewayClient = ({ urls, tls, name, password }: GatewayAccess) => {
   let [at, token] = [0, '']
   const post = (path: string, body: object): Promise<Answer> =>

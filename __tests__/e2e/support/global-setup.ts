@@ -6,7 +6,7 @@ import { labNames, RELEASES, SMOKE_RELEASES } from './lab.js'
 
 const LAB = resolve(import.meta.dirname, '../../../lab/lab')
 
-/** So many files run side by side, each in its own lab. A lab keeps a core busy. */
+/** How many files run in parallel, each in its own lab. A lab keeps a core busy. */
 export const LABS = Math.min(3, availableParallelism())
 
 /** Fetches all that the labs need before the first test, so that no test's time is spent on it. */
@@ -15,7 +15,7 @@ export const setup = ({ name }: TestProject): void => {
   execFileSync(LAB, ['setup', '--versions', ...wanted], { stdio: 'inherit' })
 }
 
-/** Takes all labs down again, unless somebody works with one of their own. */
+/** Takes all labs down, unless E2E_LAB selects a developer's own lab. */
 export const teardown = (): void => {
   if (process.env['E2E_LAB'] !== undefined) return
   for (const name of labNames(LABS)) execFileSync(LAB, ['--lab', name, 'down'], { stdio: 'inherit' })

@@ -1,4 +1,4 @@
-/** The little of gRPC that tests need, for messages of less than 128 bytes. */
+/** A minimal gRPC client for tests, limited to messages of less than 128 bytes. */
 import type { ClientHttp2Session } from 'node:http2'
 import { grpcStream } from '../../../lab/grpc.js'
 
@@ -11,7 +11,10 @@ export interface Login {
 export const field = (number: number, text: string): Buffer =>
   Buffer.from([(number << 3) | 2, Buffer.byteLength(text), ...Buffer.from(text)])
 
-/** Calls a method of etcd, such as `KV/Put`, and returns its answer. Rejects with etcd's or the socket's error. */
+/**
+ * Calls a method of etcd, such as `KV/Put`, and returns its answer. Rejects with etcd's or the socket's
+ * error.
+ */
 export const grpcCall = async (
   session: ClientHttp2Session,
   method: string,

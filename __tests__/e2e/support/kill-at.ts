@@ -3,7 +3,7 @@ import type { Fate, Gates } from '../../../lab/gate.js'
 import { type RunResult, start, type StartedRun, type StartOptions } from '../../../lab/runner.js'
 import type { KillPoint, Recorded } from './roll-kill-points.js'
 
-/** All commands that hosts get while `work` runs, which has to go well. */
+/** Returns all commands that the hosts receive during `work`, which must succeed. */
 export const recorded = async (
   gates: Gates,
   work: () => Promise<RunResult>,
@@ -25,14 +25,16 @@ export const recorded = async (
   return found
 }
 
-/** What a run is disturbed at: the `turn`-th command of that name, counted from 1. All others run. */
+/**
+ * Where a run is disturbed: at the `turn`-th command of that name, counted from 1. All others run normally.
+ */
 export interface Disturbance {
   readonly command: string
   readonly turn: number
   readonly act: (started: StartedRun, host: number) => Fate | Promise<Fate>
 }
 
-/** Begins a run, and lets `act` loose on it; resolves when it has ended. */
+/** Starts a run, calls `act` at the given command, and resolves when the run has ended. */
 export const disturbed = async (
   gates: Gates,
   inputs: Readonly<Record<string, string>>,
@@ -45,7 +47,7 @@ export const disturbed = async (
   return started.done
 }
 
-/** What kills the runner at a point. */
+/** Returns an action that kills the runner at a kill point. */
 export const killing =
   ({ fate, afterMs }: Pick<KillPoint, 'fate' | 'afterMs'>): Disturbance['act'] =>
   async (started) => {

@@ -21,15 +21,18 @@ export interface Storage {
 }
 
 export interface ApiServer {
-  /** What each request to it needs. */
+  /** The options for each request to the server. */
   readonly target: RequestOptions
   /** The last lines of its log. */
   said(): string
-  /** Lets it finish its requests, and end. */
+  /** Stops the server gracefully. */
   stop(): Promise<void>
 }
 
-/** Starts a Kubernetes API server on 127.0.0.1, and waits until it is ready. Throws with its last words where it does not become so. */
+/**
+ * Starts a Kubernetes API server on 127.0.0.1, and waits until it is ready. Throws with the end of its log if
+ * it does not become ready.
+ */
 export const startApiServer = async (program: string, { addresses, tls }: Storage): Promise<ApiServer> => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-kubernetes-'))
   const certificates = join(folder, 'certificates')
@@ -58,7 +61,7 @@ export const startApiServer = async (program: string, { addresses, tls }: Storag
     'service-cluster-ip-range': '10.0.0.0/24',
     // There is no node that could reach it.
     'endpoint-reconciler-type': 'none',
-    // Else it waits a minute for watches when it is to end.
+    // Otherwise it waits a minute for watches at shutdown.
     'shutdown-watch-termination-grace-period': '1s',
   }
   const server = spawn(
@@ -77,7 +80,7 @@ export const startApiServer = async (program: string, { addresses, tls }: Storag
   const said = (): string => log.trim().split('\n').slice(-15).join('\n')
 
   for (const end = performance.now() + READY_WITHIN_MS; ; await sleep(300)) {
-    // It makes its own certificate at its first start, behind which stands the CA that signed it.
+    // The server creates its own certificate at its first start. The file also holds the CA that signed it.
     const ca = await readFile(join(certificates, 'apiserver.crt'), 'utf8').catch(() => undefined)
     const agent = new Agent({ ca, keepAlive: true })
     const headers = { authorization: `Bearer ${TOKEN}` }

@@ -4,15 +4,15 @@ import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
-/** Clients of Kubernetes wait that long after an answer that says to come again. */
+/** Kubernetes clients wait this long before they retry. */
 const RETRY_AFTER_MS = 1000
 const ANSWER_MS = 30_000
 const EVERY_MS = 200
-/** One in so many creations is followed by a read and by the question whether the server lives. */
+/** Every n-th creation is followed by a read and a liveness check. */
 const READ_EVERY = 5
 const VALUE = 'x'.repeat(8000)
 
-/** What requests go to now: the server may be exchanged for another one in between. */
+/** Returns the current server, which may be replaced between requests. */
 export type Target = () => RequestOptions
 
 interface Answer {
@@ -26,7 +26,7 @@ const send = (options: RequestOptions, body?: object): Promise<IncomingMessage> 
     call.end(body && JSON.stringify(body))
   })
 
-/** One request to a Kubernetes API server. Rejects where no whole answer comes in time. */
+/** Sends one request to a Kubernetes API server. Rejects if no complete answer arrives in time. */
 export const callApi = async (
   target: RequestOptions,
   method: string,
@@ -39,20 +39,20 @@ export const callApi = async (
   return { status: response.statusCode ?? 0, text }
 }
 
-/** What clients did while something was done to the etcd behind their API server. */
+/** What the clients experienced while the etcd behind their API server was changed. */
 export interface Load {
   readonly calls: number
-  /** Why each call failed that went well when it was tried once more. */
+  /** The errors of calls that succeeded on the retry. */
   readonly retried: readonly string[]
-  /** Why each call failed both times. */
+  /** The errors of calls that failed both times. */
   readonly failed: readonly string[]
   /** Names of the objects that were created, in their order. */
   readonly created: readonly string[]
-  /** Between two creations, milliseconds. */
+  /** The longest time between two creations. */
   readonly longestGapMs: number
 }
 
-/** Creates objects named `prefix`N, reads them, and asks whether the server lives, until it is stopped. */
+/** Creates objects named `prefix`N, reads them, and checks liveness, until it is stopped. */
 export const startLoad = (target: Target, prefix: string): { stop(): Promise<Load> } => {
   const [retried, failed, created]: string[][] = [[], [], []]
   let [calls, longestGapMs, lastAt, on] = [0, 0, performance.now(), true]
@@ -62,14 +62,14 @@ export const startLoad = (target: Target, prefix: string): { stop(): Promise<Loa
     if (typeof answer === 'string') return answer
     return answer.status < 300 ? undefined : `${answer.status} ${answer.text.slice(0, 300)}`
   }
-  /** Did it go well, at the second try at the latest? */
+  /** Returns whether the call succeeded, with at most one retry. */
   const call = async (method: string, path: string, body?: object): Promise<boolean> => {
     calls++
     const first = await attempt(method, path, body)
     if (first === undefined) return true
     await sleep(RETRY_AFTER_MS)
     const second = await attempt(method, path, body)
-    // The first one may have been done, and only its answer was lost.
+    // The first attempt may have succeeded, with only its answer lost.
     const isDone = second === undefined || (method === 'POST' && second.startsWith('409'))
     const at = `${method} ${path} at ${new Date().toISOString()}`
     ;(isDone ? retried : failed)!.push(`${at}: ${first}${isDone ? '' : `; then ${second}`}`)
@@ -107,7 +107,7 @@ interface Metadata {
   readonly resourceVersion: string
 }
 
-/** Names and version of all objects there are, from etcd itself. */
+/** Returns the names of all objects and the list's version, read from etcd itself. */
 export const listObjects = async (
   target: Target,
 ): Promise<{ readonly names: readonly string[]; readonly version: string }> => {
@@ -121,16 +121,16 @@ export const listObjects = async (
 }
 
 export interface Watch {
-  /** Names of the objects that events told of as created, in the order of the events, since the last list. */
+  /** The names in the ADDED events since the last list, in order. */
   seen(): readonly string[]
-  /** How often the server no longer knew the version to go on from, so that all had to be listed again. */
+  /** How often the resource version had expired, so that the objects had to be listed again. */
   lists(): number
-  /** Waits for the event of this object. Throws where it does not come. */
+  /** Waits for this object's event. Throws on a timeout. */
   until(name: string): Promise<void>
   stop(): Promise<void>
 }
 
-/** Watches all objects from now on, as controllers do: where the connection ends it goes on from the last event. */
+/** Watches all objects from now on. Like a controller, it resumes from the last event after a disconnect. */
 export const startWatch = async (target: Target): Promise<Watch> => {
   let { version } = await listObjects(target)
   let [seen, lists] = [[] as string[], 0]

@@ -2,30 +2,36 @@ import { resolve } from 'node:path'
 import { type Lab, labDown, labUp } from '../../../lab/lab.js'
 import { BEST_PATCH as SOUND_OF } from '../../../src/etcd/releases/upgrade-rules.js'
 
-/** The oldest line that is supported, and one whose flags and answers are those of 3.5. */
+/** The oldest supported minor version, and the 3.5 release that most tests use. */
 export const OLD = '3.4.23'
 export const VERSION = '3.5.30'
-/** Over these two a way of several minors leads; had where upstream or Go is at hand, as is the one after them. */
+/**
+ * The 3.5 release that upgrades across several minors pass through. Like the later releases, it is available
+ * only with access to upstream or to Go.
+ */
 export const BEST_OF_35 = SOUND_OF['3.5'] ?? ''
-/** What a bootstrap gets, and the newest release that VERSION may be upgraded to. */
+/** The release that a bootstrap installs, and the newest one that VERSION may be upgraded to. */
 const NEWEST = SOUND_OF['3.6'] ?? ''
-/** The lines of today, each a minor after the one before. The last one is older than 3.7.4: it cannot read what 3.5 has left in a log. */
+/**
+ * One release of each current minor version. The last is older than 3.7.4, so it cannot read WAL entries of
+ * 3.5.
+ */
 export const LATEST = [BEST_OF_35, NEWEST, '3.7.1'] as const
 
-/** What the mirror is to hold; with `?` where this machine can have it. */
+/** The releases on the mirror. A `?` marks those that are optional on this machine. */
 export const RELEASES = [OLD, '3.5.16', VERSION, ...LATEST.map((version) => `${version}?`)] as const
 
 /** What the smoke tests use. None is compiled for them, so they need no Go. */
 export const SMOKE_RELEASES = ['3.5.16', VERSION, `${NEWEST}?`] as const
 
-/** The lab's command, for hooks of a run: these get nothing of the environment that the tests have. */
+/** Returns the lab's command for use in hooks, which do not inherit the tests' environment. */
 export const labCommand = ({ lab }: Lab): string => {
   const folder = process.env['ETCD_DEPLOY_LAB_DIR']
   const as = folder === undefined ? '' : `env 'ETCD_DEPLOY_LAB_DIR=${folder}' `
   return `${as}${resolve(import.meta.dirname, '../../../lab/lab')} --lab ${lab}`
 }
 
-/** A lab for each worker, so that files can run side by side. */
+/** Each worker has its own lab, so that files can run in parallel. */
 const nameOf = (worker: string): string => process.env['E2E_LAB'] ?? `e2e-${worker}`
 
 /** The name of a worker's second lab, whose hosts are of another kind. */
@@ -38,10 +44,10 @@ export const labNames = (workers: number): readonly string[] =>
     ofKind(name),
   ])
 
-/** Made in no time, where an RSA key takes a fifth of a second of one core, for each member of each cluster. */
+/** An ECDSA key is generated instantly, whereas an RSA key takes 0.2 s of CPU for each member. */
 const QUICK_KEY = { 'certificate-key': 'ecdsa-p256' }
 
-/** The one lab that all end-to-end tests of a worker share: five hosts or more, blank or not. */
+/** Returns the lab that a worker's end-to-end tests share. Its hosts are not necessarily blank. */
 export const e2eLab = async (hosts = 5): Promise<Lab> => {
   const lab = await labUp(nameOf(process.env['VITEST_POOL_ID'] ?? '1'), hosts)
   return {
@@ -57,7 +63,7 @@ export const labOfKind = async (kind: string, hosts: number): Promise<Lab> => {
   return labUp(name, hosts, [], kind)
 }
 
-/** Where a host has the releases that deploys have sent it: to send and unpack one costs more than a second of the processor. */
+/** Where a host keeps uploaded releases. Uploading and unpacking one costs more than a second of CPU. */
 const RELEASES_THERE = '/opt/kube/bin/.etcd'
 
 const reset = async (lab: Lab, how: '--keep' | '--spare', hosts: readonly number[]): Promise<void> => {
@@ -65,11 +71,11 @@ const reset = async (lab: Lab, how: '--keep' | '--spare', hosts: readonly number
   await lab.command('reset', how, RELEASES_THERE, ...numbers)
 }
 
-/** Makes hosts blank (all of them where none is named). */
+/** Makes these hosts blank, or all hosts if none is given. */
 export const blankHosts = (lab: Lab, hosts: readonly number[] = []): Promise<void> =>
   reset(lab, '--spare', hosts)
 
-/** Makes hosts blank but for the releases that earlier deploys have sent them. For tests that are about something else. */
+/** Makes hosts blank except for uploaded releases. For tests that are not about the upload. */
 export const resetHosts = (lab: Lab, hosts: readonly number[] = []): Promise<void> =>
   reset(lab, '--keep', hosts)
 

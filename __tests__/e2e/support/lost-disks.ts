@@ -6,7 +6,7 @@ import { refused, tracesOf } from './refusal.js'
 import { etcdctl } from './roll-faults.js'
 import { readBack } from './writers.js'
 
-/** What a unit has that was written before units asked for the log of their member, or by hand. */
+/** Turns a unit into one without the WAL assertion, as written by an older release or by hand. */
 export const UNGUARDED =
   'sed -i /^AssertPathExists=/d /etc/systemd/system/etcd.service && systemctl daemon-reload'
 
@@ -15,7 +15,7 @@ export const guardOf = (cluster: AtWork): Promise<readonly string[]> =>
 
 export const GUARD = 'AssertPathExists=/var/lib/etcd/member/wal'
 
-/** Processes of all members, each with its start: who is the same afterwards was not restarted. */
+/** Returns the PID and start time of each member, to detect restarts. */
 export const processes = (cluster: AtWork): Promise<readonly string[]> =>
   cluster.onAll('systemctl show -p MainPID,ExecMainStartTimestampMonotonic etcd')
 
@@ -28,15 +28,15 @@ export const putKeys = async (cluster: AtWork, prefix: string, count: number, ho
   close()
 }
 
-/** How many keys under `prefix` each member has, as it says itself. */
+/** Returns how many keys under `prefix` each member has locally. */
 export const keysOn = (cluster: AtWork, prefix: string): Promise<readonly number[]> =>
   Promise.all(
     cluster.addresses.map(async (address) => (await readBack(address, cluster.client, prefix)).size),
   )
 
 /**
- * Stops all members, takes the disks of these hosts out and puts empty ones in, and boots them while the others are still off, so that
- * none with data tells them what they were. The others are started then.
+ * Stops all members, replaces the disks of the `lost` hosts with empty ones, and reboots those while the
+ * others are still stopped, so that they cannot learn about the old cluster. Then starts the others.
  */
 export const loseDisks = async ({ lab, onAll }: AtWork, lost: readonly number[]): Promise<void> => {
   await onAll('systemctl stop etcd')
@@ -45,7 +45,7 @@ export const loseDisks = async ({ lab, onAll }: AtWork, lost: readonly number[])
   await onAll('systemctl start --no-block etcd || true')
 }
 
-/** The disks that were taken out come back, and the services are started as the refusal said. */
+/** Puts the removed disks back, and starts the services as the refusal advises. */
 export const bringBack = async ({ lab, onAll }: AtWork, lost: readonly number[]): Promise<void> => {
   for (const host of lost)
     await lab.on(host, 'rm -rf /var/lib/etcd/member && mv /root/disk/member /var/lib/etcd/')
@@ -53,7 +53,10 @@ export const bringBack = async ({ lab, onAll }: AtWork, lost: readonly number[])
   await onAll('timeout 60 sh -c "until systemctl is-active -q etcd; do sleep 0.2; done"')
 }
 
-/** Waits until etcd listens for its peers on these hosts, and until systemd has judged its start on those without a disk. */
+/**
+ * Waits until etcd listens for peers on the `waiting` hosts, and until systemd has evaluated the unit's
+ * assertion on the `lost` ones.
+ */
 export const settledDown = async (
   { lab }: AtWork,
   waiting: readonly number[],
@@ -65,14 +68,14 @@ export const settledDown = async (
     await lab.on(host, until('[ "$(systemctl show -P AssertTimestampMonotonic etcd)" != 0 ]'))
 }
 
-/** What systemd says of a service that it refuses to start, and what is in its place. */
+/** Returns systemd's state of a service that it refuses to start, and the content of the data directory. */
 export const refusedStart = (cluster: AtWork, host: number): Promise<string> =>
   cluster.lab.on(
     host,
     'for of in ActiveState AssertResult MainPID; do systemctl show -P $of etcd; done | tr "\\n" " "; ls /var/lib/etcd',
   )
 
-/** Returns a deploy that is refused and touches nothing. A plan must be refused in the same words. */
+/** Runs a deploy that must be refused and touch nothing. A plan must be refused with the same message. */
 export const refusedAlike = async (cluster: AtWork, version: string): Promise<RunResult> => {
   const inputs = await cluster.inputs(version)
   const before = await tracesOf(cluster.lab, cluster.hosts)
@@ -87,8 +90,8 @@ export const health = async (cluster: AtWork, version: string): Promise<RunResul
   run(await cluster.inputs(version, { operation: 'health', 'health-timeout': '10s' }), cluster.options)
 
 /**
- * Makes a cluster that grew from one member: each of the others was added at run time and joined, and all units say what the first
- * cluster's would have said. Its hosts have what a deploy puts there, and no data.
+ * Recreates the cluster by growing it from one member with `etcdctl member add`. Afterwards, all units list
+ * the full cluster, as after a bootstrap, but lack the WAL assertion.
  */
 export const growByHand = async (cluster: AtWork): Promise<void> => {
   const { lab, hosts, addresses, onAll, name } = cluster
@@ -101,7 +104,7 @@ export const growByHand = async (cluster: AtWork): Promise<void> => {
       .join(',')
     if (host > 1) {
       const add = `${etcdctl(lab, 1)} member add ${name(host)} --peer-urls=https://${addresses[host - 1]}:2380`
-      // etcd takes no member within five seconds of another one's start.
+      // etcd accepts no new member within five seconds of another one's start.
       await lab.on(1, `timeout 60 sh -c 'until ${add}; do sleep 0.5; done' >/dev/null`)
     }
     const state = host > 1 ? 'existing' : 'new'

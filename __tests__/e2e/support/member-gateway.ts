@@ -1,14 +1,14 @@
 import { Agent, request } from 'node:https'
 import { createSecureContext } from 'node:tls'
 
-/** What a client needs to trust the members, and to be let in. PEM. */
+/** The PEM texts that a client needs to trust the members and to authenticate. */
 export interface ClientTls {
   readonly ca: string
   readonly cert: string
   readonly key: string
 }
 
-/** Asks the JSON gateway of one member; rejects where there is no good answer in time. */
+/** Calls the JSON gateway of one member. Rejects on an error or a timeout. */
 export type Ask = (path: string, body: object) => Promise<Record<string, unknown>>
 
 export interface Gateway {
@@ -27,7 +27,7 @@ export const memberGateway = (
   tls: ClientTls,
   { timeoutMs = MAX_ANSWER_MS, port = CLIENT_PORT } = {},
 ): Gateway => {
-  // To read the PEM texts anew, and to offer more curves than one, is most of the work of a new connection.
+  // Parsing the PEM texts again and offering several curves is most of the cost of a new connection.
   const secureContext = createSecureContext({ ...tls, ecdhCurve: 'X25519' })
   const agent = new Agent({ secureContext, keepAlive: true, maxSockets: 4 })
   const ask: Ask = (path, body) =>

@@ -11,11 +11,11 @@ import { attend } from './roll-watch.js'
 import { secondAddress } from './second-address.js'
 import { makeToolCache } from './shape.js'
 
-/** What a run is asked for: lines of `hosts` for members by their numbers, and who is a member afterwards. */
+/** A requested change: the lines of `hosts`, and the host numbers of the members afterwards. */
 interface Asked {
   readonly lines: readonly string[]
   readonly members: readonly number[]
-  /** Those to which nothing is done. */
+  /** The members that stay up during the change. */
   readonly others: readonly number[]
   readonly more?: Readonly<Record<string, string>>
 }
@@ -25,25 +25,28 @@ interface Place {
   readonly address: (host: number) => string
 }
 
-/** As a host was before anybody deployed to it. */
+/** Makes a host blank again. */
 const BLANK =
   'systemctl disable -q --now etcd 2>/dev/null; rm -rf /opt/kube /etc/kubernetes /etc/systemd/system/etcd.service* /var/lib/etcd /var/lib/etcd-deploy; ' +
   'systemctl daemon-reload; systemctl reset-failed; ! id -u etcd >/dev/null 2>&1 || userdel etcd'
 
-/** Has this member lead, so that every run comes to the same points. `by`: a host with a member; `addresses`: where members answer. */
+/**
+ * Makes this member the leader, so that every run reaches the same kill points. `by` is a host with a member,
+ * and `addresses` are the members' client addresses.
+ */
 const lead = async (lab: Lab, by: number, name: string, addresses: readonly string[]): Promise<void> => {
   const ask = etcdctl(lab, by)
   const all = ask.replace(/--endpoints=\S+/, `--endpoints=${addresses.map((one) => `https://${one}:2379`)}`)
-  // It refuses where that one leads already.
+  // The command fails if that member already leads.
   await lab.on(
     by,
     `id=$(${ask} member list | grep ' ${name},' | cut -d, -f1); ${all} move-leader $id || true`,
   )
 }
 
-/** What can be done to members again and again: each call makes the hosts ready for the next time. */
+/** Repeatable membership changes. Each call of the returned function prepares the hosts for the next run. */
 const CHANGES = {
-  /** A member comes, on a blank host, and another one goes. */
+  /** Adds a member on a blank host, and removes another one. */
   'add and remove': ({ lab, address }) => {
     let [members, spare] = [[1, 2, 3], 4]
     return async () => {
@@ -89,7 +92,7 @@ const CHANGES = {
 export type MemberChange = keyof typeof CHANGES
 export const MEMBER_CHANGES = Object.keys(CHANGES) as readonly MemberChange[]
 
-/** Four hosts, three members on them, and one kind of change that is done to them again and again while others write. */
+/** Sets up three members on four hosts, and repeats one kind of change on them while clients write. */
 export const memberVictims = async (
   lab: Lab,
   change: MemberChange,
@@ -101,7 +104,8 @@ export const memberVictims = async (
   const address = (host: number): string => lab.hosts[host - 1]!.address
   const inputs = async ({ lines, more }: Pick<Asked, 'lines' | 'more'>) => ({
     ...(await lab.inputs([1, 2, 3], VERSION)),
-    // From the beginning: a first change that renewed certificates too would have points that no other one comes to.
+    // Set from the start: a first change that also renewed certificates would have kill points that no other
+    // run reaches.
     'certificate-sans': `${address(3)}\n${secondAddress(address(3))}`,
     hosts: lines.join('\n'),
     soak: '0s',
@@ -113,7 +117,7 @@ export const memberVictims = async (
   const gates = await openGates(lab, hosts)
   const next: () => Promise<Asked> = CHANGES[change]({ lab, address })
 
-  /** What is not as asked, once the run after it has ended. */
+  /** Runs the change again, and returns the problems that remain. */
   const wrong = async (asked: Asked): Promise<readonly string[]> => {
     const again = await run(await inputs(asked), options)
     if (again.exitCode !== 0) return [`the next run failed: ${again.outputs['failure']}`]
@@ -152,10 +156,10 @@ export const memberVictims = async (
           gates.decide(() => 'run')
           found = await wrong(asked)
         },
-        // Several kinds are tried side by side, on few cores.
+        // Several kinds of change run in parallel on few cores.
         { answerMs: 2000, calm: 3 },
       )
-      // A member that is down cannot be read back, and what is wrong says more than that.
+      // A member that is down cannot be read back. The problems already found explain that better.
       const broken = await attended.then(brokenSafety, (error: unknown) => {
         if (found.length === 0) throw error
         return []

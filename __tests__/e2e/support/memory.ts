@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import type { RunResult, StartedRun } from '../../../lab/runner.js'
 
-/** Waits for a run, and returns it with the most memory that it had, in MiB. */
+/** Waits for a run, and returns it with its peak memory in MiB. */
 export const peakMemoryOf = async (
   started: StartedRun,
 ): Promise<{ readonly result: RunResult; readonly peakMib: number }> => {

@@ -6,17 +6,17 @@ import type { StartOptions } from '../../../lab/runner.js'
 
 const ROOT = resolve(import.meta.dirname, '../../..')
 
-/** The commits that were released, oldest first. Today's action keeps its promises to the users of each. */
+/** The released commits, oldest first. The current action stays compatible with each. */
 export const RELEASED = ['69df501', 'a1e477f', 'ddedb33a', '2ecca42e', '186cb438'] as const
 export type Released = (typeof RELEASED)[number]
 
 /** Lists a release and all later ones. */
 export const releasedSince = (first: Released): readonly Released[] => RELEASED.slice(RELEASED.indexOf(first))
 
-/** git on this repository, whoever owns it: the tests are root, and a checkout often is its user's. */
+/** Arguments for git in this repository. The tests run as root, and the checkout often has another owner. */
 const git = (...args: readonly string[]): readonly string[] => ['-C', ROOT, '-c', 'safe.directory=*', ...args]
 
-/** Does this checkout have the commit? One that was made with little of its history does not. */
+/** Returns whether this checkout has the commit. A shallow clone may not. */
 export const hasCommit = (revision: string): boolean =>
   spawnSync('git', git('cat-file', '-e', `${revision}^{commit}`)).status === 0
 

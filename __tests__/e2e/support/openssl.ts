@@ -16,7 +16,7 @@ const inFolder = async <T>(work: (folder: string) => Promise<T>): Promise<T> => 
   }
 }
 
-/** What openssl reads in a certificate; throws where it does not come from the CA in `caFile`. */
+/** Returns openssl's text form of a certificate. Throws if the CA in `caFile` did not issue it. */
 export const certificateText = (certificate: string, caFile: string): Promise<string> =>
   inFolder(async (folder) => {
     const file = join(folder, 'certificate.pem')
@@ -25,21 +25,24 @@ export const certificateText = (certificate: string, caFile: string): Promise<st
     return (await call('openssl', ['x509', '-in', file, '-noout', '-text'])).stdout
   })
 
-/** A client certificate from the lab's CA and its key, as another program than ours makes them. */
+/** Returns a client certificate from the lab's CA and its key, created with openssl. */
 export const clientCertificate = async (lab: Pick<Lab, 'ca'>): Promise<Record<string, string>> => {
   const usage = 'keyUsage=critical,digitalSignature\nextendedKeyUsage=clientAuth\n'
   const { certificate, key } = await signedByLab(lab, '/CN=monitor', usage)
   return { 'client-cert': certificate, 'client-key': key }
 }
 
-/** One that serves for all of `addresses` and is a client's as well, as a playbook makes it. */
+/**
+ * Returns one server and client certificate for all `addresses`, like the one that kubeasz's playbook
+ * creates.
+ */
 export const sharedCertificate = (lab: Pick<Lab, 'ca'>, addresses: readonly string[]): Promise<Pair> => {
   const names = addresses.map((address) => `IP:${address}`).join(',')
   const usage = `keyUsage=digitalSignature,keyEncipherment\nextendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=${names}\n`
   return signedByLab(lab, '/C=CN/ST=HangZhou/L=XS/O=k8s/OU=System/CN=etcd', usage)
 }
 
-/** A member's pair whose certificate ends as soon as it is made. */
+/** Returns a member's key with a certificate that expires immediately. */
 export const expiredPair = (lab: Pick<Lab, 'ca'>, address: string): Promise<Pair> =>
   pairExpiringIn(lab, address, 0)
 
@@ -48,7 +51,7 @@ export const pairExpiringIn = (lab: Pick<Lab, 'ca'>, address: string, days: numb
   return signedByLab(lab, '/C=CN/ST=HangZhou/L=XS/O=k8s/OU=System/CN=etcd', usage, days)
 }
 
-/** A certificate with the name and key of the lab's CA, which ends as soon as it is made. */
+/** Returns a certificate with the name and key of the lab's CA that expires immediately. */
 export const expiredCa = async ({ ca }: Pick<Lab, 'ca'>): Promise<string> =>
   (await call('openssl', ['x509', '-in', ca.certFile, '-signkey', ca.keyFile, '-days', '0'])).stdout
 
@@ -87,7 +90,7 @@ const signedByLab = ({ ca }: Pick<Lab, 'ca'>, subject: string, usage: string, da
     return { certificate: await readFile(certificate, 'utf8'), key: await readFile(key, 'utf8') }
   })
 
-/** A key with a certificate for `address` that no CA of ours has signed. PEM. */
+/** Returns a key and a self-signed certificate for `address`, in PEM. */
 export const foreignCertificate = (
   address: string,
 ): Promise<{ readonly certificate: string; readonly key: string; readonly publicKey: string }> =>

@@ -14,7 +14,7 @@ export type NodeName = (typeof NODES)[number]
 
 export const otherThan = (name: NodeName): NodeName => (name === 'p1' ? 'p2' : 'p1')
 
-/** The paths of the two programs. Their companions are in the same folders. */
+/** The paths of the two programs. Their companion tools are in the same directories. */
 export interface Programs {
   readonly patroni: string
   readonly postgres: string
@@ -66,8 +66,8 @@ const end = async (child: ChildProcess | undefined): Promise<void> => {
 export type Patroni = Awaited<ReturnType<typeof startPatroni>>
 
 /**
- * Starts both nodes, and waits until p2 streams from p1. Throws with their logs if it does not. Without `tls`,
- * they use plain HTTP.
+ * Starts both nodes, and waits until p2 streams from p1. Throws with their logs if it does not. Without
+ * `tls`, they use plain HTTP.
  */
 export const startPatroni = async (
   programs: Programs,
@@ -162,7 +162,7 @@ export const startPatroni = async (
       .toBe(true)
       .catch(() => Promise.reject(new Error(`in vain waited until ${what}\n${said()}`)))
 
-  /** Waits until both nodes have seen a leader again and left things alone, and returns the primary. */
+  /** Waits until both nodes are idle and see a leader again, and returns the primary. */
   const settled = async (): Promise<NodeName> => {
     const seen = { p1: logs.p1.length, p2: logs.p2.length }
     const IDLE =
@@ -216,7 +216,9 @@ export const startPatroni = async (
   const patronictl = (...words: readonly string[]): Promise<string> =>
     output(join(dirname(programs.patroni), 'patronictl'), ['-c', 'p1.yml', ...words])
 
-  /** Neither server may restart or change its role or timeline meanwhile, and no write may fail or be lost. */
+  /**
+   * Neither server may restart or change its role or timeline meanwhile, and no write may fail or be lost.
+   */
   const unnoticed = async (what: string, primary: NodeName, work: () => Promise<unknown>): Promise<void> => {
     const before = await states()
     const stopWriter = startWriter(primary)

@@ -4,18 +4,21 @@ import { type Ask, base64, type ClientTls, fromBase64, memberGateway } from './m
 import { etcdctl } from './roll-faults.js'
 import { saidBy } from './sampler.js'
 
-/** For what has to come by itself, and may be slow on a busy machine. */
+/** For conditions that must come true by themselves, which can be slow on a busy machine. */
 const PATIENCE_MS = 30_000
 const ANSWER_MS = 20_000
 const WRITES_PER_LEADER = 5
 
-/** Ids of members, decimal, sorted. */
+/** Sorted decimal member IDs. */
 interface Members {
   readonly voters: readonly string[]
   readonly learners: readonly string[]
 }
 
-/** The members in the member list, as the first of these members tells that answers: one that works with old members may not. */
+/**
+ * Returns the member list from the first member that answers. One with an outdated raft configuration may
+ * not.
+ */
 const listedBy = async (lab: Lab, hosts: readonly number[]): Promise<Members> => {
   const list = (host: number): Promise<string> => lab.on(host, `${etcdctl(lab, host)} member list`)
   const rows = (await Promise.any(hosts.map(list)))
@@ -27,7 +30,7 @@ const listedBy = async (lab: Lab, hosts: readonly number[]): Promise<Members> =>
   return { voters: idsOf('false'), learners: idsOf('true') }
 }
 
-/** The members that raft works with on a host, as etcd has said it last since its present start. */
+/** Returns the raft configuration that the host's etcd logged last since its current start. */
 const workedWith = async (lab: Lab, host: number): Promise<Members> => {
   const said = await lab.on(
     host,
@@ -39,8 +42,8 @@ const workedWith = async (lab: Lab, host: number): Promise<Members> => {
 }
 
 /**
- * A sentence for each member whose raft does not work with exactly the members in the member list; empty where all do. A member may apply a change a
- * moment after the others, so they get time.
+ * Returns a message for each member whose raft configuration differs from the member list. It waits for them
+ * to agree, because a member may apply a change a moment after the others.
  */
 export const withOldMembers = async (lab: Lab, hosts: readonly number[]): Promise<readonly string[]> => {
   const until = performance.now() + PATIENCE_MS
@@ -62,8 +65,8 @@ export const withOldMembers = async (lab: Lab, hosts: readonly number[]): Promis
 }
 
 /**
- * Gives each member the leadership once, has it take writes while it leads, and waits until every other member has them. Throws where one does not get
- * the leadership, loses it, or keeps what it took to itself.
+ * Makes each member the leader once, writes through it, and waits until all members have the writes. Throws
+ * if a member does not become leader, loses the leadership, or does not replicate its writes.
  */
 export const everyoneLeads = async (lab: Lab, hosts: readonly number[], tls: ClientTls): Promise<void> => {
   const addressOf = (host: number): string => lab.hosts[host - 1]!.address
@@ -85,7 +88,7 @@ export const everyoneLeads = async (lab: Lab, hosts: readonly number[], tls: Cli
       await until(`host ${host} to lead`, async () => {
         const leader = await leaderNow()
         if (leader === host) return true
-        // What an election, or another transfer under way, refuses is asked for again.
+        // A transfer that is refused during an election or another transfer is retried.
         if (leader !== undefined) await lab.on(leader, `${etcdctl(lab, leader)} move-leader ${id} || true`)
         return false
       })
@@ -105,7 +108,7 @@ export const everyoneLeads = async (lab: Lab, hosts: readonly number[], tls: Cli
   }
 }
 
-/** As that member alone has it. */
+/** Reads the member's local value. */
 const ownValue = async (ask: Ask, key: string): Promise<string | undefined> => {
   const { kvs = [] } = (await ask('/v3/kv/range', { key: base64(key), serializable: true })) as {
     kvs?: readonly { readonly value: string }[]

@@ -1,13 +1,13 @@
-/** What holds for the log of every run that GitHub would show. */
+/** Checks that apply to the log of every run. */
 import { expect } from 'vitest'
 import type { RunResult } from '../../../lab/runner.js'
 import { findingsOf, reportOf } from './findings.js'
 import { shownLog } from './shape.js'
 
-/** The phases in which a member is taken out of service, or gets a certificate, a vote or its leave. */
+/** The phases that take a member out of service, renew its certificate, or add or remove it. */
 const CHANGING = new Set(['restart', 'reboot', 'prove', 'defragment', 'add', 'remove', 'move'])
 
-/** Returns the lines that tell a member's turn, in order, each as the member and the rest. */
+/** Returns the lines that report a member's turn, in order, each split into the member and the rest. */
 export const turnsIn = ({ log }: RunResult): readonly { readonly member: string; readonly said: string }[] =>
   [...log.matchAll(/^([^\s:]\S*): (.* at \d\d:\d\d:\d\d UTC.*)$/gm)].map(([, member = '', said = '']) => ({
     member,
@@ -15,13 +15,14 @@ export const turnsIn = ({ log }: RunResult): readonly { readonly member: string;
   }))
 
 /**
- * Checks that a log has no routine, says the plan's summary, each finding, each warning and the failure once,
- * and has one line for each turn in the report. A run that passed must have no empty section.
+ * Checks that a log has no routine messages, prints the plan's summary, each finding, each warning and the
+ * failure only once, and has one line for each turn in the report. A run that passed must have no empty
+ * section.
  */
 export const expectReadableLog = (result: RunResult): void => {
   const log = shownLog(result)
   const { plan, phases, failed } = reportOf(result)
-  // A plan of several steps has a numbered line for each, with the words of its summary.
+  // A plan of several steps has a numbered line for each, which repeats the summary's text.
   const lines = log.split('\n').filter((line) => !/^ {2}\d+\. |^continuing as planned/.test(line))
   const told = [
     plan?.summary,

@@ -5,8 +5,8 @@ import { expectSameFacts } from './error-layout.js'
 import { shownLog } from './shape.js'
 
 /**
- * Everything on the hosts that a refused run must leave alone: each file and directory outside of the system's own state
- * with inode, size, times, mode and owner, every etcd process with its age, and who listens.
+ * Returns everything on the hosts that a refused run must leave alone: the inode, size, times, mode and owner
+ * of each file outside of the system's own state, every etcd process with its start time, and the listeners.
  */
 export const tracesOf = (lab: Lab, hosts: readonly number[]): Promise<readonly string[]> =>
   Promise.all(
@@ -20,7 +20,7 @@ export const tracesOf = (lab: Lab, hosts: readonly number[]): Promise<readonly s
     ),
   )
 
-/** A run that must fail before it changes anything on `untouched`, the hosts that were given unless said otherwise. */
+/** Runs the action, which must fail without changing anything on the `untouched` hosts. */
 export const refused = async (
   lab: Lab,
   inputs: Readonly<Record<string, string>>,
@@ -34,8 +34,8 @@ export const refused = async (
 }
 
 /**
- * What holds for each run that failed as it should: exit status, outputs, one annotation with the sentence, no stack.
- * With `E2E_SAY` set the sentences are printed, for whoever wants to read them.
+ * Checks an expected failure: exit code, outputs, one error annotation with the message, and no stack trace.
+ * With `E2E_SAY` set, the messages are printed.
  */
 export const failed = (result: RunResult): RunResult & { readonly failure: string } => {
   expect(result.exitCode, shownLog(result)).toBe(1)

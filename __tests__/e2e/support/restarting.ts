@@ -13,7 +13,7 @@ type Texts = Readonly<Record<string, string>>
 
 export const BOOT_ID = 'cat /proc/sys/kernel/random/boot_id'
 
-/** The notes that a run which has finished must not leave. */
+/** Lists the marker files that a finished run must not leave. */
 export const NOTES = 'cd /var/lib/etcd-deploy && ls -d */reboot* */restart* */dependents* 2>/dev/null; true'
 
 /** Adds a service that only sleeps, and starts it. `more` are further lines of its unit. */
@@ -28,7 +28,7 @@ export const AT_BOOT = ['[Install]', 'WantedBy=multi-user.target']
 
 export type Restarting = Awaited<ReturnType<typeof clusterWithAuthentication>>
 
-/** Deploys a cluster and switches its authentication on. Its runs have only hosts and a login. */
+/** Deploys a cluster and enables its authentication. Its runs have only hosts and a login. */
 export const clusterWithAuthentication = async (size: number) => {
   const cluster = await clusterAtWork(size, VERSION)
   const { lab, client, addresses } = cluster
@@ -60,7 +60,7 @@ export const clusterWithAuthentication = async (size: number) => {
     },
     /** Does `work` while a client writes. No write may fail, and none may be lost. */
     underWrites: <T>(work: () => Promise<T>): Promise<T> => underWrites(written, work),
-    /** Returns the host that leads. The gateway takes no certificate while authentication is on. */
+    /** Returns the leader's host. The gateway accepts no certificate while authentication is on. */
     leaderNow: async (): Promise<number> => {
       const rows = (await ask('endpoint status --cluster')).split('\n').map((row) => row.split(', '))
       const [url = ''] = rows.find((row) => row[4] === 'true') ?? []

@@ -74,8 +74,8 @@ export const restorable = async (version = VERSION, always: Texts = {}) => {
       }
     },
     /**
-     * Does `work` while a client writes. Its revisions must only rise, with one leap if it has seen the old
-     * cluster. All writes after the leap must be there, and none from before.
+     * Does `work` while a client writes. Its revisions must only rise, with one jump if it has seen the old
+     * cluster. All writes after the jump must exist, and none from before.
      */
     underWrites: async (work: () => Promise<unknown>): Promise<void> => {
       const prefix = `writes/${Date.now()}/`

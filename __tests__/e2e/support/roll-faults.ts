@@ -33,12 +33,14 @@ export const rollable = async (
   return { lab, inputs, name: (host) => `etcd-${lab.hosts[host - 1]!.address}` }
 }
 
-/** etcdctl with the endpoint of that host, as a shell line for it. */
+/** Returns a shell command that runs etcdctl against this host's endpoint. */
 export const etcdctl = (lab: Lab, host: number): string =>
   `/opt/kube/bin/etcdctl --endpoints=https://${lab.hosts[host - 1]!.address}:2379 --cacert=/etc/kubernetes/ssl/ca.pem ` +
   '--cert=/etc/kubernetes/ssl/etcd.pem --key=/etc/kubernetes/ssl/etcd-key.pem'
 
-/** A hook that does something to the host of the `turn`-th member that it is called for, counted from 1. `lab` is the lab's command. */
+/**
+ * Returns a hook that acts on the host of the `turn`-th member, counted from 1. `act` gets the lab's command.
+ */
 export const atTurn = (lab: Lab, turn: number, act: (host: number, lab: string) => string): string => {
   const cases = HOSTS.map(
     (host) => `etcd-${lab.hosts[host - 1]!.address}) ${act(host, labCommand(lab))} ;;`,
@@ -49,7 +51,7 @@ export const atTurn = (lab: Lab, turn: number, act: (host: number, lab: string) 
 export const mainPids = (lab: Lab): Promise<readonly string[]> =>
   Promise.all(HOSTS.map(async (host) => (await lab.on(host, 'systemctl show -P MainPID etcd')).trim()))
 
-/** Every member serves reads of the key that was there before, and takes a write. */
+/** Checks that each member accepts a write and still has the initial key. */
 export const servesOn = async (lab: Lab, hosts: readonly number[]): Promise<void> => {
   const seen = await Promise.all(
     hosts.map((host) =>
@@ -62,7 +64,7 @@ export const servesOn = async (lab: Lab, hosts: readonly number[]): Promise<void
   expect(seen).toEqual(hosts.map(() => 'since before\n'))
 }
 
-/** The same inputs once more, without hooks: what was left over is made as asked. */
+/** Runs the same inputs again without hooks, which must finish the remaining work. */
 export const goesOn = async (lab: Lab, inputs: Record<string, string>): Promise<RunResult> => {
   const result = await run({ ...inputs, 'before-member': '', 'after-member': '' })
   expect(result.exitCode, shownLog(result)).toBe(0)
@@ -71,7 +73,9 @@ export const goesOn = async (lab: Lab, inputs: Record<string, string>): Promise<
   return result
 }
 
-/** The same, and after it nothing is left: not to do, and not on the hosts. */
+/**
+ * Like `goesOn`, and also checks that a further run changes nothing and that no leftovers are on the hosts.
+ */
 export const converges = async (lab: Lab, inputs: Record<string, string>): Promise<RunResult> => {
   const first = await goesOn(lab, inputs)
   const pids = await mainPids(lab)

@@ -1,32 +1,32 @@
 import type { Fate } from '../../../lab/gate.js'
 
-/** A command that a roll sent to a host, and how many bytes of input it got. */
+/** A command that a run sent to a host, and the size of its input. */
 export interface Recorded {
   readonly name: string
   readonly bytes: number
 }
 
-/** Where the runner of a roll is killed. */
+/** A point at which the runner is killed. */
 export interface KillPoint {
   readonly command: string
-  /** The how-manieth command of this name in the run, counted from 1, of so many. */
+  /** Which occurrence of this command in the run, counted from 1. `turns` is the total. */
   readonly turn: number
   readonly turns: number
-  /** What becomes of the command at which it dies; `run`: it dies `afterMs` later. */
+  /** What happens to the command at which the runner dies. With `run`, the runner dies `afterMs` later. */
   readonly fate: Exclude<Fate, 'count'>
   readonly afterMs?: number
-  /** When the next run begins: after the hosts have healed by themselves, or at once. */
+  /** When the next run starts: after the hosts have recovered by themselves, or at once. */
   readonly next: 'healed' | 'at once'
 }
 
-/** Commands that change nothing: one point of each kind. All others, new ones too, count as changes. */
+/** Read-only commands, which get one point each. All others, including new ones, count as changes. */
 const LOOKS =
   /^(look |inspect |check whether the initial |list |read |ask |run (etcdctl|etcdutl) (endpoint|member list|alarm|get|snapshot status))/
 
-/** etcd refuses these for some seconds after another change, and they are sent again: how often depends on the time. */
+/** etcd refuses these for some seconds after another change, so the number of retries depends on timing. */
 const SENT_AGAIN = /^run etcdctl member (add|promote|remove)/
 
-/** Without those that only repeat the change before them. */
+/** Drops the commands that only retry the previous change. */
 const firstTries = (recorded: readonly Recorded[]): readonly Recorded[] => {
   let last = ''
   return recorded.filter(({ name }) => {
@@ -37,23 +37,24 @@ const firstTries = (recorded: readonly Recorded[]): readonly Recorded[] => {
   })
 }
 
-/** Does the command at which it dies change something? */
+/** Returns whether the point's command changes something. */
 export const changes = ({ command }: Pick<KillPoint, 'command'>): boolean => !LOOKS.test(command)
 
 const RESTARTS = /^restart /
 export const restarts = ({ command }: KillPoint): boolean => RESTARTS.test(command)
 
-/** A restart goes through states that last for moments, and the next run may look at the host in any of them. Milliseconds. */
+/** Delays into a restart. It passes through short-lived states, and the next run may see any of them. */
 const LATE_MS = [25, 50, 80, 105, 130, 180, 250, 400, 700]
 
-/** Between these two of one member its timer is armed, and what the next run finds depends on when it begins. */
+/** A member's rollback timer is armed between these two commands, so it matters when the next run starts. */
 const ARMS = /^set the (?:rollback )?timer/
 const CONFIRMS = /^confirm the change/
 
 /**
- * All points of a roll: before each command that changes something and inside of it, with its input cut off where it has any;
- * while the timer of a member is armed, once with the next run at once and once when the host has healed; and in the middle of a
- * restart, with the next run at once.
+ * Returns all kill points of a run:
+ * - before and during each modifying command, and with its input cut off if it has any;
+ * - while a rollback timer is armed, with the next run both at once and after the host has recovered;
+ * - at several times during a restart, with the next run at once.
  */
 export const killPoints = (all: readonly Recorded[]): readonly KillPoint[] => {
   const recorded = firstTries(all)
@@ -93,8 +94,8 @@ export const pointName = ({ command, turn, turns, fate, afterMs, next }: KillPoi
   `${afterMs === undefined ? '' : `${afterMs} `}${PLACES[fate]} ${command}${turns > 1 ? ` (${turn} of ${turns})` : ''}${next === 'at once' ? ', next run at once' : ''}`
 
 /**
- * One point of each kind of command, in the middle of the roll where there are several: inside it. Where a timer is armed only the
- * restart waits for it, as that takes its time. And one moment of a restart.
+ * Selects one point during each kind of command, from the middle of the run, and one time during a restart.
+ * If a timer is armed, only the restart waits for it, because that is slow.
  */
 export const oneOfEachKind = (points: readonly KillPoint[]): readonly KillPoint[] => {
   const kinds = [...new Set(points.map(({ command }) => command))]
@@ -114,16 +115,16 @@ export const oneOfEachKind = (points: readonly KillPoint[]): readonly KillPoint[
   return [...chosen, ...late.slice(middleOfLate, middleOfLate + 1)]
 }
 
-/** These have points of their own in a roll, but change nothing either. */
+/** These commands have their own points, but change nothing either. */
 const CHECKS = /^(see |check |rate |watch |count |connect to |have etcd read )/
 
-/** The points at commands that change something. To die at another is to die before the next of these. */
+/** Selects the points at modifying commands. A kill at any other equals a kill before the next of these. */
 export const atChanges = (points: readonly KillPoint[]): readonly KillPoint[] =>
   points.filter((point) => changes(point) && !CHECKS.test(point.command))
 
 /**
- * One point for each turn of each command that changes something: inside it. Where a timer is armed, the next run
- * begins at once in odd turns, and when the host has healed in even ones.
+ * Selects one point during each occurrence of each modifying command. If a timer is armed, the next run
+ * starts at once in odd turns, and after the host has recovered in even ones.
  */
 export const oneOfEachTurn = (points: readonly KillPoint[]): readonly KillPoint[] => {
   const inside = atChanges(points).filter(({ fate }) => fate === 'orphan')

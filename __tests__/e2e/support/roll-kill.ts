@@ -11,36 +11,42 @@ import { changes, type KillPoint, type Recorded } from './roll-kill-points.js'
 import { attend, type PollOptions } from './roll-watch.js'
 import { makeToolCache, passed } from './shape.js'
 
-/** The two states between which the victims are rolled: release and flag differ, so that a roll has all its parts. */
+/**
+ * The two states that the cluster alternates between. Release and flag differ, so that a run has all its
+ * steps.
+ */
 const TARGETS = [
   { version: '3.5.16', flag: '--heartbeat-interval=100' },
   { version: VERSION, flag: '--heartbeat-interval=120' },
 ] as const
 type Target = (typeof TARGETS)[number]
 
-/** How a run got over a point that it did not come to: it was not killed. A change has to be in every run, a look may be needed in some only. */
+/**
+ * Returns the result for a point that the run never reached. That is a problem for a modifying command, which
+ * every run must send, but not for a read-only one.
+ */
 export const notReached = (point: Pick<KillPoint, 'command'>, endured: Endured): Endured =>
   changes(point)
     ? { ...endured, problems: ['the run ended before it came to this point', ...endured.problems] }
     : { ...endured, spared: true }
 
 const HEALTH_TIMEOUT_S = 10
-/** The host's own timer: health-timeout, soak, and the minute that the engine leaves besides. */
+/** The host's rollback timer: health-timeout, soak, and the extra minute that the engine adds. */
 const TIMER_S = HEALTH_TIMEOUT_S + 60
-/** For the restart of a member that was reverted, on a busy machine. */
+/** The time for a rolled-back member to restart on a busy machine. */
 const RESTART_S = 20
 
-/** How a cluster got over something that was done to its roll. */
+/** How a cluster recovered from a disturbed run. */
 export interface Endured {
-  /** Seconds until the hosts were well by themselves; undefined where the next run began at once. */
+  /** Seconds until the hosts recovered by themselves; undefined if the next run started at once. */
   readonly healedAfterS: number | undefined
-  /** What is not as it should be; empty: all is. */
+  /** Empty if the cluster recovered. */
   readonly problems: readonly string[]
-  /** Nothing was done to it, as it had no need of the look that this was to happen in. */
+  /** The run was not killed, because it did not need the read-only command of this point. */
   readonly spared?: true
 }
 
-/** How the hosts got over one point: "NAME: healed after 71.2 s, converged", or all that is not as it should be. */
+/** Formats the result of one point: "NAME: healed after 71.2 s, converged", or its problems. */
 export const lineOf = (point: string, { healedAfterS, problems, spared }: Endured): string =>
   `${point}: ${[
     spared ? 'not killed, as it had no need of that look' : '',
@@ -50,22 +56,26 @@ export const lineOf = (point: string, { healedAfterS, problems, spared }: Endure
     .filter((clause) => clause !== '')
     .join(', ')}`
 
-/** Three members that are rolled to and fro while others write to them. */
+/** Three members that are changed back and forth while clients write. */
 export interface Victims {
   readonly hosts: readonly number[]
   record(): Promise<readonly Recorded[]>
-  /** Begins the next roll and lets `act` loose on it; resolves when it has ended. Inside of `endure`. */
+  /**
+   * Starts the next rolling change with a disturbance, and resolves when it has ended. Call it inside
+   * `endure`.
+   */
   disturb(disturbance: Disturbance, options?: StartOptions): Promise<RunResult>
   /**
-   * Does something to a roll, lets the hosts heal by themselves or does not, and runs it once more, which has to make all that is left
-   * as asked. What is thrown by `work` is thrown after all that, so that the next roll begins at a whole cluster.
+   * Runs `work`, optionally waits for the hosts to recover, and then runs the change again, which must finish
+   * it. An error from `work` is rethrown only after that, so that the next test starts with a healthy
+   * cluster.
    */
   endure(work: () => Promise<unknown>, next: KillPoint['next']): Promise<Endured>
   kill(point: KillPoint): Promise<Endured>
   close(): Promise<void>
 }
 
-/** On blank hosts, with a cache of the runner's own. */
+/** Deploys the cluster to blank hosts, with its own tool cache. */
 export const makeVictims = async (
   lab: Lab,
   hosts: readonly number[],
@@ -96,9 +106,10 @@ export const makeVictims = async (
         `readlink /proc/$(systemctl show -P MainPID etcd)/exe; tr '\\0' '\\n' </proc/$(systemctl show -P MainPID etcd)/cmdline`,
       )
     ).every((seen) => seen.includes(`/v${target.version}-`) && seen.includes(target.flag))
-  /** From now on the other one is asked for, whose release has to be sent again. */
+  /** Switches to the other target, whose release has to be uploaded again. */
   const turnAround = async (): Promise<void> => {
-    // Where the roll before was not finished, the other release may still run: its files must stay.
+    // If the previous change was not finished, the other release may still be running and must not be
+    // deleted.
     if (!(await isAsAsked())) await deploy()
     target = TARGETS.find((other) => other !== target)!
     await onAll(`rm -rf /opt/kube/bin/.etcd/v${target.version}-*`)
@@ -111,14 +122,17 @@ export const makeVictims = async (
     told(await onAll((host) => `${WELL}\n${etcdctl(lab, host)} get x >/dev/null || echo serves no reads`))
   const left = async (): Promise<readonly string[]> => told(await onAll(LEFT))
 
-  /** The complaints that are left after so long, and how many seconds it took until there were none. */
+  /**
+   * Polls until `look` finds no problem or the time is up. Returns the remaining problems and the seconds
+   * taken.
+   */
   const until = async (look: () => Promise<readonly string[]>, seconds: number) => {
     const began = performance.now()
     for (;;) {
       const seen = await look().catch((error: unknown) => [String(error)])
       const took = (performance.now() - began) / 1000
       if (seen.length === 0 || took > seconds) return { seen, took }
-      // Each look costs the hosts some processes, and timers take a minute.
+      // Each poll starts several processes on the hosts, and timers take a minute.
       await sleep(took < 3 ? 200 : 2000)
     }
   }
@@ -188,7 +202,7 @@ export const makeVictims = async (
 
 const STATE = '/var/lib/etcd-deploy/etcd'
 
-/** Prints what is not well on a host, nothing where all is: no change in hand, no lock, and what runs is what the files say. */
+/** Prints a host's problems: an unconfirmed change, a lock, or an etcd that differs from its files. */
 const WELL = `
 [ ! -e ${STATE}/previous ] || echo a change is unconfirmed
 ! systemctl is-active -q etcd-deploy-revert-etcd.timer etcd-deploy-revert-etcd.service || echo its timer is armed
@@ -200,7 +214,7 @@ done
 flag=$(grep -o -e '--heartbeat-interval=[0-9]*' /etc/systemd/system/etcd.service)
 tr '\\0' ' ' </proc/$(systemctl show -P MainPID etcd)/cmdline | grep -q -e "$flag" || echo another unit runs`
 
-/** Prints what a roll may not leave on a host. */
+/** Prints the leftovers that a rolling change must not leave on a host. */
 export const LEFT = `
 ls -A ${STATE} | grep -vx outcome
 find /etc/systemd/system /run/systemd/system /etc/kubernetes/ssl /opt/kube/bin /var/backups/etcd -name '*etcd-deploy*' -o -name '.upload-*' -o -name '.link-*'

@@ -6,24 +6,24 @@ import { startSampler } from './sampler.js'
 import { shownLog } from './shape.js'
 import { readBack, startWriter } from './writers.js'
 
-/** A run, and what was seen from outside while it went on. */
+/** A run, and what was observed from outside while it ran. */
 export interface Watched extends Seen {
   readonly result: RunResult
 }
 
 let watches = 0
 
-/** For work that restarts nothing: who is only slow is waited for, and who refuses is still seen at once. */
+/** Timing for work that restarts nothing: slow members are waited for, and refusals still show at once. */
 export interface PollOptions {
-  /** How long one answer of a member is waited for. */
+  /** The timeout for one answer of a member. */
   readonly answerMs: number
-  /** How long the writer that fails over tries one write. */
+  /** How long the failover writer retries one write. */
   readonly patienceMs: number
-  /** How many times as long as usual all wait before the next write or question: for clusters side by side on few cores. */
+  /** A factor for the pauses between requests, for clusters that run in parallel on few cores. */
   readonly calm: number
 }
 
-/** Writes through all members and asks them how they are, all the time that `work` takes; then reads everything back. */
+/** Writes through all members and samples their status while `work` runs. Then reads everything back. */
 export const attend = async <T>(
   { addresses, client }: Pick<AtWork, 'addresses' | 'client'>,
   work: () => Promise<T>,
@@ -61,7 +61,7 @@ export const attend = async <T>(
   }
 }
 
-/** Attends a run, and tells which members it restarted, in which order. */
+/** Like `attend`, and also returns which members the run restarted, in order. */
 export const watch = async (
   cluster: AtWork,
   work: () => Promise<RunResult>,
@@ -79,7 +79,7 @@ export const watch = async (
   }
 }
 
-/** What has to hold of every roll that went well, seen from outside. `what` names the roll if it does not. */
+/** Checks the invariants of a successful rolling change, as seen from outside. `what` labels a failure. */
 export const expectUndisturbed = (what: string, watched: Watched): void => {
   expect(brokenInvariants(watched), `${what}\n${shownLog(watched.result)}`).toEqual([])
 }

@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Ask, CLIENT_PORT, type ClientTls, memberGateway } from './member-gateway.js'
 
-/** What a member says of itself, without asking the others. */
+/** A member's own status, which it reports without asking the others. */
 export interface Said {
   readonly id: string
   readonly cluster: string
@@ -11,9 +11,9 @@ export interface Said {
   readonly revision: bigint
 }
 
-/** One answer of one member, or that there was none. */
+/** One answer of one member, or its absence. */
 export interface Sample {
-  /** When it came, milliseconds of a clock that never goes back. */
+  /** The arrival time, in milliseconds of a monotonic clock. */
   readonly at: number
   /** undefined: the member did not answer. */
   readonly said: Said | undefined
@@ -24,10 +24,13 @@ export interface Sampler {
   stop(): Promise<readonly (readonly Sample[])[]>
 }
 
-/** Whoever is down refuses at once; a member of a busy machine is slow, and not down. */
+/** A member that is down refuses connections at once. One on a busy machine is only slow. */
 const MAX_ANSWER_MS = 20_000
 
-/** The pause after no answer. A member counts as down until it is asked again, and by then the next one may have been stopped. */
+/**
+ * The pause after no answer. It is short because a member counts as down until it is asked again, and by then
+ * the next one may have been stopped.
+ */
 const DOWN_EVERY_MS = 50
 
 interface Sampling {
@@ -36,7 +39,7 @@ interface Sampling {
   readonly port?: number
 }
 
-/** Asks every member again and again, each by itself and over a new connection each time, until it is stopped. */
+/** Polls each member independently, over a new connection each time, until it is stopped. */
 export const startSampler = (
   addresses: readonly string[],
   tls: ClientTls,
@@ -44,7 +47,7 @@ export const startSampler = (
 ): Sampler => {
   const samples: Sample[][] = addresses.map(() => [])
   const stopping = new AbortController()
-  // Each pause that is cut short still listens for the stop until its time is over.
+  // Each pause that is cut short keeps its abort listener until its time is over.
   setMaxListeners(0, stopping.signal)
   const pause = (ms: number) => sleep(ms, undefined, { signal: stopping.signal }).catch(() => undefined)
   const loops = addresses.map(async (address, index) => {

@@ -2,10 +2,10 @@ import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Lab } from '../../../lab/lab.js'
 
-/** Looks at process lists and temporary files, again and again, while a run works. */
+/** Samples process lists and temporary files repeatedly during a run. */
 export interface SecretSampler {
   stop(): Promise<void>
-  /** Everything seen, with where: command lines and environments of all processes, texts of temporary files. */
+  /** Maps each text seen to its source: command lines and environments of processes, and temporary files. */
   readonly seen: ReadonlyMap<string, string>
 }
 
@@ -16,7 +16,9 @@ const EVERY_MS = 60
 const MAX_FILE = 1 << 20
 const STARTED = Date.now()
 
-/** Samples this machine's process lists (the hosts' processes are among them) and the temporary files here and there. */
+/**
+ * Samples this machine's processes, which include the hosts', and the temporary files here and on the hosts.
+ */
 export const sampleSecrets = (lab: Lab, hosts: readonly number[]): SecretSampler => {
   const seen = new Map<string, string>()
   let on = true
@@ -51,7 +53,7 @@ export const sampleSecrets = (lab: Lab, hosts: readonly number[]): SecretSampler
   }
 }
 
-/** Where lines of secrets turned up; empty when nowhere. The secrets: CA key, SSH key and the keys of the members. */
+/** Returns where a line of the CA key, the SSH key or a member's key was found. */
 export const secretsSeen = async (
   lab: Lab,
   sampler: SecretSampler,
@@ -67,7 +69,7 @@ export const secretsSeen = async (
   if (lines.length < 20) throw new Error('the secrets to look for are not there')
   const journals = await Promise.all(hosts.map((host) => lab.on(host, 'journalctl --no-pager -o cat')))
   const texts: readonly Seen[] = [
-    // What is masked is told to the runner by a command that holds it; a runner shows no such line.
+    // The add-mask commands contain the secrets, but a runner does not show them.
     [log.replace(/^::add-mask::.*$/gm, ''), 'the log'],
     ...journals.map((text): Seen => [text, 'a journal']),
     ...sampler.seen,
@@ -75,7 +77,7 @@ export const secretsSeen = async (
   return texts.flatMap(([text, where]) => (lines.some((line) => text.includes(line)) ? [where] : []))
 }
 
-/** Every unencrypted OpenSSH key begins so, also those of runs beside this one. */
+/** Every unencrypted OpenSSH key starts with this, including those of parallel tests. */
 const OPENSSH = 'b3BlbnNzaC1rZXktdjEAAAAABG5vbmUAAAAEbm9uZQAAAAAAAAAB'
 
 const bodyLines = (pem: string): readonly string[] =>
@@ -88,8 +90,9 @@ const processTexts = async (): Promise<readonly Seen[]> => {
     pids.map(async (pid): Promise<Seen> => {
       const command = await read(`/proc/${pid}/cmdline`)
       const environment = await read(`/proc/${pid}/environ`)
-      // The action's own environment holds the inputs: a runner has no other way. Its children must not get them. Another program may have become the
-      // action between the two, whose command line is empty for a moment.
+      // The action's own environment holds the inputs, because a runner has no other way to pass them. Its
+      // children must not inherit them. The command line is read twice, because a process may have become the
+      // action between the two reads.
       const isOurs = [command, await read(`/proc/${pid}/cmdline`)].some((line) =>
         /dist\/(index|post)\.js/.test(line),
       )

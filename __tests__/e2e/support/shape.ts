@@ -7,7 +7,7 @@ import { run, type RunResult, type StartOptions } from '../../../lab/runner.js'
 import { resetHosts } from './lab.js'
 import { type Places, worldOf } from './world.js'
 
-/** A folder where runs keep downloaded archives, so that only the first one of a file downloads. */
+/** Creates a tool cache directory, so that only the first run of a test file downloads an archive. */
 export const makeToolCache = async (): Promise<{
   readonly options: StartOptions
   readonly remove: () => Promise<void>
@@ -19,7 +19,7 @@ export const makeToolCache = async (): Promise<{
   }
 }
 
-/** The log as a runner shows it: it does not show the commands that tell it what to hide. */
+/** Returns the log as a runner shows it, without the add-mask commands. */
 export const shownLog = ({ log }: RunResult): string => log.replace(/^::add-mask::.*\n/gm, '')
 
 /** Checks that a run succeeded, and shows its log if it did not. */
@@ -40,11 +40,11 @@ export interface Shape {
   readonly inputs: Readonly<Record<string, string>>
   readonly options: StartOptions
   readonly places?: Places
-  /** `false` where the hosts are as the test wants them already. */
+  /** `false` if the test has already prepared the hosts. */
   readonly reset?: false
 }
 
-/** Deploys onto hosts that are blank again, twice: the second run must change nothing. Gives the first run. */
+/** Deploys twice to blank hosts, and returns the first run. The second must change nothing. */
 export const deployTwice = async (shape: Shape): Promise<RunResult> => {
   const { lab, hosts, inputs, options, places, reset } = shape
   if (reset !== false) await resetHosts(lab, hosts)

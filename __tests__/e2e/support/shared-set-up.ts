@@ -3,8 +3,8 @@ import { afterAll, beforeEach } from 'vitest'
 type TearDown = () => Promise<unknown>
 
 /**
- * Like `beforeAll`, for tests that share a cluster and leave it fit for the next one. A test that fails may
- * not have done so, and `setUp` runs again after it. `setUp` may return what tears its work down.
+ * Like `beforeAll`, for tests that share a cluster and leave it usable for the next one. A failed test may
+ * not have done so, so `setUp` runs again after it. `setUp` may return a teardown function.
  */
 export const shareUntilFailure = (setUp: () => Promise<TearDown | void>): void => {
   let tearDown: TearDown | void

@@ -2,7 +2,7 @@
 import type { Lab } from '../../../lab/lab.js'
 import type { LaidOut } from '../../../lab/layouts/lay-out.js'
 
-/** Returns the inputs that name the lab's CA, which a form with plain HTTP lacks. */
+/** Returns the inputs for the lab's CA, which a plain HTTP layout lacks. */
 export const caInputs = ({ ca }: LaidOut) => ({ 'ca-cert': ca.certificate, 'ca-key': ca.key })
 
 /** Returns the cluster as a client with a certificate sees it. */

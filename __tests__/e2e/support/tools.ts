@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { pathOf } from '../../workflows/workflow.js'
 
-/** Where a tool of `script/lib/tools` is on this machine; else why it is not there. */
+/** The path of a tool from `script/lib/tools`, or the reason why it is missing. */
 export type Tool = { readonly path: string } | { readonly missing: string }
 
 export const findTool = (name: string): Tool => {

@@ -5,7 +5,7 @@ import type { Lab } from '../../../lab/lab.js'
 /** Returns a password that no file of the repository has, with characters that a shell would read. */
 export const newPassword = (): string => `${randomBytes(8).toString('hex')}'$x"\\:=#`
 
-/** A shell line that lists what a switch may leave on a host. */
+/** A shell command that lists the leftovers of enabling or disabling authentication on a host. */
 export const LEFT_OF_SWITCH =
   'ls -d /var/lib/etcd-deploy/*/authentication /var/lib/etcd-deploy/*/users 2>/dev/null; ' +
   'systemctl list-units --all --plain --no-legend "etcd-deploy-*"'

@@ -39,7 +39,7 @@ const overGrpc = (url: string, tls: Tls, method: string, message: Buffer): Promi
   return grpcCall(session, method, message).finally(() => session.destroy())
 }
 
-/** Returns `served`, `no login` or `turned away`. Any other error, such as a timeout, proves nothing. */
+/** Returns `served`, `no login` or `turned away`. Any other error, such as a timeout, is inconclusive. */
 const outcomeOf = (call: Promise<unknown>): Promise<string> =>
   call.then(
     () => 'served',

@@ -21,7 +21,10 @@ export interface JobResult {
   readonly outputs: Context
 }
 
-/** Reads a job's secrets from the directory of stub-gh.sh. Throws if the job has no access to one that it uses. */
+/**
+ * Reads a job's secrets from the directory of stub-gh.sh. Throws if the job has no access to one that it
+ * uses.
+ */
 export const secretsOf = (job: Job, github: string): Context =>
   Object.fromEntries(
     namesUsed(job, 'secrets').map((name) => {

@@ -1,6 +1,6 @@
 import type { Lab } from '../../../lab/lab.js'
 
-/** Where a deploy's traces are, for those that use other places than the defaults. */
+/** A deploy's paths and service name, if they differ from the defaults. */
 export interface Places {
   readonly paths?: readonly string[]
   readonly service?: string
@@ -9,8 +9,8 @@ export interface Places {
 const PATHS = ['/opt/kube', '/etc/kubernetes', '/etc/systemd/system', '/var/lib/etcd-deploy']
 
 /**
- * Everything on the hosts that a run with nothing to change must leave alone: inode, size, times, mode and owner of each
- * of our files, and the processes of the service with their start times.
+ * Everything on the hosts that a run with nothing to change must leave alone: inode, size, times, mode and
+ * owner of each of our files, and the processes of the service with their start times.
  */
 export const worldOf = (
   lab: Lab,

@@ -10,9 +10,9 @@ export interface Acknowledged {
 /** What one writer did, from its start to its stop. */
 export interface Written {
   readonly acknowledged: readonly Acknowledged[]
-  /** Why each write failed that no endpoint of the writer acknowledged. */
+  /** The errors of writes that no endpoint acknowledged. */
   readonly failed: readonly string[]
-  /** Between two acknowledgements, milliseconds; and what failed in between, empty where nothing did. */
+  /** The longest time between two acknowledgements, and the errors in between, if any. */
   readonly longestGap: { readonly ms: number; readonly why: string }
 }
 
@@ -21,19 +21,21 @@ export interface Writer {
 }
 
 export interface WriterOptions {
-  /** Under which it writes, each value under a key of its own. */
+  /** The key prefix. Each value gets its own key. */
   readonly prefix: string
-  /** In the order they are tried: it stays with one until a write fails there. */
+  /** Tried in order. The writer stays with one address until a write fails there. */
   readonly addresses: readonly string[]
   readonly tls: ClientTls
   readonly everyMs: number
-  /** How long a write is tried anew once every address was tried for it: a client's own timeout. 0, that is not at all, unless told. */
+  /** How long a write is retried after every address has failed, like a client's timeout. Default: 0. */
   readonly patienceMs?: number | undefined
-  /** How long it waits for one answer; the gateway's own limit unless told. */
+  /** The timeout for one answer. Default: that of `memberGateway`. */
   readonly answerMs?: number | undefined
 }
 
-/** Writes again and again until it is stopped. A write has failed when every address was tried for it, and its time is over. */
+/**
+ * Writes until it is stopped. A write has failed once every address was tried and `patienceMs` has passed.
+ */
 export const startWriter = ({
   prefix,
   addresses,
@@ -100,8 +102,7 @@ interface Range {
 }
 
 /**
- * What is under `prefix` in the member at `address`, by key, as that member alone has it: the read is serializable. Several writes of
- * one key leave the last.
+ * Returns the keys under `prefix` from the local data of the member at `address`, with a serializable read.
  */
 export const readBack = async (
   address: string,
@@ -110,7 +111,7 @@ export const readBack = async (
 ): Promise<ReadonlyMap<string, Acknowledged>> => {
   const { ask, close } = memberGateway(address, tls, { timeoutMs: 20_000 })
   const end = prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)
-  // Linearizable first: from then on the member has all that was acknowledged before.
+  // A linearizable read first makes sure that the member has every acknowledged write.
   await ask('/v3/kv/range', { key: base64(prefix) })
   const { kvs = [] } = (await ask('/v3/kv/range', {
     key: base64(prefix),

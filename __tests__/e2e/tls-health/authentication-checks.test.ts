@@ -68,7 +68,7 @@ describe('a cluster whose members log in with their certificates', () => {
     expect(result.warnings.join('\n')).toMatch(/could not check whether.*permission denied/)
   })
 
-  test('a watch outlives its permission until the restart that the plan advises', async () => {
+  test('an open watch survives its revoked permission until the restart that the plan advises', async () => {
     for (const file of ['client.crt', 'client.key'])
       await lab.on(1, `echo '${await fileOf('app', file)}' >/run/${file}`)
     const asApp = `${etcdctl(lab, 1)} --cert=/run/client.crt --key=/run/client.key`
@@ -92,7 +92,7 @@ describe('a cluster whose members log in with their certificates', () => {
     )
   })
 
-  test('a new CN of the members is refused until it has a user', async () => {
+  test('refuses a new CN for the members until an etcd user has that name', async () => {
     const renamed = { 'certificate-subject': 'CN=etcd-prod' }
     expect(kindsOf(await run({ ...inputs, ...renamed, operation: 'plan' }))).toEqual([
       'new-name-without-root',
@@ -128,7 +128,7 @@ describe('an existing cluster without a metrics port, whose JWT key is set in a 
     await cluster.succeed('deploy', { authentication: 'true' })
   })
 
-  test('a certificate without a CN is refused, also if the members restart first', async () => {
+  test('a certificate without a CN is refused, even if the members restart first', async () => {
     const restart = { 'etcd-args': '--max-txn-ops=256', 'allow-downtime': 'true' }
     expect(kindsOf(await cluster.refusal('plan', { ...nameless('a'), ...restart }))).toEqual([
       'members-name-lent',

@@ -15,10 +15,10 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 import { startWriter, type Writer } from '../support/writers.js'
 
 const CA_FILE = '/etc/kubernetes/ssl/ca.pem'
-/** On a busy machine a slow answer does not tell that a member is down. */
+/** On a busy machine, a slow answer does not mean that a member is down. */
 const PATIENCE = { answerMs: 4000 }
 const FINISH = { 'ca-rotation': 'finish' }
-/** Said by a hook that only rolls have, once the first member is confirmed. */
+/** Printed by a hook that runs only in rolling restarts, once the first member is confirmed. */
 const ONE_ROLLED = 'one member is rolled'
 
 let cluster: AtWork
@@ -31,7 +31,7 @@ let asked: Readonly<Record<string, string>>
 const go = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
   cluster.go(VERSION, { ...asked, ...more })
 
-/** Kills a run as soon as it has said this. */
+/** Kills a run as soon as it has printed `text`. */
 const killedAt = async (text: string, more: Readonly<Record<string, string>> = {}): Promise<void> => {
   const inputs = await cluster.inputs(VERSION, { ...asked, 'after-member': `echo ${ONE_ROLLED}`, ...more })
   const started = await start(inputs, { ...cluster.options, post: false })
@@ -43,7 +43,7 @@ const killedAt = async (text: string, more: Readonly<Record<string, string>> = {
 const writes = (name: string, tls: ClientTls): Writer =>
   startWriter({ ...PATIENCE, prefix: `clients/${name}/`, addresses: cluster.addresses, tls, everyMs: 100 })
 
-/** How many CAs the file of each host holds, and the name of the one that its certificate comes from. */
+/** Returns, for each host, the number of CAs in its CA file and the issuer of its certificate. */
 const authorities = (): Promise<readonly string[]> =>
   cluster.onAll(
     `n=$(grep -c BEGIN ${CA_FILE}); openssl x509 -in /etc/kubernetes/ssl/etcd.pem -noout -issuer | sed "s/^.*CN *= */$n /"`,
@@ -62,7 +62,7 @@ shareUntilFailure(async () => {
   }
 })
 
-test('a change in one step, as where one host has the new CA alone, is refused with the reason', async () => {
+test('refuses to finish a CA rotation in one step if a host trusts only the new CA', async () => {
   const place = (pem: string): Promise<string> =>
     cluster.lab.on(1, `echo ${Buffer.from(pem).toString('base64')} | base64 -d >${CA_FILE}`)
   await place(young)
@@ -71,8 +71,8 @@ test('a change in one step, as where one host has the new CA alone, is refused w
 })
 
 /**
- * Members come to trust both CAs, in two runs as the first is killed, and no client of the old CA notices.
- * Returns the pair that the action issues, which trusts both.
+ * Makes the members trust both CAs, in two runs because the first is killed, without disturbing clients of
+ * the old CA. Returns the client certificate that the action issues, with both CAs.
  */
 const trustBoth = async (): Promise<ClientTls> => {
   const watched = await watch(
@@ -83,7 +83,7 @@ const trustBoth = async (): Promise<ClientTls> => {
     },
     PATIENCE,
   )
-  // It is not known who led between the two runs.
+  // The leader between the two runs is unknown.
   expectUndisturbed('both CAs trusted', { ...watched, leader: -1 })
   const { result } = watched
   expect(result.warnings.join('\n')).toMatch(/pauses .*ca-rotation to finish/)
@@ -103,7 +103,7 @@ const trustBoth = async (): Promise<ClientTls> => {
   return { ca: ca!, cert: cert!, key: key! }
 }
 
-/** While the change pauses, a deploy changes nothing, and health and defragmentation work with the new CA. */
+/** While the rotation is paused, a deploy changes nothing, and health and defrag work with the new CA. */
 const expectPause = async (): Promise<void> => {
   const before = await cluster.starts()
   const again = await go()
@@ -118,7 +118,7 @@ const expectPause = async (): Promise<void> => {
   expect(await cluster.starts()).toEqual(before)
 }
 
-/** The change is finished under load, though killed in both legs, and `issued` is always served. */
+/** Finishes the rotation under load, with a kill in both steps. The client `issued` must always be served. */
 const finishUnderLoad = async (issued: ClientTls): Promise<void> => {
   const [ofOld, ofNew] = [writes('old', cluster.client), writes('new', { ...issued, ca: young })]
   const work = async (): Promise<RunResult> => {
@@ -136,7 +136,8 @@ const finishUnderLoad = async (issued: ClientTls): Promise<void> => {
   expect(attended.free.failed).toEqual([])
   expect(attended.free.acknowledged.length).toBeGreaterThan(50)
   expect(brokenSafety(attended)).toEqual([])
-  // One is served until its CA is gone, the other from when members have certificates of its CA.
+  // The old client works until its CA is dropped, and the new one once the members have certificates from its
+  // CA.
   expect(withOld.acknowledged.length).toBeGreaterThan(0)
   expect(withOld.failed.at(-1)).toMatch(/certificate/i)
   expect(withNew.failed[0]).toMatch(/certificate/i)
@@ -145,7 +146,7 @@ const finishUnderLoad = async (issued: ClientTls): Promise<void> => {
   expect((await go()).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
 }
 
-test('the CA is changed with a pause, under load and though runs are killed, and no client that trusts both notices', async () => {
+test('a CA rotation pauses and then finishes under load despite killed runs, without disturbing clients that trust both CAs', async () => {
   const issued = await trustBoth()
   await expectPause()
   await finishUnderLoad(issued)

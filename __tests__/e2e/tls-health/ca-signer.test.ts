@@ -19,7 +19,7 @@ let cache: Awaited<ReturnType<typeof makeToolCache>>
 let folder: string
 /** For one member, without the key of the CA. */
 let inputs: Record<string, string>
-/** openssl in the place of a signer elsewhere; `more`: what it does otherwise than it is asked. */
+/** Uses openssl as the external signer. `more` adds arguments that deviate from the request. */
 const signer = (more = ''): string =>
   `openssl x509 -req -CA ${lab.ca.certFile} -CAkey ${lab.ca.keyFile} -set_serial 0x$(openssl rand -hex 16) ` +
   `-days "$ETCD_DEPLOY_CERTIFICATE_DAYS" -copy_extensions copyall ${more}`
@@ -40,9 +40,9 @@ afterAll(async () => {
 })
 
 const FAULTY = [
-  ['denies', () => 'echo "permission denied" >&2; exit 2', /exit status 2.*permission denied/],
-  ['signs for a day', () => signer('-days 1'), /expires in \d days?, .*renew-before/],
-  ['gives nothing', () => 'cat >/dev/null', /no certificate in PEM/],
+  ['denies the request', () => 'echo "permission denied" >&2; exit 2', /exit status 2.*permission denied/],
+  ['signs for only a day', () => signer('-days 1'), /expires in \d days?, .*renew-before/],
+  ['returns nothing', () => 'cat >/dev/null', /no certificate in PEM/],
 ] as const
 
 test.each(FAULTY)(
@@ -54,7 +54,7 @@ test.each(FAULTY)(
   },
 )
 
-test('a plan has nothing signed; a deploy founds and renews with what was signed elsewhere', async () => {
+test('plan never calls ca-sign-command, and deploy uses it to bootstrap and to renew', async () => {
   const called = join(folder, 'called')
   const given = { ...inputs, 'ca-sign-command': `touch ${called}; ${signer()}` }
   expect((await run({ ...given, operation: 'plan' }, cache.options)).outputs['plan-kind']).toBe('bootstrap')

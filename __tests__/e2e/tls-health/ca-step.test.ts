@@ -13,12 +13,12 @@ import { type StepCa, startStepCa } from './step-ca.js'
 import { findTool } from '../support/tools.js'
 
 const HOSTS = [1, 2, 3]
-const TITLE = 'a real step-ca signs, by the lines of docs/secrets.md'
+const TITLE = 'signing with a real step-ca, as docs/secrets.md describes'
 
 const TOOLS = ['step', 'step-ca'].map(findTool)
 const missing = TOOLS.flatMap((tool) => ('missing' in tool ? [tool.missing] : []))
 
-/** What the page says: on the host of the CA, on the runner before the deploy, and the inputs. */
+/** The page's code blocks: for the CA's host, for the runner before the deploy, and the inputs. */
 const [onCa = '', onRunner = '', inputs = ''] = (
   /^#### step-ca$([\s\S]*?)^#### /m.exec(textOf('docs/secrets.md')) ?? []
 )

@@ -44,7 +44,7 @@ beforeAll(async () => {
 })
 afterAll(() => resetHosts(lab))
 
-/** Everything that sshd said of connections. */
+/** Returns sshd's journal on each host. */
 const connections = (): Promise<readonly string[]> =>
   Promise.all(
     HOSTS.map((host) =>
@@ -52,7 +52,7 @@ const connections = (): Promise<readonly string[]> =>
     ),
   )
 
-describe('a CA from which etcd would take no certificate', () => {
+describe('a CA whose certificates etcd would reject', () => {
   test.each<[string, () => TestCa, RegExp]>([
     [
       "name constraints that lack the hosts' addresses",
@@ -66,7 +66,7 @@ describe('a CA from which etcd would take no certificate', () => {
     ],
     ['explicit EC parameters', explicitCurve, /CN=explicit .*spells out its curve/],
     [
-      'an extension that is there twice',
+      'a duplicate extension',
       () => asTestCa(craft({ extensions: [EXT.ca(), EXT.certSign, EXT.ca()] })),
       /CN=ca .*basicConstraints twice/,
     ],
@@ -105,7 +105,7 @@ const expectRejectedByEtcd = async (more: Record<string, string>, reason: RegExp
   expect(await membersAndPairs()).toEqual(before)
 }
 
-describe('a flaw that only the etcd on the host finds stops a bootstrap', () => {
+describe('a certificate flaw that only etcd on the host detects stops a bootstrap', () => {
   afterEach(() => resetHosts(lab, HOSTS))
 
   test('a CA that Go cannot parse', () =>
@@ -127,7 +127,7 @@ describe('a running cluster whose CA has name constraints', () => {
     return () => resetHosts(lab, HOSTS)
   })
 
-  test('keeps its certificates when one more name is asked for that the CA may not sign for', async () => {
+  test('refuses a name that the CA may not sign for, and keeps its certificates', async () => {
     const more = { ...inputs, ...ca, 'certificate-sans': 'etcd.example.com' }
     const before = await tracesOf(lab, HOSTS)
     for (const operation of ['plan', 'deploy']) {
@@ -147,7 +147,7 @@ describe('a running cluster whose CA has name constraints', () => {
     await expectRejectedByEtcd({ ...ca, 'ca-cert': bundle }, /x509: .*PrintableString/)
   })
 
-  test('gets one more name that the CA may sign for', { tags: ['long'] }, async () => {
+  test('gets an additional name that the CA may sign for', { tags: ['long'] }, async () => {
     const more = { ...inputs, ...ca, 'certificate-sans': 'api.etcd.test' }
     for (const changed of ['true', 'false']) {
       const result = await run(more)

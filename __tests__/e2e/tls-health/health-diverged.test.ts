@@ -13,13 +13,13 @@ import { worldOf } from '../support/world.js'
 import { startWriter } from '../support/writers.js'
 
 const HOSTS = [1, 2, 3]
-/** How long a client tries a write before it gives up: longer than a busy machine may keep it waiting. */
+/** How long a client waits for a write: longer than a busy machine may delay it. */
 const PATIENCE_MS = 10_000
-/** Of twenty writes each, until the second life has the more entries. */
+/** The most rounds of twenty writes, until the recreated cluster has more log entries than the original. */
 const MAX_TURNS = 60
-/** Raft term of a cluster that has had its first election and no other. */
+/** The raft term of a cluster that has had exactly one election. */
 const FOUNDED = 2
-/** Of making two lives that have had no other. */
+/** Attempts to get both clusters without a further election. */
 const MAX_TRIES = 5
 
 let lab: Lab
@@ -37,7 +37,7 @@ const urlOf = (host: number): string => `https://${lab.hosts[host - 1]?.address}
 const nameOf = (host: number): string => `etcd-${lab.hosts[host - 1]?.address}`
 const go = (inputs: Readonly<Record<string, string>>): Promise<RunResult> => run(inputs, cache.options)
 
-/** A cluster of `version`, and the inputs to deploy it, and to look at it from its hosts and from here. */
+/** Deploys `version`, and returns the inputs to deploy it and to check it over SSH and from the runner. */
 const deployed = async (version: string) => {
   await resetHosts(lab, HOSTS)
   const inputs = await lab.inputs(HOSTS, version)
@@ -56,7 +56,7 @@ const deployed = async (version: string) => {
   return { inputs, overSsh, fromRunner }
 }
 
-/** Entries are counted, not writes: one that fails in an election is made up for. */
+/** Failures are ignored, because the caller counts log entries and writes more if needed. */
 const write = async (host: number, prefix: string, count: number): Promise<void> => {
   const { ask, close } = memberGateway(lab.hosts[host - 1]!.address, client, { timeoutMs: PATIENCE_MS })
   for (let number = 1; number <= count; number++) {
@@ -86,14 +86,14 @@ const logOf = async (host: number): Promise<Log> => {
 }
 
 /**
- * Two disks are exchanged and all hosts are switched on again, the two first: units that nothing guards found a second, empty life of
- * the same cluster, with the same ids, and the survivor of the first one joins it. False where one of the lives had an election more than
- * its first one: entries of other terms do not pass for each other, and the survivor ends itself.
+ * Makes the members diverge. Two members lose their data and start first. Without the WAL assertion, they
+ * bootstrap an empty cluster with the same IDs, which the survivor then joins. Returns false if either
+ * cluster had a second election: entries of different terms conflict, and the survivor would exit.
  */
 const refound = async (): Promise<boolean> => {
   await write(1, 'first-life/', 60)
   const logs = await Promise.all(HOSTS.map(logOf))
-  // A leader that is stopped hands over, and has an entry of one more term then.
+  // A leader that is stopped transfers leadership, which adds an entry of a later term.
   const survivor = HOSTS.find((host) => !logs[host - 1]?.leads) ?? 1
   const [first = 1, ...others] = HOSTS.filter((host) => host !== survivor)
   const unit = '/etc/systemd/system/etcd.service'
@@ -104,7 +104,7 @@ const refound = async (): Promise<boolean> => {
   }
   await Promise.all([first, ...others].map((host) => lab.on(host, 'systemctl start etcd')))
   await write(first, 'second-life/', 20)
-  // The survivor takes part in nothing before the second life has more entries than the first one had.
+  // The survivor joins only after the new cluster has more entries than the original had.
   const had = logs[survivor - 1]!
   let has = await logOf(first)
   for (let turn = 1; turn <= MAX_TURNS && has.index < had.index + 20; turn++) {
@@ -122,7 +122,9 @@ const refound = async (): Promise<boolean> => {
   return true
 }
 
-/** The run has failed for a problem of this kind. It names one member at least, and advises snapshots first. */
+/**
+ * Checks that the run failed for this kind of problem, mentions a member, and advises taking snapshots first.
+ */
 const expectDiverged = (result: RunResult, kind: 'data' | 'data-diverged'): void => {
   expect(result.exitCode, shownLog(result)).toBe(1)
   expect(kindsOf(result)).toContain(kind)
@@ -132,14 +134,14 @@ const expectDiverged = (result: RunResult, kind: 'data' | 'data-diverged'): void
 }
 
 const RELEASES: readonly (readonly [name: string, release: () => string])[] = [
-  ['of today', () => VERSION],
-  ['the newest', () => newestIn(lab)],
-  ['the oldest', () => OLD],
+  ['the default test release', () => VERSION],
+  ['the newest release', () => newestIn(lab)],
+  ['the oldest release', () => OLD],
 ]
 
 for (const [name, release] of RELEASES) {
-  const title = `two lives in one cluster, ${name}: each operation says so and fails, and nothing is touched`
-  test(title, longUnless(name === 'the newest'), async ({ skip }) => {
+  const title = `health, plan and deploy fail on members with diverged data and change nothing, with ${name}`
+  test(title, longUnless(name === 'the newest release'), async ({ skip }) => {
     const version = release()
     skip(missingIn(lab, [version]).length > 0, `the mirror does not have ${version}`)
     let cluster = await deployed(version)
@@ -169,7 +171,7 @@ for (const [name, release] of RELEASES) {
   })
 }
 
-test('under writes a healthy cluster stays healthy, each time', async () => {
+test('never reports divergence for a healthy cluster under writes', async () => {
   const { overSsh, fromRunner, inputs } = await deployed(VERSION)
   const writers = HOSTS.map((host) => lab.hosts[host - 1]!.address)
   const writing = writers.map((address, index) =>

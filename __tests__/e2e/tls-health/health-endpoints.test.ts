@@ -24,7 +24,7 @@ let client: Record<string, string>
 /** PATH of this process without an etcdctl in it. */
 let path: string
 let inputs: Record<string, string>
-/** A folder with etcd and etcdctl. */
+/** A directory with etcd and etcdctl. */
 let tools: string
 let big: RunResult
 let small: RunResult
@@ -38,7 +38,7 @@ const health = (hosts: readonly number[], more: Readonly<Record<string, string>>
     { env: { ...cache.options.env, PATH: onPath } },
   )
 
-/** A cluster of three, and one of one member that has no JSON gateway and little space. */
+/** Deploys a cluster of three, and a single member with no JSON gateway and a small quota. */
 beforeAll(async () => {
   lab = await e2eLab()
   cache = await makeToolCache()
@@ -71,7 +71,7 @@ beforeAll(async () => {
   }
 })
 
-test('straight from the runner, with etcdctl out of the release and real commits', async () => {
+test('health checks endpoints from the runner, with a downloaded etcdctl and real commits', async () => {
   const sampler = sampleSecrets(lab, [])
   const result = await health(HOSTS, { 'commit-probe': '20' })
   await sampler.stop()
@@ -98,7 +98,7 @@ test('straight from the runner, with etcdctl out of the release and real commits
   expect([...sampler.seen.keys()].filter((text) => keyLines.some((line) => text.includes(line)))).toEqual([])
 })
 
-test('with the etcdctl that is on PATH', async () => {
+test('health uses the etcdctl on PATH without downloading one', async () => {
   // Nothing answers there: a run that downloads fails.
   const nowhere = { 'download-base-url': `http://${lab.bridge}:9/nothing` }
   const result = await health(HOSTS, nowhere, `${tools}${delimiter}${path}`)
@@ -106,7 +106,7 @@ test('with the etcdctl that is on PATH', async () => {
   expect(result.log).toContain(`using ${join(tools, 'etcdctl')}`)
 })
 
-test('an etcdctl that somebody has put beside the archive of an earlier job is not run', async () => {
+test('health does not run an etcdctl that was planted in the tool cache after an earlier job', async () => {
   // This is the earlier job.
   passed(await health([1]))
   const folder = cache.options.env?.['RUNNER_TOOL_CACHE'] ?? ''
@@ -122,9 +122,9 @@ test('an etcdctl that somebody has put beside the archive of an earlier job is n
 test.each([
   ['timeout', 'coreutils'],
   ['gzip', 'gzip'],
-])('a runner without %s is told so, and no endpoint is called unhealthy', async (tool, name) => {
+])('health reports a runner that lacks %s, and calls no endpoint unhealthy', async (tool, name) => {
   const without = await pathWithout('etcdctl', tool)
-  // Nothing was unpacked there yet.
+  // An empty cache, so that the archive has to be unpacked.
   const fresh = await makeToolCache()
   try {
     const env = { ...fresh.options.env, PATH: without.path }
@@ -137,7 +137,7 @@ test.each([
   }
 })
 
-test('an etcdctl on PATH that cannot run here is passed over', async () => {
+test('health skips an etcdctl on PATH that cannot run on this machine', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-path-'))
   try {
     await writeFile(join(folder, 'etcdctl'), '\x7fELF of another machine', { mode: 0o755 })
@@ -150,7 +150,7 @@ test('an etcdctl on PATH that cannot run here is passed over', async () => {
   }
 })
 
-test('an endpoint without TLS, with no certificate at all', async () => {
+test('health checks a plain HTTP endpoint without any certificate', async () => {
   const [client, peer] = [`http://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`]
   const etcd = spawn(
     join(tools, 'etcd'),
@@ -185,7 +185,7 @@ const freePort = async (): Promise<number> => {
   return port
 }
 
-test('endpoints of two clusters are told apart', async () => {
+test('health fails if the endpoints belong to two clusters, and lists both IDs', async () => {
   const result = failed(await health([...HOSTS, 4]))
   expect(kindsOf(result)).toContain('cluster')
   expect(kindsOf(result)).not.toContain('leader')
@@ -194,7 +194,7 @@ test('endpoints of two clusters are told apart', async () => {
   expect(result.log).toContain(`${urlOf(4)} is healthy: `)
 })
 
-test('a client certificate of another CA is refused by etcd, and the sentence says so', async () => {
+test('health reports that etcd rejects a client certificate from another CA', async () => {
   const { certFile, keyFile } = { certFile: lab.ca.ecdsaCertFile, keyFile: lab.ca.ecdsaKeyFile }
   const result = failed(
     await health(HOSTS, await clientCertificate({ ca: { ...lab.ca, certFile, keyFile } })),
@@ -205,7 +205,7 @@ test('a client certificate of another CA is refused by etcd, and the sentence sa
   expect(reportOf(result).next).toMatch(/ca-cert.*client-cert.*client-key/)
 })
 
-test('without a JSON gateway, commits are measured with etcdctl, and the log says why', async () => {
+test('without a JSON gateway, commits are measured with etcdctl, and the log explains why', async () => {
   const overSsh = { ...(await lab.inputs([4], VERSION)), operation: 'health', 'commit-probe': '3' }
   for (const result of [await health([4], { 'commit-probe': '3' }), await run(overSsh, cache.options)]) {
     passed(result)
@@ -214,7 +214,7 @@ test('without a JSON gateway, commits are measured with etcdctl, and the log say
   }
 })
 
-test('authentication switched on: health needs a user for the certificate', async () => {
+test('with authentication enabled, health needs an etcd user for the client certificate', async () => {
   const at = etcdctl({ url: urlOf(4) })
   await lab.on(4, `${at} user add root:pw && ${at} user grant-role root root && ${at} auth enable`)
   try {
@@ -230,7 +230,7 @@ test('authentication switched on: health needs a user for the certificate', asyn
   }
 })
 
-test('an alarm fails the job, which says what it means and what to do', async () => {
+test('health fails on an alarm, and reports its cause and fix', async () => {
   const at = etcdctl({ url: urlOf(4) })
   await lab.on(
     4,

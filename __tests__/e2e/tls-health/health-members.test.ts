@@ -14,7 +14,7 @@ const HOSTS = [1, 2, 3]
 let lab: Lab
 let cache: Awaited<ReturnType<typeof makeToolCache>>
 let toDeploy: Record<string, string>
-/** Nothing of the CA: over SSH, health needs none of it. */
+/** Without the CA inputs, which health does not need over SSH. */
 let overSsh: Record<string, string>
 let fromRunner: Record<string, string>
 let deployed: RunResult
@@ -42,7 +42,7 @@ beforeAll(async () => {
   return () => cache.remove()
 })
 
-/** What a test broke is whole again before the next one. */
+/** Undoes what a test broke, before the next one runs. */
 let repair: (() => Promise<unknown>) | undefined
 afterEach(async () => {
   await repair?.()
@@ -54,7 +54,9 @@ const urlOf = (host: number): string => `https://${addressOf(host)}:2379`
 const nameOf = (host: number): string => `etcd-${addressOf(host)}`
 const health = (inputs: Readonly<Record<string, string>>): Promise<RunResult> => run(inputs, cache.options)
 
-/** One line for each host, in the order of hosts: healthy but for the one that is down. */
+/**
+ * Checks for one health line per host, in the order of hosts, all healthy except for the one that is down.
+ */
 const expectLines = (result: RunResult, down: number): void => {
   const lines = shownLog(result)
     .split('\n')
@@ -78,7 +80,7 @@ interface Row {
 }
 const rowsOf = (result: RunResult): readonly Row[] => JSON.parse(result.outputs['endpoints'] ?? '') as Row[]
 
-test('over SSH, with nothing of the CA: all healthy, nothing changed', async () => {
+test('health passes over SSH without the CA inputs, and changes nothing', async () => {
   const result = await health(overSsh)
   passed(result)
   expect(result.outputs['changed']).toBe('false')
@@ -91,7 +93,7 @@ test('over SSH, with nothing of the CA: all healthy, nothing changed', async () 
   expect(Number(result.outputs['certificate-days-left'])).toBeGreaterThan(3000)
 })
 
-test('a stopped member fails the job, which names it and shows its journal; a deploy starts it, as advised', async () => {
+test('health fails for a stopped member and shows its journal, and a deploy starts it as advised', async () => {
   await lab.on(2, 'systemctl stop etcd')
   repair = () => lab.on(2, 'systemctl start etcd')
   const result = failed(await health(overSsh))
@@ -120,7 +122,7 @@ test('a stopped member fails the job, which names it and shows its journal; a de
   const there = failed(await health(fromRunner))
   expectLines(there, 2)
   expect(there.failure).toContain(`${urlOf(2)} is unhealthy`)
-  // Who asks from outside hears of a closed port, or nothing in the time there is.
+  // From outside, the port is either closed or does not answer in time.
   expect(there.failure).toMatch(/connection refused|context deadline exceeded/)
   expect(Object.keys(there.outputs)).toEqual(Object.keys(deployed.outputs))
   expect(rowsOf(there).map(({ name }) => name)).toEqual([nameOf(1), '', nameOf(3)])
@@ -128,9 +130,9 @@ test('a stopped member fails the job, which names it and shows its journal; a de
   passed(await run(toDeploy, cache.options))
 })
 
-test('a host that is cut off fails the job; the others have their lines', async () => {
+test('health fails for an unreachable host, and still reports the other members', async () => {
   await lab.command('cut', '3')
-  // The machine then asks again who has that address, and hears in seconds that nobody has.
+  // Without the cached ARP entry, the connection fails within seconds.
   await promisify(execFile)('ip', ['neighbour', 'flush', 'to', addressOf(3)])
   repair = async () => {
     await lab.command('mend', '3')
@@ -145,7 +147,7 @@ test('a host that is cut off fails the job; the others have their lines', async 
   )
 })
 
-test('a host whose sshd alone is down is healthy, with a warning', async () => {
+test("health passes with a warning if only a host's sshd is down", async () => {
   await lab.on(1, 'systemctl stop ssh')
   repair = () => lab.on(1, 'systemctl start ssh')
   const result = await health(overSsh)
@@ -156,7 +158,7 @@ test('a host whose sshd alone is down is healthy, with a warning', async () => {
   )
 })
 
-test('a learner that never started fails the job, which names it', async () => {
+test('health fails for a learner that never started, and reports its ID and peer URL', async () => {
   const at = etcdctl({ url: urlOf(1) })
   const peer = `https://${addressOf(5)}:2380`
   const added = await lab.on(1, `${at} member add late --learner --peer-urls=${peer}`)

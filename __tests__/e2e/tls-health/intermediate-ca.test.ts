@@ -1,4 +1,4 @@
-/** A cluster whose `ca-cert` is an intermediate CA without its root, as a company PKI hands it out. */
+/** A cluster whose `ca-cert` is an intermediate CA without its root, as a company PKI provides it. */
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -65,7 +65,7 @@ step('certificates are renewed without a restart', async () => {
   expect(await pids()).toEqual(before)
 })
 
-step('ca-sign-command renews them too, and their expiry is that of the CA', async () => {
+step("ca-sign-command renews certificates too, and their expiry is capped by the CA's", async () => {
   cluster.edit({ 'certificate-sans': 'etcd.example.com' })
   const command = `openssl x509 -req -CA ${lab.ca.certFile} -CAkey ${lab.ca.keyFile} -set_serial 0x$(openssl rand -hex 16) -days 900 -copy_extensions copyall`
   const result = await cluster.underWrites(() =>
@@ -115,7 +115,7 @@ step('a backup is restored with every write up to its revision', async () => {
   passed(await cluster.underWrites(() => cluster.go('health')))
 })
 
-longStep('a rotation to a sibling CA locks old clients out only without the root', async () => {
+longStep('a rotation to a sibling CA locks old clients out only if ca-cert omits the root', async () => {
   const { certPem, keyPem } = makeCa({ subject: '/CN=two', issuer: root })
   cluster.edit({ 'ca-key': keyPem, 'ca-rotation': 'finish' })
   const { log } = succeeded(await cluster.go('deploy', { 'ca-cert': certPem + root.certPem }))

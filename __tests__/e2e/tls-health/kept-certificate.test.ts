@@ -79,7 +79,7 @@ test('a certificate that only the new CA file rejects stops the run before any r
   expect(await rejected({ 'ca-cert': certPem })).toContain('with the new ca-cert')
 })
 
-test('a certificate that only the new release rejects does too, and the advice works', async () => {
+test('a certificate that only the new release rejects stops the upgrade before any restart, and the advice works', async () => {
   const upgrade = await inputsFor(VERSION)
   const failure = await rejected(upgrade)
   expect(failure).toContain('x509: invalid certificate policies')

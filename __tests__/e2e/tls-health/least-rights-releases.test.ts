@@ -18,7 +18,7 @@ const uncheckedBy = (result: RunResult): readonly string[] => {
 }
 
 for (const version of [OLD, ...LATEST]) {
-  test(`etcd ${version} is checked and backed up with the least rights`, async ({ skip }) => {
+  test(`etcd ${version} is checked and backed up with least privilege`, async ({ skip }) => {
     skip(missingIn(await e2eLab(), [version]).length > 0, 'the lab lacks this release')
     const at = await clusterAtWork(3, version)
     const folder = await mkdtemp(join(tmpdir(), 'etcd-backup-'))

@@ -40,7 +40,7 @@ const ON_HOST = [
   'stopped',
 ]
 
-/** Each gap of the report must be in the log and on the page too. */
+/** Checks that each unchecked item in the report also appears in the log and on the summary page. */
 const expectGapsShown = (result: RunResult): void => {
   const page = result.summary.replace(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
   for (const text of uncheckedItems(reportOf(result).verdict!)) {
@@ -96,7 +96,7 @@ describe('health over SSH without root', () => {
     expectGapsShown(result)
   })
 
-  test('an input that asks for more is refused, not passed over', async () => {
+  test('refuses inputs that need root, instead of ignoring them', async () => {
     const result = failed(
       await health('etcd-health', { 'max-snapshot-age': '26h', 'expect-cluster-id': 'abc' }),
     )
@@ -104,7 +104,7 @@ describe('health over SSH without root', () => {
     expect(reportOf(result).next).toMatch(/expect-cluster-id.*max-snapshot-age/)
   })
 
-  test('the port of a cluster that may be the second on its hosts has to be named', async () => {
+  test('requires metrics-urls for a cluster that may be the second on its hosts', async () => {
     const second = { 'service-name': 'etcd2' }
     expect(reportOf(failed(await health('etcd-health', second))).next).toMatch(
       /^leave out both .* set metrics-urls/,
@@ -115,12 +115,12 @@ describe('health over SSH without root', () => {
     expect(mute.log).not.toContain('is unhealthy')
   })
 
-  test('a member that hosts lacks fails it', async () => {
+  test('fails if hosts omits a member', async () => {
     const hosts = (deployed['hosts'] ?? '').split('\n').slice(0, 2).join('\n')
     expect(kindsOf(failed(await health('etcd-health', { hosts, ...HURRIED })))).toContain('members')
   })
 
-  test('a stopped member fails it, and so does the last one, which has no quorum', async () => {
+  test('fails for a stopped member, and for the last running one after quorum loss', async () => {
     onTestFinished(async () => {
       await at.onAll('systemctl start etcd')
     })
@@ -132,14 +132,14 @@ describe('health over SSH without root', () => {
     expect(reportOf(two).verdict?.endpoints.map(({ healthy }) => healthy)).toEqual([false, false, false])
   })
 
-  test('an alarm fails it', async () => {
+  test('fails on an alarm', async () => {
     await raiseNoSpace()
     const result = failed(await health('etcd-health', { 'health-timeout': '5s' }))
     expect(kindsOf(result)).toEqual(['alarm'])
     expect(reportOf(result).next).toContain('recover-space')
   })
 
-  test('without forwarding no member is blamed, and the advice helps', async () => {
+  test('reports disabled SSH forwarding instead of an unhealthy member, and the advice works', async () => {
     const file = '/etc/ssh/sshd_config.d/00-test.conf'
     const allow = (): Promise<string> => at.lab.on(2, `rm -f ${file}; ${SSHD_ANEW}`)
     onTestFinished(async () => void (await allow()))
@@ -175,7 +175,7 @@ describe('health over SSH without root', () => {
   })
 })
 
-test('sudo that records input and output is warned of, and the advice keeps secrets out of its log', async () => {
+test('warns if sudo records input and output, and the advice keeps secrets out of its log', async () => {
   for (const host of at.hosts) await at.lab.command('sudoer', String(host), 'ops')
   await at.onAll("echo 'Defaults use_pty' >/etc/sudoers.d/a-pty")
   await at.lab.on(2, "echo 'Defaults log_input,log_output,!compress_io' >/etc/sudoers.d/z-io-log")
@@ -197,7 +197,7 @@ test('sudo that records input and output is warned of, and the advice keeps secr
   expect([renewed.outputs['changed'], aboutSudo(renewed), await keysInLog()]).toEqual(['true', [], '0'])
 })
 
-describe('health with endpoints, as a user of etcd without the role root', () => {
+describe('health with endpoints, as an etcd user without the root role', () => {
   const ROOT = '--user=root:of-root'
   let inputs: Record<string, string>
   beforeAll(async () => {
@@ -217,7 +217,7 @@ describe('health with endpoints, as a user of etcd without the role root', () =>
   test.each([
     ['by its certificate', {}],
     ['by a password', { 'etcd-user': 'watcher', 'etcd-password': 'the-password-of-the-watcher' }],
-  ])('%s passes, and lists what etcd denies', async (_, more) => {
+  ])('passes when logged in %s, and lists what etcd does not let it check', async (_, more) => {
     const result = await health(more)
     passed(result)
     expect(uncheckedIn(result)).toEqual(
@@ -229,7 +229,7 @@ describe('health with endpoints, as a user of etcd without the role root', () =>
     expect(reportOf(result).verdict?.endpoints.map(({ name }) => name)).toEqual(at.hosts.map(at.name))
   })
 
-  test('another cluster than the expected one, and an alarm, still fail it', async () => {
+  test('still fails for an unexpected cluster ID and for an alarm', async () => {
     await raiseNoSpace(ROOT)
     const result = failed(await health({ 'expect-cluster-id': 'abc', 'health-timeout': '5s' }))
     expect(kindsOf(result)).toEqual(['cluster', 'alarm'])

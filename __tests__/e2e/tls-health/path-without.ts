@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 
 /**
- * A search path with all programs of this process's own but these: a folder of links, as a folder of PATH that has one of them has others
- * that are needed.
+ * Returns a PATH with all of this process's programs except `names`. It is a directory of links, because a
+ * PATH entry with one of those programs also holds others that are needed.
  */
 export const pathWithout = async (
   ...names: readonly string[]

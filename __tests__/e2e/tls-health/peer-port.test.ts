@@ -33,7 +33,7 @@ describe('the peer port', () => {
   const admitted = () => cluster.onAll("pgrep -ax etcd | grep -o 'allowed-cn=[^ ]*' || true")
   const thrice = <T>(value: T): readonly T[] => [value, value, value]
 
-  test("of a new cluster turns a client's certificate away, and no client gets the members' name", async () => {
+  test("of a new cluster rejects client certificates, and no client certificate gets the members' CN", async () => {
     expect(await readBack(cluster.addresses[0]!, cluster.client, 'none/')).toEqual(new Map())
     expect(await servesClient()).toEqual(thrice(false))
     for (const operation of ['plan', 'health']) {
@@ -42,7 +42,7 @@ describe('the peer port', () => {
     }
   })
 
-  test('follows a new common name in one approved run, and no write fails', async () => {
+  test('switches to a new common name in one approved run, without failing a write', async () => {
     const { addresses, client: tls } = cluster
     const inputs = { 'certificate-subject': 'O=ours,CN=our members' }
     const plan = await cluster.go(VERSION, { ...inputs, operation: 'plan' })
@@ -57,7 +57,7 @@ describe('the peer port', () => {
     expect((await cluster.go(VERSION, { operation: 'plan' })).outputs['plan-kind']).toBe('none')
   })
 
-  test('follows the name that a restore gives', { tags: ['long'] }, async () => {
+  test('accepts the common name that a restore sets', { tags: ['long'] }, async () => {
     const backup = await cluster.go(VERSION, { operation: 'backup' })
     const restore = { operation: 'restore', 'restore-from': 'latest', confirm: backup.outputs['cluster-id']! }
     passed(await cluster.go(VERSION, { ...restore, 'certificate-subject': 'CN=etcd' }))
@@ -65,7 +65,7 @@ describe('the peer port', () => {
   })
 
   test(
-    'is opened by an earlier release, stays so, and is closed as the warning says',
+    'stays open if an earlier release opened it, and is closed with the flag from the warning',
     { tags: ['long'] },
     async () => {
       const older = await olderAction('ddedb33a')

@@ -17,21 +17,21 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 const HOSTS = [1, 2, 3]
 const SSL = '/etc/kubernetes/ssl'
 const SERIAL = `sha256sum <${SSL}/etcd.pem`
-/** A shell line that returns once this one is true; fails after a minute. */
+/** Returns a shell command that waits up to a minute for `line` to succeed. */
 const until = (line: string): string => `timeout 60 sh -c 'until ${line}; do sleep 0.2; done'`
-/** Each host has another process than before. */
+/** Restarts etcd, and waits for the new process. */
 const RESTARTED =
   'export old="$(systemctl show -p ExecMainStartTimestampMonotonic etcd)"; systemctl restart --no-block etcd; ' +
   until('[ "$(systemctl show -p ExecMainStartTimestampMonotonic etcd)" != "$old" ]')
-/** It has read its pair, and waits for its peers. */
+/** etcd has read its certificate and key, and waits for its peers. */
 const WAITS_FOR_PEERS = until('ss -Hltn | grep -q ":2380 "')
-/** It has ended for its pair. */
+/** etcd has exited because of its certificate or key. */
 const HAS_ENDED = until('systemctl show -P SubState etcd | grep -Eqx "auto-restart|failed"')
 const PROCESS = 'systemctl show -p MainPID -p ExecMainStartTimestampMonotonic etcd'
 
 let cluster: AtWork
 
-/** The pair of a host replaced by this one, as etcd's own. */
+/** Replaces a member's certificate and key, keeping the files' owner. */
 const place = async (
   host: number,
   pair: { readonly certificate: string; readonly key: string },
@@ -55,7 +55,7 @@ describe('certificates of three members', () => {
     return () => cluster.leave()
   })
 
-  test('are renewed one after the other, the leader last, while others write, and no process is restarted', async () => {
+  test('are renewed one at a time under writes, the leader last, without a restart', async () => {
     const processes = await cluster.onAll(PROCESS)
     const before = await cluster.onAll(SERIAL)
     const leader = await cluster.leaderNow()
@@ -65,7 +65,7 @@ describe('certificates of three members', () => {
       { answerMs: 20_000, patienceMs: 20_000 },
     )
     expectUndisturbed('a renewal', watched)
-    // Slow ones are waited for: whoever got no answer was refused.
+    // Slow members are waited for, so a missing answer means a refused connection.
     expect(watched.samples.flatMap(downtimes)).toEqual([])
     const refusals = watched.pinned.flatMap(({ failed }) => failed)
     expect(refusals.filter((why) => /certificate|tls|ssl|ECONN|EPROTO|socket/i.test(why))).toEqual([])
@@ -75,14 +75,14 @@ describe('certificates of three members', () => {
       said.includes('accepted and confirmed') ? member : [],
     )
     expect([...renewed].sort()).toEqual(HOSTS.map(cluster.name).sort())
-    // Nobody keeps another one from leading meanwhile.
+    // Leadership may have moved meanwhile.
     if ((await cluster.leaderNow()) === leader) {
       expect(renewed).toEqual([...HOSTS.filter((host) => host !== leader), leader].map(cluster.name))
     }
     await expectBack(processes)
   })
 
-  test('that have all ended are renewed before any question of quorum, and all members come back without a restart', async () => {
+  test('are renewed without a quorum if all have expired, and the members recover without a restart', async () => {
     for (const host of HOSTS) await place(host, await expiredPair(cluster.lab, cluster.addresses[host - 1]!))
     await cluster.onAll(`${RESTARTED}; ${WAITS_FOR_PEERS}`)
     const processes = await cluster.onAll(PROCESS)
@@ -96,7 +96,7 @@ describe('certificates of three members', () => {
   })
 
   test.each([[[2]], [HOSTS]])(
-    'that are no pairs with their keys, on hosts %j, are renewed without a restart',
+    'are renewed without a restart if they do not match their keys on hosts %j',
     { tags: ['long'] },
     async (hosts) => {
       const processes = await cluster.onAll(PROCESS)
@@ -107,20 +107,24 @@ describe('certificates of three members', () => {
     },
   )
 
-  test('that members ended for are renewed, and the members started', { tags: ['long'] }, async () => {
-    const { key } = await expiredPair(cluster.lab, cluster.addresses[0]!)
-    for (const host of HOSTS) await cluster.lab.on(host, `echo '${key}' >${SSL}/etcd-key.pem`)
-    await cluster.onAll(`${RESTARTED}; ${HAS_ENDED}`)
-    passed(await cluster.go(VERSION))
-    await expectBack(undefined)
-  })
+  test(
+    'are renewed if a mismatched key made the members exit, and the members are started',
+    { tags: ['long'] },
+    async () => {
+      const { key } = await expiredPair(cluster.lab, cluster.addresses[0]!)
+      for (const host of HOSTS) await cluster.lab.on(host, `echo '${key}' >${SSL}/etcd-key.pem`)
+      await cluster.onAll(`${RESTARTED}; ${HAS_ENDED}`)
+      passed(await cluster.go(VERSION))
+      await expectBack(undefined)
+    },
+  )
 
   test.each([
     ['new certificate staged', 0],
     ['accepted and confirmed', 0],
     ['accepted and confirmed', 900],
   ] as const)(
-    'are left half-way where the run is killed (%s, and %d ms), and the next run continues from there',
+    'are renewed by the next run after a kill (at "%s" plus %d ms)',
     { tags: ['long'] },
     async (text, afterMs) => {
       const processes = await cluster.onAll(PROCESS)
@@ -133,18 +137,19 @@ describe('certificates of three members', () => {
       passed(await cluster.go(VERSION, sans))
       const texts = await cluster.onAll(`openssl x509 -in ${SSL}/etcd.pem -noout -ext subjectAltName`)
       for (const text of texts) expect(text).toContain(sans['certificate-sans'])
-      // The canary of the run that was killed leaves its key until its lease of a minute is over, which a new leader begins anew.
+      // The killed run's canary key stays until its one-minute lease expires, which a new leader restarts.
       await vi.waitFor(() => expectBack(processes), { timeout: 150_000, interval: 1000 })
     },
   )
 
-  test('go back where a peer refuses the first of them, and no other is touched', async () => {
+  test('are rolled back if a peer rejects the first new one, and the others are not touched', async () => {
     const [old, young] = await Promise.all(
       [cluster.lab.ca.certFile, cluster.lab.ca.ecdsaCertFile].map((file) => readFile(file, 'utf8')),
     )
     const bundle = { 'ca-cert': `${old}${young}` }
     passed(await cluster.go(VERSION, bundle))
-    // Host 3 has the bundle on its disk since before its process began, which has read the old CA alone all the same.
+    // Host 3 has had the bundle on disk since before its process started, but that process read only the old
+    // CA.
     const ca = `${SSL}/ca.pem`
     await cluster.lab.on(
       3,
@@ -158,7 +163,7 @@ describe('certificates of three members', () => {
     const { where, what, why, state } = reportOf(result).failed ?? {}
     expect(what).toContain('certificate is rejected')
     expect(why).toContain(`peer of ${cluster.name(3)}`)
-    // Nobody keeps another one from leading by the time that the run looks.
+    // Leadership may have moved by the time that the run chose the order.
     const mayBeFirst = (await cluster.leaderNow()) === leader ? [leader === 1 ? 2 : 1] : [1, 2]
     expect(mayBeFirst.map(cluster.name)).toContain(where)
     expect(state).toMatch(/rolled back and is healthy.*not touched: /)

@@ -18,7 +18,7 @@ beforeAll(async () => {
 })
 afterAll(() => cache.remove())
 
-test('an ECDSA CA, and ECDSA keys for the members', async () => {
+test('deploys with an ECDSA CA and ECDSA member keys', async () => {
   await deployTwice({
     lab,
     hosts: [1],
@@ -38,7 +38,7 @@ test('an ECDSA CA, and ECDSA keys for the members', async () => {
   expect(text).toContain('ASN1 OID: prime256v1')
 })
 
-test('a CA as base64 of its PEM, its key in PKCS#1, and names of its own in the certificate', async () => {
+test('deploys with a base64-encoded CA, a PKCS#1 key and additional SANs', async () => {
   const base64 = (text = ''): string => Buffer.from(text, 'utf8').toString('base64')
   const pkcs1 = await readFile(lab.ca.pkcs1KeyFile, 'utf8')
   expect(pkcs1).toContain('BEGIN RSA PRIVATE KEY')
@@ -53,7 +53,7 @@ test('a CA as base64 of its PEM, its key in PKCS#1, and names of its own in the 
   expect(text).toMatch(/IP Address:FD00:ED1:0:0:0:0:0:99/i)
   expect(text).toContain(`IP Address:${lab.hosts[0]?.address}`)
 
-  // The same CA in its other forms is no change.
+  // Another encoding of the same CA key is not a change.
   const before = await worldOf(lab, [1])
   for (const key of [pkcs1, inputs['ca-key'] ?? '']) {
     const again = await run({ ...inputs, ...sans, 'ca-key': key }, cache.options)

@@ -8,15 +8,15 @@ import { promisify } from 'node:util'
 
 const PASSWORD = 'a password'
 
-/** A CA of smallstep's own server, with a root and an intermediate that signs, and the provisioner `ci`. */
+/** A step-ca server with a root, an intermediate that signs, and the provisioner `ci`. */
 export interface StepCa {
-  /** Goes with `close`. */
+  /** Removed by `close`. */
   readonly folder: string
   /** The intermediate CA and the root, PEM. */
   readonly caFile: string
-  /** The environment of a runner that may have certificates signed there. */
+  /** The environment of a runner that may request certificates from it. */
   readonly runner: Readonly<Record<string, string>>
-  /** What a shell line prints where the CA is, and on the runner. */
+  /** Run a shell command on the CA's host or on the runner, and return its output. */
   onHost(line: string): Promise<string>
   onRunner(line: string): Promise<string>
   restart(): Promise<void>

@@ -6,14 +6,14 @@ import { processes } from '../support/lost-disks.js'
 import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
-/** Has a host make its connections to the others from a second address that it gets, as with a virtual one, or one that DHCP has given it. */
+/** Makes a host connect to the others from a second address, as happens with a virtual or DHCP address. */
 const connectingFrom = (source: string, others: readonly string[]): string =>
   [
     `ip addr add ${source}/24 dev eth0`,
     ...others.map((to) => `ip route replace ${to} dev eth0 src ${source}`),
   ].join(' && ')
 
-/** Waits until the process that runs now has said this so many times. */
+/** Waits until the current etcd process has logged `what` this many times. */
 const untilSaid = (what: string, times: number): string =>
   `timeout 120 sh -c 'until [ $(journalctl -q --output=cat _PID=$(systemctl show -P MainPID etcd) | grep -c "${what}") -ge ${times} ]; do sleep 0.3; done'`
 
@@ -28,12 +28,12 @@ describe('a member that connects from an address which its certificate lacks', (
     const [address = '', ...others] = cluster.addresses
     source = sourceOf(address, 100)
     await cluster.lab.on(1, `${connectingFrom(source, others)} && systemctl restart etcd`)
-    // Connections that the others have made to it count for a few seconds.
+    // Connections that the others opened to it keep it active for a few seconds.
     await cluster.lab.on(1, untilSaid('peer became inactive', others.length))
     return () => cluster.leave()
   })
 
-  test('is told which one, as its own journal does not have it', async () => {
+  test('is reported with that address, which its own journal does not show', async () => {
     const { name } = cluster
     const result = await cluster.go(VERSION, { 'etcd-args': '--snapshot-count=9000' })
     expect(result.exitCode, shownLog(result)).toBe(1)
@@ -42,7 +42,7 @@ describe('a member that connects from an address which its certificate lacks', (
     )
   })
 
-  test('gets a certificate that has it first of all, without a restart', async () => {
+  test('gets a certificate with that address, without a restart', async () => {
     const before = await processes(cluster)
     const asked = { 'certificate-sans': source }
     passed(await cluster.go(VERSION, asked))
@@ -53,9 +53,9 @@ describe('a member that connects from an address which its certificate lacks', (
     })
   })
 
-  test('does so also where that is so of all, and there is no quorum', async () => {
+  test('is also repaired if all members are affected and there is no quorum', async () => {
     const { lab, hosts, addresses, name } = cluster
-    // The cluster is whole before it loses its quorum.
+    // Repair the first member before the cluster loses its quorum.
     passed(await cluster.go(VERSION, { 'certificate-sans': source }))
     const sources = addresses.map((address) => sourceOf(address, 150))
     for (const host of hosts) {

@@ -32,7 +32,7 @@ beforeAll(async () => {
 
 const expectNothingLeft = () => expect.poll(() => lab.on(1, LEFT_OF_SWITCH), { timeout: 10_000 }).toBe('')
 
-describe('a cluster of this action', () => {
+describe('users and authentication in a cluster that the action created', () => {
   const [password, nextPassword] = [newPassword(), newPassword()]
   const users = (prefixes: string) =>
     `app: { login: password, readwrite: [/app/], read: ${prefixes} }\nsystem:api: { write: /registry/, read: '*' }`
@@ -73,7 +73,7 @@ describe('a cluster of this action', () => {
     return () => Promise.all([rm(folder, { recursive: true }), cluster.leave()])
   })
 
-  test('a restart and the switch are one approved run that fails no call, and the next changes nothing', async () => {
+  test('one approved run restarts the members and enables authentication without failing a request, and the next changes nothing', async () => {
     const both = { ...wish, 'etcd-args': '--max-txn-ops=256' }
     const refused = await cluster.go(newestIn(lab), { ...wish, ...noLogin, operation: 'plan' })
     expect(kindsOf(refused), shownLog(refused)).toEqual(['members-name-lent'])
@@ -91,7 +91,7 @@ describe('a cluster of this action', () => {
     expect(await revision()).toBe(before)
   })
 
-  test('a plan without the passwords approves a new password, and new rights', async () => {
+  test('a plan made without the passwords approves a new password and new permissions', async () => {
     await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
     const asked = { ...changed, 'etcd-args': '--max-txn-ops=256' }
     const { 'plan-digest': digest = '' } = await planBlind(asked)
@@ -108,14 +108,14 @@ describe('a cluster of this action', () => {
     await expectNothingLeft()
   })
 
-  test("the proof notices that the members' name has become a user, and the gateway lends it", async () => {
+  test("the login test detects that the members' CN has become a user, which gateway clients can use", async () => {
     await lab.on(1, `${asRoot()} user add etcd --no-password && ${asRoot()} user grant-role etcd root`)
     const { log } = await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
     expect(log).toMatch(/lends it that name[^]*can be bypassed at the JSON gateway/)
     await lab.on(1, `${asRoot()} user delete etcd`)
   })
 
-  test('it is switched off, and goes off again if a login fails after the next switch', async () => {
+  test('disables authentication, and disables it again if the login test fails after it was re-enabled', async () => {
     const asked = { ...wish, 'etcd-args': '--max-txn-ops=256' }
     await succeed({ ...asked, authentication: 'false' })
     expect(await isOn()).toBe(false)
@@ -136,7 +136,7 @@ describe('a cluster of this action', () => {
     await expectNothingLeft()
   })
 
-  test('members restart while certificates name the action, and the canary measures with etcdctl', async () => {
+  test('restarts members when the action logs in by certificate, with etcdctl as the write probe', async () => {
     await succeed({ ...noLogin, authentication: 'true', 'etcd-args': '--max-txn-ops=256' })
     const { log, outputs } = await succeed({ ...noLogin, 'etcd-args': '--max-txn-ops=512' })
     expect(log).toContain('write probe uses etcdctl')
@@ -144,7 +144,7 @@ describe('a cluster of this action', () => {
   })
 })
 
-describe('plain HTTP of another tool, where only passwords count', () => {
+describe('authentication by password in an adopted plain HTTP cluster', () => {
   const [own, password] = [newPassword(), newPassword()]
   const wish = {
     users: 'app: { login: password, readwrite: /app/ }',
@@ -175,12 +175,12 @@ describe('plain HTTP of another tool, where only passwords count', () => {
     await cluster.start()
   })
 
-  test('without a password of its own, the action refuses', async () => {
+  test('is refused if the action has no password of its own', async () => {
     const refused = await cluster.refusal('plan', { users: 'api: { root: true }', authentication: 'true' })
     expect(findingsOf(refused)).toEqual([finding('no-login-of-action'), finding('certificates-name-nobody')])
   })
 
-  test('the host switches off after a killed run, and no password is anywhere but in memory', async () => {
+  test('is disabled by the host after a killed run, and no password leaves memory', async () => {
     const sampler = sampleSecrets(lab, [1])
     onTestFinished(() => sampler.stop())
     const { log } = await killInProof({ 'health-timeout': '15s' })
@@ -200,14 +200,14 @@ describe('plain HTTP of another tool, where only passwords count', () => {
     await expectNothingLeft()
   })
 
-  test('a run with the earlier inputs, which have no login, does not wait for the timer', async () => {
+  test('is disabled at once by a run with the earlier inputs, which have no login', async () => {
     await killInProof({ 'health-timeout': '1h' })
     expect((await cluster.succeed('deploy')).outputs).toMatchObject({ changed: 'true', healthy: 'true' })
     expect(await isOn()).toBe(false)
     await expectNothingLeft()
   })
 
-  test('the next run finds the switch also if the timer is gone, and then finishes it under writes', async () => {
+  test('is finished by the next run after a kill, even if the rollback timer is gone', async () => {
     await killInProof({ 'health-timeout': '1h' })
     await lab.on(1, 'systemctl stop "etcd-deploy-authentication-*"')
     const app = gatewayClient({ name: 'app', password, urls: cluster.clientUrls, tls: {} })
@@ -261,8 +261,8 @@ describe('a new cluster gets the users of docs/authentication.md in its first ru
   test(`with etcd ${LATEST[2]}`, { tags: ['long'] }, () => bootstrap(LATEST[2]))
 })
 
-describe('TLS of other tools', { tags: ['long'] }, () => {
-  test('kubespray, where each member has a name of its own', async () => {
+describe('authentication in adopted TLS clusters', { tags: ['long'] }, () => {
+  test('is enabled for kubespray, where each member has its own CN', async () => {
     const cluster = await adopt(lab, 'kubespray')
     const wish = { users: 'api: { readwrite: /registry/ }', authentication: 'true' }
     expect((await cluster.refusal('deploy', { ...wish, 'ca-key': '' })).failure).toContain('ca-key is empty')
@@ -271,7 +271,7 @@ describe('TLS of other tools', { tags: ['long'] }, () => {
     await cluster.expectFilesUnchanged()
   })
 
-  test('without --client-cert-auth, where a user that was added by hand keeps its role', async () => {
+  test('is enabled without --client-cert-auth, and a user that was added by hand keeps its role', async () => {
     const cluster = await adopt(lab, 'config-file', [1])
     await cluster.stop()
     await lab.on(1, `sed -i '/client-cert-auth/d; $a enable-grpc-gateway: true' /etc/etcd/prod.yml`)

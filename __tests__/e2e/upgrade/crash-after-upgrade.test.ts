@@ -8,7 +8,7 @@ import { passed, shownLog } from '../support/shape.js'
 const [OLD, NEW] = LATEST
 const CRASHED = 'crashed-since-change'
 
-test('a crash holds a minor upgrade until operation restart, and a reboot does not', async () => {
+test('a crash blocks a minor upgrade until the restart operation has run, but a reboot alone does not', async () => {
   const cluster = await clusterAtWork(3, OLD)
   onTestFinished(cluster.leave)
   const { lab } = cluster

@@ -32,7 +32,7 @@ interface Status {
 let cluster: AtWork
 
 const on = (host: number, line: string): Promise<string> => lab.on(host, `${etcdctl(lab, host)} ${line}`)
-/** An etcdctl of 3.5 would leave out the storage version, so the newest one on the host asks. */
+/** etcdctl 3.5 omits the storage version, so this uses the newest etcdctl on the host. */
 const statusOf = async (host: number): Promise<Status> => {
   const newest = etcdctl(lab, host).replace(
     '/opt/kube/bin',
@@ -61,7 +61,10 @@ const expectSettledOn = async (version: string): Promise<void> => {
   expect(seen).toEqual(cluster.hosts.map(() => `${version}\n${version}`))
 }
 
-/** Returns the outputs of a run that must end with this status. Unlike a deploy, it may have no verdict. */
+/**
+ * Returns the outputs of a run that must end with this exit code. Unlike a deploy, it may have no health
+ * result.
+ */
 const outputsOf = (result: RunResult, exitCode = 0): RunResult['outputs'] => {
   expect(result.exitCode, shownLog(result)).toBe(exitCode)
   return result.outputs
@@ -70,7 +73,7 @@ const outputsOf = (result: RunResult, exitCode = 0): RunResult['outputs'] => {
 /** Runs with `version` omitted. */
 const goWithoutVersion = (): Promise<RunResult> => cluster.go(V36, { version: '' })
 
-/** Begins the way back to 3.5, and kills the runner in place of the first command of that name. */
+/** Starts a downgrade to 3.5, and kills the runner instead of sending the first command of that name. */
 const killAt = async (command: string): Promise<void> => {
   const gates = await openGates(lab, cluster.hosts)
   const at = { command, turn: 1, act: killing({ fate: 'drop' }) }
@@ -83,7 +86,7 @@ const killAt = async (command: string): Promise<void> => {
 
 const DIGESTS = { 'archive-sha256': mirrorDigests(lab) }
 
-describe.skipIf(missing.length > 0)('three members with authentication', () => {
+describe.skipIf(missing.length > 0)('downgrading three members with authentication', () => {
   /** 3.5 has other names for the last two. With the first two, a member that lags soon needs a snapshot. */
   const ARGS = '--snapshot-count=20,--snapshot-catchup-entries=10,--feature-gates=CompactHashCheck=true'
 
@@ -101,7 +104,7 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
   const beginAt36 = async (): Promise<void> => {
     if ((await states()).some((state) => state !== `${V36} 3.6.0`)) passed(await cluster.go(V36, ALLOWED))
   }
-  /** Takes the first member back to 3.5, and returns its host. */
+  /** Downgrades the first member to 3.5, and returns its host. */
   const goHalfWay = async (): Promise<number> => {
     const { failure } = outputsOf(await cluster.go(V35, { ...ALLOWED, 'after-member': 'exit 1' }), 1)
     expect(failure).toContain('the downgrade is unfinished')
@@ -129,7 +132,7 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
     return cluster.leave
   })
 
-  test('go back from 3.7 to 3.6 in one approved run, and no write fails', async () => {
+  test('downgrades from 3.7 to 3.6 in one approved run, without failing a write', async () => {
     expect(outputsOf(await cluster.go(V36, { operation: 'plan' }), 1)['failure']).toContain('allow-downgrade')
     const planned = await cluster.go(V36, { ...ALLOWED, operation: 'plan' })
     const approved = { ...ALLOWED, 'expect-plan': outputsOf(planned)['plan-digest']! }
@@ -139,7 +142,7 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
     await expectSettledOn(V36)
   })
 
-  test('all on the newer binary without a cancel: health says so, and a run without version cancels', async () => {
+  test('health reports a downgrade that was enabled but not begun, and a run without version cancels it', async () => {
     await beginAt36()
     await killAt('restart etcd')
     expect(await states()).toEqual(HOSTS.map(() => `${V36} 3.5.0 enabled`))
@@ -149,20 +152,16 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
     await expectSettledOn(V36)
   })
 
-  test(
-    'half-way, a run without version takes the only member on 3.5 back up',
-    { tags: ['long'] },
-    async () => {
-      await beginAt36()
-      await writing(async () => {
-        await goHalfWay()
-        passed(await goWithoutVersion())
-      })
-      await expectSettledOn(V36)
-    },
-  )
+  test('a run without version upgrades the only downgraded member again', { tags: ['long'] }, async () => {
+    await beginAt36()
+    await writing(async () => {
+      await goHalfWay()
+      passed(await goWithoutVersion())
+    })
+    await expectSettledOn(V36)
+  })
 
-  test('half-way: a snapshot for a member on 3.5, kill -9 of both kinds, a leader on 3.5, and then the rest', async () => {
+  test('a half-finished downgrade survives a snapshot transfer, kill -9 and a leader on 3.5, and is then finished', async () => {
     await beginAt36()
     const older = await writing(goHalfWay)
     const newer = HOSTS.find((host) => host !== older)!
@@ -191,28 +190,36 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
     expect((await cluster.go(V35, { ...ALLOWED, operation: 'plan' })).outputs['plan-kind']).toBe('none')
   })
 
-  test('half-way, a member that lost its data joins, and the run goes on', { tags: ['long'] }, async () => {
-    await beginAt36()
-    await goHalfWay()
-    await loseDataOfFollowerOn(V36)
-    const result = await cluster.go(V35, ALLOWED)
-    passed(result)
-    expect(shownLog(result)).toContain('the downgrade that an earlier run had left enabled is cancelled')
-    await expectSettledOn(V35)
-  })
+  test(
+    'replaces a member that lost its data during a downgrade, and finishes the downgrade',
+    { tags: ['long'] },
+    async () => {
+      await beginAt36()
+      await goHalfWay()
+      await loseDataOfFollowerOn(V36)
+      const result = await cluster.go(V35, ALLOWED)
+      passed(result)
+      expect(shownLog(result)).toContain('the downgrade that an earlier run had left enabled is cancelled')
+      await expectSettledOn(V35)
+    },
+  )
 
-  test('half-way up, a member that lost its data joins too', { tags: ['long'] }, async () => {
-    await beginAt36()
-    passed(await cluster.go(V35, ALLOWED))
-    outputsOf(await cluster.go(V36, { 'after-member': 'exit 1' }), 1)
-    expect(await states()).toEqual([V35, V35, expect.stringContaining(V36)])
-    await loseDataOfFollowerOn(V35)
-    // The new member begins with 3.5, and flags that it lacks would be refused.
-    passed(await cluster.go(V36, { 'etcd-args': '--snapshot-count=20' }))
-    await expectSettledOn(V36)
-  })
+  test(
+    'replaces a member that lost its data during the upgrade back to 3.6',
+    { tags: ['long'] },
+    async () => {
+      await beginAt36()
+      passed(await cluster.go(V35, ALLOWED))
+      outputsOf(await cluster.go(V36, { 'after-member': 'exit 1' }), 1)
+      expect(await states()).toEqual([V35, V35, expect.stringContaining(V36)])
+      await loseDataOfFollowerOn(V35)
+      // The new member starts on 3.5, so flags that 3.5 lacks would be refused.
+      passed(await cluster.go(V36, { 'etcd-args': '--snapshot-count=20' }))
+      await expectSettledOn(V36)
+    },
+  )
 
-  test('come up again from 3.5 to 3.7, and no write fails', async () => {
+  test('upgrades again from 3.5 to 3.7, without failing a write', async () => {
     await writing(async () => {
       if ((await hostWith(V35)) === 0) {
         await beginAt36()
@@ -225,14 +232,14 @@ describe.skipIf(missing.length > 0)('three members with authentication', () => {
   })
 })
 
-describe.skipIf(missing.length > 0)('one member', { tags: ['long'] }, () => {
+describe.skipIf(missing.length > 0)('downgrading a single member', { tags: ['long'] }, () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(1, V36, { ...DIGESTS, 'allow-downtime': 'true' })
     await on(1, 'put kept before')
     return cluster.leave
   })
 
-  test('older binary too early: it exits, and the newer one starts again', async () => {
+  test('the older binary exits if it is started too early, and the newer one starts again', async () => {
     await killAt(ARM)
     passed(await cluster.go(V36))
     await expectSettledOn(V36)
@@ -245,7 +252,7 @@ describe.skipIf(missing.length > 0)('one member', { tags: ['long'] }, () => {
     await expectSettledOn(V36)
   })
 
-  test('a cancel behind the run stops it before the restart, and the next one has nothing to cancel', async () => {
+  test('stops before the restart if someone cancels the downgrade, and the next run has nothing to cancel', async () => {
     const before = await cluster.starts()
     const cancel = `${labCommand(lab)} exec 1 -- ${etcdctl(lab, 1)} downgrade cancel`
     const { failure } = outputsOf(await cluster.go(V35, { ...ALLOWED, 'before-member': cancel }), 1)
@@ -257,7 +264,7 @@ describe.skipIf(missing.length > 0)('one member', { tags: ['long'] }, () => {
     await expectSettledOn(V36)
   })
 
-  test('enable a second time: the same inputs finish a killed run; snapshots from before and after', async () => {
+  test('finishes a killed downgrade with the same inputs, and handles snapshots from before and after it', async () => {
     await killAt(ARM)
     const result = await cluster.go(V35, ALLOWED)
     passed(result)
@@ -276,10 +283,10 @@ describe.skipIf(missing.length > 0)('one member', { tags: ['long'] }, () => {
   })
 })
 
-describe.skipIf(missing.length > 0)('one member that was on 3.7', { tags: ['long'] }, () => {
+describe.skipIf(missing.length > 0)('a single member downgraded from 3.7', { tags: ['long'] }, () => {
   afterAll(() => cluster.leave())
 
-  test('gets keys from a snapshot of that time, which 3.6 cannot open', async () => {
+  test('restores keys from a 3.7 snapshot, which 3.6 cannot open', async () => {
     cluster = await clusterAtWork(1, V37, { ...DIGESTS, 'allow-downtime': 'true' })
     await on(1, 'put kept before')
     passed(await cluster.go(V36, ALLOWED))
@@ -291,13 +298,13 @@ describe.skipIf(missing.length > 0)('one member that was on 3.7', { tags: ['long
   })
 })
 
-describe.skipIf(missing.length > 0)("another tool's cluster", { tags: ['long'] }, () => {
+describe.skipIf(missing.length > 0)('downgrading an adopted cluster', { tags: ['long'] }, () => {
   afterAll(() => blankHosts(lab, HOSTS))
 
   test.each<['kubespray' | 'config-file', string, string]>([
     ['kubespray', '/etc/etcd.env', 'ETCD_CORRUPT_CHECK_TIME=7m'],
     ['config-file', '/etc/etcd/prod.yml', 'corrupt-check-time: 420000000000'],
-  ])('of the form %s goes back with its settings', async (form, file, line) => {
+  ])('keeps the settings of the %s layout', async (form, file, line) => {
     const theirs = await adopt(lab, form, [1])
     const deploy = (more: Texts) => theirs.succeed('deploy', { 'allow-downtime': 'true', ...more })
     const { service } = theirs.form.placesOn(1)

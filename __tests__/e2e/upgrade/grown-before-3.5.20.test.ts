@@ -7,11 +7,11 @@ import { upgradeManually } from '../support/manual-upgrade.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed, shownLog } from '../support/shape.js'
 
-/** Up to 3.5.19 etcd leaves members that were learners once as such in its database, and 3.6 starts with what is there. */
+/** Up to 3.5.19, etcd's database keeps promoted learners as learners, and 3.6 starts from that database. */
 const OLD = '3.5.16'
 const [SOUND, NEWEST] = LATEST
 
-/** The member list as each member tells it, without the ids. */
+/** Returns the member list as each member reports it, without the IDs. */
 const lists = ({ lab, hosts }: AtWork): Promise<readonly string[]> =>
   Promise.all(
     hosts.map(async (host) =>
@@ -19,7 +19,7 @@ const lists = ({ lab, hosts }: AtWork): Promise<readonly string[]> =>
     ),
   )
 
-/** Each member with its name and client URL, and none of them a learner. */
+/** Returns the expected lists: each member with its name and client URL, and no learner. */
 const complete = ({ hosts, addresses, name }: AtWork): readonly string[] => {
   const rows = addresses.map(
     (address, index) =>
@@ -28,7 +28,7 @@ const complete = ({ hosts, addresses, name }: AtWork): readonly string[] => {
   return hosts.map(() => [...rows].sort().join('\n'))
 }
 
-describe('a cluster that was grown on an old 3.5', () => {
+describe('a cluster that added members before etcd 3.5.20', () => {
   let cluster: AtWork
   let missing: readonly string[]
   const go = (version: string, more: Readonly<Record<string, string>> = {}) =>
@@ -41,10 +41,10 @@ describe('a cluster that was grown on an old 3.5', () => {
   }
   afterEach(() => cluster?.leave())
 
-  describe('from the release that it grew on', () => {
+  describe('and still runs that release', () => {
     beforeAll(grow)
 
-    test('goes to 3.6 in one run, and every member knows all others', async (context) => {
+    test('is upgraded to 3.6 in one run, and every member lists all others', async (context) => {
       if (missing.length > 0) return context.skip()
       const result = await go(NEWEST)
       passed(result)
@@ -56,7 +56,10 @@ describe('a cluster that was grown on an old 3.5', () => {
     })
   })
 
-  /** Starts the member that was restarted last on 3.6 by hand, as an earlier release of ours did: it has the fewest names in its database. */
+  /**
+   * Starts the last restarted member on 3.6 by hand, as an earlier release of the action did. Its database
+   * has the fewest member names.
+   */
   const startLastOnNewest = async (): Promise<number> => {
     const starts = await cluster.starts()
     const last = starts.indexOf(Math.max(...starts)) + 1
@@ -73,11 +76,11 @@ describe('a cluster that was grown on an old 3.5', () => {
     expect(await keysOn(cluster, 'kept/')).toEqual([20, 20, 20])
   }
 
-  describe('and left between two minors', () => {
+  describe('and was left partly upgraded to 3.6', () => {
     beforeAll(async () => {
       await grow()
       if (missing.length > 0) return
-      // With a raft snapshot that is newer than the members, or 3.6 would not start at all.
+      // Force a raft snapshot that is newer than the membership changes, or 3.6 would not start at all.
       passed(await go(SOUND, { 'etcd-args': '--snapshot-count=10' }))
       await putKeys(cluster, 'kept/', 20)
       const last = await startLastOnNewest()
@@ -85,7 +88,7 @@ describe('a cluster that was grown on an old 3.5', () => {
       expect(told[last - 1]!.match(/^unstarted/gm)).toHaveLength(2)
     })
 
-    test('is brought to the end by the next run', async (context) => {
+    test('is fully upgraded by the next run', async (context) => {
       if (missing.length > 0) return context.skip()
       await isBroughtToTheEnd()
     })
@@ -102,16 +105,16 @@ describe('a cluster that was grown on an old 3.5', () => {
       )
     })
 
-    test('is brought to the end by way of the release that the others serve', async (context) => {
+    test('is fully upgraded by way of the release that the other members run', async (context) => {
       if (missing.length > 0) return context.skip()
       await isBroughtToTheEnd()
     })
   })
 
-  describe('and was on a later 3.5 since', { tags: ['long'] }, () => {
+  describe('and has run a later 3.5 release since', { tags: ['long'] }, () => {
     beforeAll(grow)
 
-    test('goes to 3.6 as well', async (context) => {
+    test('is upgraded to 3.6', async (context) => {
       if (missing.length > 0) return context.skip()
       passed(await go(VERSION))
       passed(await go(NEWEST))

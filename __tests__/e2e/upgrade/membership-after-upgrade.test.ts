@@ -8,24 +8,27 @@ import { attend } from '../support/roll-watch.js'
 import { passed, shownLog } from '../support/shape.js'
 import { readBack } from '../support/writers.js'
 
-/** Members all the time. A write that fails at both has failed beyond one retry. */
+/** The hosts that are members throughout. A write that fails on both has failed despite a retry. */
 const STAY = [1, 2]
-/** On a busy machine a slow answer does not tell that a member is down. */
+/** On a busy machine, a slow answer does not mean that a member is down. */
 const PATIENCE = { answerMs: 4000 }
-/** A starting member of 3.6 reads its log in pieces of 1 MB: only a longer one shows what becomes of changes after the first piece. */
+/**
+ * A starting 3.6 member reads its log in 1 MB batches. Only a longer log shows what happens to membership
+ * changes after the first batch.
+ */
 const BIG_WRITES = { count: 34, bytes: 50_000 }
 
 let cluster: AtWork
 let newest: string
-/** Hosts of the members as they are now. */
+/** The hosts of the current members. */
 let members: readonly number[]
 let written: Outside['free']['acknowledged'][number][]
 
 const addressOf = (host: number): string => cluster.lab.hosts[host - 1]!.address
 
 /**
- * Makes the members those on `hosts`, under writes. Afterwards each works with exactly the members in the list, has all that was ever acknowledged, and can
- * lead.
+ * Changes the membership to `hosts` under writes. Afterwards each member's raft configuration must match the
+ * member list, and each must have every acknowledged write and be able to lead.
  */
 const step = async (
   what: string,
@@ -39,7 +42,7 @@ const step = async (
     { addresses: STAY.map(addressOf), client },
     async () => {
       const result = await cluster.go(newest, { hosts: lines, ...more })
-      // First, as it tells why a run failed, or why members do not answer.
+      // Checked first, because it explains why a run failed or why members do not answer.
       expect(await withOldMembers(cluster.lab, hosts), `${what}\n${shownLog(result)}`).toEqual([])
       return result
     },
@@ -70,7 +73,7 @@ const roll = async (times: number): Promise<void> => {
     await step(`roll ${turn}`, members, { 'etcd-args': `--max-wals=${10 + turn}` })
 }
 
-describe('members that were upgraded to 3.6 work with the members in the list', () => {
+describe("after an upgrade to 3.6, each member's raft configuration matches the member list", () => {
   beforeEach(async ({ skip }) => {
     newest = newestIn(await e2eLab())
     skip(newest === VERSION, 'there is no etcd 3.6 on this machine')
@@ -80,12 +83,12 @@ describe('members that were upgraded to 3.6 work with the members in the list', 
     return cluster.leave
   })
 
-  test('after one was replaced, and after each of two rolls', async () => {
+  test('after a replacement and each of two rolling restarts', async () => {
     await upgradeAndReplace()
     await roll(2)
   })
 
-  test('after they have become five, and after each of four rolls', { tags: ['long'] }, async () => {
+  test('after growing to five members and each of four rolling restarts', { tags: ['long'] }, async () => {
     await upgradeAndReplace()
     await step('grow to five', [1, 2, 3, 4, 5])
     await roll(4)

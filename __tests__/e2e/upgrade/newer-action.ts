@@ -3,13 +3,16 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { BUNDLE } from '../../../lab/runner.js'
 
-/** One text of a table in the bundle that a later release has otherwise. */
+/** A text in one of the bundle's tables that a later release would change. */
 export interface TableChange {
   readonly from: string
   readonly to: string
 }
 
-/** This action as a later release of it could be: the same code with other tables. Throws where the bundle has no such text, or several. */
+/**
+ * Simulates a later release of the action: the same code with other tables. Throws unless the bundle has each
+ * text exactly once.
+ */
 export const newerAction = async (
   changes: readonly TableChange[],
 ): Promise<{ readonly dist: string; readonly remove: () => Promise<void> }> => {

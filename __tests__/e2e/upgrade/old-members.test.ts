@@ -11,7 +11,7 @@ import { passed } from '../support/shape.js'
 const [, VERSION] = LATEST
 const missing = missingIn(await e2eLab(), [VERSION])
 
-describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with old members', () => {
+describe.skipIf(missing.length > 0)('an etcd 3.6 member that restarted with an outdated member list', () => {
   let cluster: AtWork
   beforeEach(async () => {
     cluster = await clusterAtWork(3, VERSION)
@@ -19,7 +19,7 @@ describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with ol
   })
   afterEach(() => cluster?.leave())
 
-  test('is named by health, is repaired by deploy while it leads, and stays so through restarts', async () => {
+  test('is reported by health, is repaired by deploy while it leads, and stays repaired across restarts', async () => {
     const [old, ...sound] = await votersByRaft(cluster)
     expect(sound).toEqual([sound[0], sound[0]])
     expect(old).not.toBe(sound[0])
@@ -63,16 +63,20 @@ describe.skipIf(missing.length > 0)('a member of etcd 3.6 that came back with ol
     passed(await health(cluster, VERSION))
   })
 
-  test('can be made the cluster again if the disks of all others are lost', { tags: ['long'] }, async () => {
-    const { lab, hosts, name, onAll } = cluster
-    await putKeys(cluster, 'last/', 20)
-    const id = (await health(cluster, VERSION)).outputs['cluster-id'] ?? ''
-    await onAll('systemctl stop etcd')
-    for (const host of [2, 3]) await lab.on(host, 'rm -rf /var/lib/etcd/member')
-    await lab.on(1, 'systemctl start --no-block etcd')
-    passed(await cluster.go(VERSION, { 'force-new-cluster': name(1), confirm: id }))
-    await restartInTurn(cluster)
-    expect(await keysOn(cluster, 'last/')).toEqual(hosts.map(() => 20))
-    passed(await health(cluster, VERSION))
-  })
+  test(
+    'can be the survivor for force-new-cluster if all other disks are lost',
+    { tags: ['long'] },
+    async () => {
+      const { lab, hosts, name, onAll } = cluster
+      await putKeys(cluster, 'last/', 20)
+      const id = (await health(cluster, VERSION)).outputs['cluster-id'] ?? ''
+      await onAll('systemctl stop etcd')
+      for (const host of [2, 3]) await lab.on(host, 'rm -rf /var/lib/etcd/member')
+      await lab.on(1, 'systemctl start --no-block etcd')
+      passed(await cluster.go(VERSION, { 'force-new-cluster': name(1), confirm: id }))
+      await restartInTurn(cluster)
+      expect(await keysOn(cluster, 'last/')).toEqual(hosts.map(() => 20))
+      passed(await health(cluster, VERSION))
+    },
+  )
 })

@@ -2,14 +2,14 @@ import type { AtWork } from '../support/cluster-at-work.js'
 import { UNGUARDED } from '../support/lost-disks.js'
 import { etcdctl } from '../support/roll-faults.js'
 
-/** What its etcd has said since it was started last. */
+/** Prints etcd's journal since its last start. */
 const SINCE_START = 'journalctl -q -o cat _SYSTEMD_INVOCATION_ID=$(systemctl show -P InvocationID etcd)'
 const UNIT = '/etc/systemd/system/etcd.service'
 const until = (line: string): string => `timeout 60 sh -c 'until ${line}; do sleep 0.3; done' >/dev/null 2>&1`
 
 /**
- * Has the member on host 1 of three work with the members from before a change, as etcd 3.6 can after restarts. All that it takes: a founder that
- * started late, more than 1 MB of writes, a member that was replaced, and two restarts.
+ * Makes the member on host 1 of three use an outdated member list, as etcd 3.6 can after restarts. That takes
+ * an initial member that started late, more than 1 MB of writes, a replaced member, and two restarts.
  */
 export const bringBackOldMembers = async (cluster: AtWork): Promise<void> => {
   const { lab, onAll, name } = cluster
@@ -29,7 +29,7 @@ export const bringBackOldMembers = async (cluster: AtWork): Promise<void> => {
   await lab.on(1, until(`${etcdctl(lab, 1)} member list | grep -q ${name(3)}`))
 }
 
-/** As the manual of etcd has it: the member goes, and another one comes to its host. */
+/** Follows etcd's manual: removes the member, and adds a new one on the same host. */
 const replaceByHand = async ({ lab, name, addresses }: AtWork, host: number): Promise<void> => {
   const ctl = etcdctl(lab, 1)
   const url = `https://${addresses[host - 1]}:2380`
@@ -44,7 +44,7 @@ const replaceByHand = async ({ lab, name, addresses }: AtWork, host: number): Pr
   await lab.on(1, `id=${idOf}; ${until(`${ctl} member promote '$id'`)}`)
 }
 
-/** The members that each one works with, as raft has told since it was started last: decimal ids in order. */
+/** Returns the voters that each member's raft logged last since its start, as sorted decimal IDs. */
 export const votersByRaft = async ({ onAll }: AtWork): Promise<readonly string[]> =>
   onAll(
     `${SINCE_START} | grep -o 'switched to configuration voters=([0-9 ]*)' | tail -1 | grep -o '[0-9]*' | sort | xargs`,

@@ -11,7 +11,9 @@ import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const [, VERSION] = LATEST
 const EVEN = { 'allow-even-members': 'true' }
-/** The first look for a saved snapshot: the downgrade is enabled by then, and is not cancelled before that look is over. */
+/**
+ * The first check for a saved snapshot. The downgrade is enabled by then, and is not cancelled until it ends.
+ */
 const WAITING = { command: 'read its newest raft snapshot', turn: 1 }
 const missing = missingIn(await e2eLab(), [VERSION])
 
@@ -32,7 +34,7 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     return row!.Status
   }
   const storageVersion = async (): Promise<string | undefined> => (await status()).storageVersion
-  /** The version that etcd was told to go back to; empty: it was not. */
+  /** Returns the target version of the enabled downgrade; empty if there is none. */
   const downgrade = async (): Promise<string> => {
     const { enabled = false, targetVersion = '' } = (await status()).downgradeInfo ?? {}
     return enabled ? targetVersion : ''
@@ -81,7 +83,7 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     expect((await cluster.starts()).slice(0, 2)).toEqual(before.slice(0, 2))
   })
 
-  test('are saved after a member was added, and a later run cancels what a killed one has left enabled', async () => {
+  test('are saved after a member was added, and the next run cancels the downgrade that a killed run left enabled', async () => {
     await removeByHand(3)
     const started = await disturbed(
       gates,
@@ -98,7 +100,7 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     await isSettled(next, hosts(1, 2, 3))
   })
 
-  test('are no reason to leave a downgrade enabled when a run is cancelled meanwhile', async () => {
+  test('leave no downgrade enabled if the run is cancelled while saving them', async () => {
     const leaving = { hosts: `${hosts(1, 2).hosts}\n${hosts(3).hosts} leave` }
     const cancelled = await disturbed(
       gates,
@@ -118,7 +120,7 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     await isSettled(await cluster.go(VERSION, leaving), leaving)
   })
 
-  test('wait while somebody else has a downgrade enabled, which stays, and are saved once it is cancelled', async () => {
+  test('are not saved while someone else has a downgrade enabled, but are once it is cancelled', async () => {
     await removeByHand(3)
     await on('downgrade enable 3.5.0')
     await expect.poll(storageVersion, { timeout: 30_000 }).toBe('3.5.0')
@@ -134,9 +136,10 @@ describe.skipIf(missing.length > 0)('raft snapshots of etcd 3.6, with authentica
     await isSettled(saved, hosts(1))
   })
 
-  test('are saved while only a new member has the client port that is asked for', async () => {
+  test('are saved while only a new member has the requested client port', async () => {
     const inputs = { ...hosts(1, 2), 'client-port': '2479', 'allow-downtime': 'true' }
-    // The removed member is in a crash loop, so a run may see its process with the old port. This one always does.
+    // The removed member is in a crash loop, so a run may see its process with the old port. This one always
+    // does.
     await cluster.lab.on(
       2,
       "systemctl restart --no-block etcd; timeout 30 sh -c 'until pkill -STOP -x etcd; do :; done'",

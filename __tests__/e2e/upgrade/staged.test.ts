@@ -56,7 +56,10 @@ const onAll = ({ lab, hosts }: Cluster, line: string): Promise<readonly string[]
 
 const pidsOf = (cluster: Cluster): Promise<readonly string[]> => onAll(cluster, `echo ${MAIN_PID}`)
 
-/** Checks that the first `upgraded` members run the new version, the others the old one, and no timer is armed. */
+/**
+ * Checks that the first `upgraded` members run the new version, the others the old one, and no timer is
+ * armed.
+ */
 const expectUpgraded = async (cluster: Cluster, upgraded: number): Promise<void> => {
   const versions = await onAll(cluster, `/proc/${MAIN_PID}/exe --version | sed -n 's/^etcd Version: //p'`)
   expect(versions).toEqual(cluster.hosts.map((host) => (host <= upgraded ? NEW : OLD)))
@@ -132,7 +135,7 @@ describe.for([
   { form: 'adopted', size: 5, create: adoptedCluster, tags: ['long'] },
 ])('a staged upgrade of $size members ($form)', ({ size, create, tags }) => {
   test(
-    'goes back from two stages, then completes in three',
+    'is rolled back from each of two stages, and then completes in three',
     { tags, timeout: TIMEOUT_MS },
     async ({ skip }) => {
       skip(missingIn(await e2eLab(), [OLD, NEW]).length > 0)

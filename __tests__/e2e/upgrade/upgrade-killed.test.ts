@@ -12,18 +12,18 @@ import { passed, shownLog } from '../support/shape.js'
 const [BETWEEN, ASKED] = LATEST
 const HOSTS = 3
 
-/** At the first command of that name when so many members serve that version. */
+/** The first command of that name once `count` members serve `version`. */
 interface CommandAt {
   readonly command: string
   readonly members: readonly [count: number, version: string]
-  /** What becomes of the command once its runner is dead. */
+  /** What happens to the command after the runner is killed. */
   readonly fate: Exclude<Fate, 'run' | 'count'>
 }
 
-/** Where a run is killed; or once it has printed that. */
+/** Where a run is killed: at a command, or once it has printed a text. */
 type Moment = CommandAt | { readonly printed: string }
 
-/** In the order of the way: each run has to come further than the one before it. */
+/** In the order of the upgrade: each run must get further than the previous one. */
 const MOMENTS: readonly Moment[] = [
   { printed: 'plan digest' },
   { command: 'send etcd', members: [HOSTS, OLD], fate: 'starve' },
@@ -48,7 +48,7 @@ let gates: Gates
 
 beforeAll(async () => {
   cluster = await clusterAtWork(HOSTS, OLD)
-  // A test before this one may have left it there, and one of the moments is when it is sent.
+  // An earlier test may have left this release on the hosts, and one kill point is its upload.
   await cluster.onAll(`rm -rf /opt/kube/bin/.etcd/v${BETWEEN}-*`)
   gates = await openGates(cluster.lab, cluster.hosts)
 })
@@ -57,19 +57,19 @@ afterAll(async () => {
   await cluster?.leave()
 })
 
-/** A host may still ask for a run that is dead, so this one has to have planned by then. */
+/** A command may still come from a killed run, so this run must have printed its plan first. */
 const isAt = async ({ command, members }: CommandAt, { name }: Asking, run: StartedRun): Promise<boolean> => {
   if (command !== name || !run.log().includes('Plan')) return false
   const [count, version] = members
   return (await cluster.versions()).filter((served) => served === version).length === count
 }
 
-test(`two minors in one approved run that is killed ${MOMENTS.length} times: the next one goes on, and no write fails`, async (context) => {
+test(`an upgrade across two minors that is killed ${MOMENTS.length} times resumes each time, and no write fails`, async (context) => {
   if (missingIn(cluster.lab, [BETWEEN, ASKED]).length > 0) return context.skip()
   const digests = mirrorDigests(cluster.lab)
   const inputs = (more = {}) => cluster.inputs(ASKED, { 'archive-sha256': digests, ...more })
 
-  /** Runs until that moment and kills the runner there; seconds that it had. */
+  /** Kills the runner at that moment, and returns how many seconds it ran. */
   const killAt = async (moment: Moment, more: Readonly<Record<string, string>>): Promise<number> => {
     const started = await start(await inputs(more), { ...cluster.options, post: false })
     const kill = (): Promise<unknown> => {
@@ -104,6 +104,6 @@ test(`two minors in one approved run that is killed ${MOMENTS.length} times: the
   expect(await cluster.versions()).toEqual(cluster.hosts.map(() => ASKED))
   expect(seen.free.failed).toEqual([])
   expect(brokenSafety(seen)).toEqual([])
-  // What the canary of a killed run wrote goes with its lease.
+  // The canary key of a killed run is deleted when its lease expires.
   await vi.waitFor(() => cluster.expectClean(), { timeout: 120_000, interval: 2000 })
 }, 1_800_000)

@@ -9,7 +9,10 @@ import { etcdctl, HOSTS, mainPids, servesOn } from '../support/roll-faults.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import { makeToolCache, passed, shownLog } from '../support/shape.js'
 
-/** What is served is then seen in a handshake that ends with an error: members ask for a certificate before it is done. */
+/**
+ * With TLS 1.2, the served certificate must be read from a failed handshake, because members ask for a client
+ * certificate before it completes.
+ */
 const TLS12 = { 'etcd-args': '--tls-max-version=TLS1.2' }
 
 let lab: Lab
@@ -51,7 +54,7 @@ const statuses = async (): Promise<readonly Record<string, unknown>[]> =>
 const leave34 = async (): Promise<void> => {
   if ((await statuses()).some(({ version }) => version === OLD)) passed(await go(VERSION, TLS12))
 }
-/** As monitoring would: /health of the metrics port, as often as `times`. */
+/** Requests /health on the metrics port `times` times, as monitoring would. */
 const pollHealth = (host: number, times: number): Promise<string> =>
   lab.on(
     host,
@@ -64,14 +67,14 @@ beforeAll(async () => {
 })
 afterAll(() => cache?.remove())
 
-describe('a cluster of three, from 3.4 on', () => {
+describe('a cluster of three that starts on 3.4', () => {
   shareUntilFailure(async () => {
     await blankHosts(lab)
     passed(await go(OLD))
     await lab.on(1, `${etcdctl(lab, 1)} put kept 'since before'`)
   })
 
-  test('is not taken to 3.5 with authentication switched on, and is once it is off; users stay', async () => {
+  test('is upgraded to 3.5 only while authentication is off, and keeps its users', async () => {
     const at = etcdctl(lab, 1)
     await lab.on(
       1,
@@ -87,7 +90,7 @@ describe('a cluster of three, from 3.4 on', () => {
     await lab.on(1, `${at} auth disable`)
   })
 
-  test('stays as it is where its etcd does not know a flag, or cannot read its value', async () => {
+  test('is left unchanged if etcd does not know a flag or rejects its value', async () => {
     await leave34()
     const before = await mainPids(lab)
     const goWith = async (flag: string) =>
@@ -108,7 +111,7 @@ describe('a cluster of three, from 3.4 on', () => {
     ])
   })
 
-  test('gets a new pair, without a restart, where a key does not belong to its certificate any more', async () => {
+  test('gets a new certificate without a restart if a key no longer matches', async () => {
     await leave34()
     const before = await mainPids(lab)
     const key = '/etc/kubernetes/ssl/etcd-key.pem'
@@ -124,7 +127,7 @@ describe('a cluster of three, from 3.4 on', () => {
   })
 
   test(
-    'goes on to 3.6 at once, though nothing was written meanwhile',
+    'is upgraded on to 3.6 at once, although nothing was written in between',
     { tags: ['long'] },
     async (context) => {
       const newest = newestIn(lab)
@@ -134,41 +137,45 @@ describe('a cluster of three, from 3.4 on', () => {
       expect(planned.log).toMatch(/v2 API.*etcdutl of 3\.5\.32/)
       passed(await go(newest))
       expect((await statuses()).map(({ version }) => version)).toEqual(HOSTS.map(() => newest))
-      // The release before stays, in case; the one before that goes.
+      // The previous release is kept for a rollback, and the one before it is deleted.
       const stores = await onAll('ls /opt/kube/bin/.etcd | cut -d- -f1 | tr "\\n" " "')
       expect(stores).toEqual(HOSTS.map(() => `v${VERSION} v${newest} `))
       await servesOn(lab, HOSTS)
     },
   )
 
-  test('goes back to 3.5 once a person has told etcd to', { tags: ['long'] }, async (context) => {
-    const newest = newestIn(lab)
-    if (newest === VERSION) return context.skip()
-    await leave34()
-    passed(await go(newest))
-    expect(await refuses(VERSION)).toContainEqual(unreachable('allow-downgrade'))
+  test(
+    'is downgraded to 3.5 after the downgrade was enabled by hand',
+    { tags: ['long'] },
+    async (context) => {
+      const newest = newestIn(lab)
+      if (newest === VERSION) return context.skip()
+      await leave34()
+      passed(await go(newest))
+      expect(await refuses(VERSION)).toContainEqual(unreachable('allow-downgrade'))
 
-    const at = etcdctl(lab, 1)
-    await lab.on(1, `${at} downgrade validate 3.5 && ${at} downgrade enable 3.5`)
-    const ready = async () =>
-      (await statuses()).filter(({ storageVersion }) => storageVersion === '3.5.0').length
-    await expect.poll(ready, { timeout: 30_000 }).toBe(3)
-    expect(await refuses(newest, { 'etcd-args': '--max-wals=4' })).toContainEqual(
-      unreachable('3.5', 'etcdctl downgrade cancel'),
-    )
-    const result = await go(VERSION)
-    passed(result)
-    expect(result.log).toMatch(/downgrade to 3\.5.*data is ready/)
-    expect((await statuses()).map(({ version }) => version)).toEqual(HOSTS.map(() => VERSION))
-    await servesOn(lab, HOSTS)
-  })
+      const at = etcdctl(lab, 1)
+      await lab.on(1, `${at} downgrade validate 3.5 && ${at} downgrade enable 3.5`)
+      const ready = async () =>
+        (await statuses()).filter(({ storageVersion }) => storageVersion === '3.5.0').length
+      await expect.poll(ready, { timeout: 30_000 }).toBe(3)
+      expect(await refuses(newest, { 'etcd-args': '--max-wals=4' })).toContainEqual(
+        unreachable('3.5', 'etcdctl downgrade cancel'),
+      )
+      const result = await go(VERSION)
+      passed(result)
+      expect(result.log).toMatch(/downgrade to 3\.5.*data is ready/)
+      expect((await statuses()).map(({ version }) => version)).toEqual(HOSTS.map(() => VERSION))
+      await servesOn(lab, HOSTS)
+    },
+  )
 })
 
-describe('a member alone', { tags: ['long'] }, () => {
+describe('a single member', { tags: ['long'] }, () => {
   const ALONE = [4]
   const alone = { 'allow-downtime': 'true' }
 
-  test('clears what /health of 3.4 left in its log on the way to 3.6', async (context) => {
+  test('clears the v2 requests that /health of 3.4 left in its log while upgrading to 3.6', async (context) => {
     const newest = newestIn(lab)
     if (newest === VERSION || lab.mirror.archives[BEST_OF_35] === undefined) return context.skip()
     await blankHosts(lab, [4])

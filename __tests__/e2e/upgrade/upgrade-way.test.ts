@@ -14,7 +14,7 @@ const [BETWEEN, ASKED, NEWEST] = LATEST
 let cluster: AtWork
 let missing: readonly string[]
 
-/** Of all releases that the lab's mirror has, as it packs them itself. */
+/** The checksums of all releases on the lab's mirror, which packs them itself. */
 const digests = (): string => mirrorDigests(cluster.lab)
 const inputs = (version: string, more: Readonly<Record<string, string>> = {}) =>
   cluster.inputs(version, { 'archive-sha256': digests(), ...more })
@@ -25,8 +25,8 @@ shareUntilFailure(async () => {
   return () => cluster.leave()
 })
 
-describe('three members of 3.4 at work', () => {
-  test('stay as they are where the way cannot be gone to its end', async (context) => {
+describe('upgrading three members from 3.4 under writes', () => {
+  test('changes nothing if a step of the upgrade path would fail', async (context) => {
     if (missing.length > 0) return context.skip()
     const before = await cluster.starts()
     const refused = async (more: Readonly<Record<string, string>>) =>
@@ -34,7 +34,7 @@ describe('three members of 3.4 at work', () => {
     expect(
       findingsOf(await refused({ 'etcd-args': '--feature-gates=InitialCorruptCheck=true' })),
     ).toContainEqual(finding('flag-unknown-to-release', undefined, '--feature-gates', BETWEEN))
-    // The second release is looked for before the first one is used.
+    // The second release is verified before the first one is used.
     const wrong = digests().replace(new RegExp(`^${ASKED} .*$`, 'm'), `${ASKED} ${'ab'.repeat(32)}`)
     const mismatch = await refused({ 'archive-sha256': wrong })
     expect(mismatch.failure).toContain('failed checksum verification')
@@ -42,7 +42,7 @@ describe('three members of 3.4 at work', () => {
     expect(await cluster.starts()).toEqual(before)
   })
 
-  test('go two minors ahead in one run that was approved as a whole, and no write fails or is lost', async (context) => {
+  test('upgrades two minors in one approved run, and no write fails or is lost', async (context) => {
     if (missing.length > 0) return context.skip()
     const planned = await cluster.go(ASKED, { 'archive-sha256': digests(), operation: 'plan' })
     expect(planned.errors).toEqual([])
@@ -55,7 +55,7 @@ describe('three members of 3.4 at work', () => {
       }),
     )
     passed(watched.result)
-    // Who led when it began is known, who led between the legs is not.
+    // The leader between the two upgrades is unknown.
     expectUndisturbed(`${OLD} -> ${ASKED}`, { ...watched, leader: -1 })
     expect(watched.result.outputs).toMatchObject({
       'plan-digest': planned.outputs['plan-digest'],
@@ -73,8 +73,8 @@ describe('three members of 3.4 at work', () => {
   })
 })
 
-describe('a run that is killed between two minors', { tags: ['long'] }, () => {
-  test('is gone on with by the next one, from there', async (context) => {
+describe('an upgrade that is killed between two minors', { tags: ['long'] }, () => {
+  test('is resumed from there by the next run', async (context) => {
     if (missing.length > 0) return context.skip()
     await resetHosts(cluster.lab, [4])
     const asked = async (version: string, more: Readonly<Record<string, string>> = {}) => ({

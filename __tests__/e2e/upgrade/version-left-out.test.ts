@@ -13,11 +13,14 @@ import { newerAction } from './newer-action.js'
 
 const HOSTS = [1, 2, 3]
 const FOUNDED = '3.5.16'
-/** Where nothing answers: what is fetched from there fails the run. */
+/** Nothing listens here, so any download fails the run. */
 const NOWHERE = 'http://127.0.0.1:9'
 const STAYS = `keeping etcd ${FOUNDED}`
 
-/** Tables of a later release: another release recommended, other digests, and another default of a flag. */
+/**
+ * The tables of a later release: another recommended version, other checksums, and another default for a
+ * flag.
+ */
 const LATER = [
   { from: `RECOMMENDED = '${RECOMMENDED}'`, to: "RECOMMENDED = '3.7.1'" },
   { from: `'3.6': '${BEST_PATCH['3.6']}',\n`, to: "'3.6': '3.6.99',\n" },
@@ -32,7 +35,7 @@ const LATER = [
 const withoutVersion = (inputs: Readonly<Record<string, string>>): Record<string, string> =>
   Object.fromEntries(Object.entries(inputs).filter(([name]) => name !== 'version'))
 
-describe('a cluster whose version nobody asks for', () => {
+describe('a deploy without version', () => {
   let lab: Lab
   let cache: Awaited<ReturnType<typeof makeToolCache>>
   let newer: Awaited<ReturnType<typeof newerAction>>
@@ -74,22 +77,22 @@ describe('a cluster whose version nobody asks for', () => {
     return [plan, deployed]
   }
 
-  /** Upgrades the members, unless that is done. The older release stays in their stores. */
+  /** Upgrades the members if needed. The older release stays on the hosts. */
   const beUpgraded = async (): Promise<void> => {
     if ((await lab.on(1, 'readlink /opt/kube/bin/etcd')).includes(`/v${VERSION}-`)) return
     passed(await run({ ...given, ...(await lab.inputs(HOSTS, VERSION)) }, cache.options))
   }
 
-  test('keeps the one that runs: nothing is planned, fetched or changed', async () => {
+  test('keeps the running version, and plans, downloads and changes nothing', async () => {
     for (const { log } of await same(leftOut)) expect(log).toContain(STAYS)
   })
 
-  test('is told what its release lacks, as one that was asked for is', async () => {
+  test('still warns about the fixes that the running release lacks', async () => {
     const result = await run({ ...leftOut, operation: 'plan' })
     expect(result.warnings).toContainEqual(expect.stringContaining(`etcd ${FOUNDED} lacks fixes`))
   })
 
-  test('is not changed for a tool that is missing', async () => {
+  test('does not reinstall a missing etcdutl', async () => {
     await lab.on(2, 'mv /opt/kube/bin/etcdutl /root/')
     await same(leftOut)
     const asked = await run({ ...given, operation: 'plan' }, cache.options)
@@ -97,14 +100,14 @@ describe('a cluster whose version nobody asks for', () => {
     await lab.on(2, 'mv /root/etcdutl /opt/kube/bin/')
   })
 
-  test('is not changed by a newer action with other tables', async () => {
+  test('changes nothing with a newer action that has other defaults and release tables', async () => {
     for (const { log } of await same(leftOut, newer.dist)) expect(log).toContain(STAYS)
     const health = await run({ ...leftOut, operation: 'health' }, { dist: newer.dist })
     passed(health)
     expect(health.outputs).toMatchObject({ version: FOUNDED, 'cluster-id': clusterId })
   })
 
-  test('keeps release, token and old defaults when a newer action restarts its members for what was asked', async () => {
+  test('keeps the release, token and old defaults when a newer action restarts the members for a requested change', async () => {
     const argv = await Promise.all(HOSTS.map((host) => runningArgv(lab, host)))
     const inputs = { ...leftOut, 'etcd-args': '--heartbeat-interval=200' }
     const result = await run(inputs, { dist: newer.dist })
@@ -117,7 +120,7 @@ describe('a cluster whose version nobody asks for', () => {
     given = { ...given, 'etcd-args': inputs['etcd-args'] }
   })
 
-  test('keeps the version of each member while they differ, until one is given', async () => {
+  test("keeps each member's version in a mixed cluster, until version is set", async () => {
     const upgrade = { ...given, ...(await lab.inputs(HOSTS, VERSION)) }
     const hook = { 'before-member': `mkdir '${newer.dist}/one-member'` }
     const stopped = failed(await run({ ...upgrade, ...hook }, cache.options))
@@ -134,7 +137,7 @@ describe('a cluster whose version nobody asks for', () => {
     expect(finished.outputs['version']).toBe(VERSION)
   })
 
-  test('is refused where the next start would bring another one', async () => {
+  test("is refused if a member's next start would run another version", async () => {
     await beUpgraded()
     const before = await lab.on(3, 'readlink /opt/kube/bin/etcd')
     const older = (await lab.on(3, `ls -d /opt/kube/bin/.etcd/v${FOUNDED}-*/etcd`)).trim()
@@ -145,7 +148,7 @@ describe('a cluster whose version nobody asks for', () => {
     await lab.on(3, `ln -sfn '${before.trim()}' /opt/kube/bin/etcd`)
   })
 
-  test('starts a member that is down with what it ran', async () => {
+  test('starts a stopped member with the version that it ran', async () => {
     await beUpgraded()
     await lab.on(1, 'systemctl stop etcd')
     const result = await run(leftOut)

@@ -51,14 +51,17 @@ const running = (): Promise<readonly string[]> =>
     THREE.map((host) => cluster.lab.on(host, 'cd /proc/$(pidof etcd) && readlink exe && xargs -0 <cmdline')),
   )
 
-/** Makes the one member three with the new release and then gives them `more`, unless they are three already. */
+/**
+ * Grows the cluster to three members with the new release and then applies `more`, unless it already has
+ * three.
+ */
 const beThree = async (more?: Inputs): Promise<void> => {
   if ((await cluster.lab.on(3, 'pidof etcd || true')).trim() !== '') return
   passed(await cluster.go(VERSION, wishes('/srv/a')))
   if (more) passed(await cluster.go(VERSION, wishes('/srv/a', more)))
 }
 
-describe('one member that is to become three, with a new release and a new directory', () => {
+describe('one run that grows a single member to three, upgrades it and moves its data', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(1, BEFORE)
     return () => cluster.leave()
@@ -81,7 +84,7 @@ describe('one member that is to become three, with a new release and a new direc
     },
   )
 
-  test('is shown whole, approved by one digest, and done whole', async () => {
+  test('is planned in full, approved by one digest, and applied in full', async () => {
     const planned = await plan(wishes('/srv/a'))
     expect(stepsOf(planned)).toEqual(['relocate', 'join', 'roll'])
     expect(planned.log).toContain(`Restarts in all 3 steps: ${cluster.name(1)} (2 times), `)

@@ -1,4 +1,7 @@
-/** The life of a cluster in a virtual machine. It has one member, because three are too slow under emulation. */
+/**
+ * The lifecycle of a cluster in a virtual machine. It has one member, because three are too slow under
+ * emulation.
+ */
 import { basename, join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import { type Lab, mirrorDigests } from '../../../../lab/lab.js'

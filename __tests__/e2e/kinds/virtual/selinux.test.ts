@@ -13,7 +13,8 @@ step('SELinux is enforcing', async () => {
 step('a deploy is refused if the clock is an hour behind', async () => {
   await lab().command('clock', '1', '-1h')
   expect(kindsOf(failed(await go('deploy')))).toEqual(['clock-skew'])
-  // The rest runs with a skew that is tolerated. A certificate that began at the runner's time would not be valid yet.
+  // The rest runs with a skew that is tolerated. A certificate that began at the runner's time would not be
+  // valid yet.
   await lab().command('clock', '1', '-3s')
 })
 
@@ -23,7 +24,8 @@ step('SELinux has denied nothing to etcd or to the action', async () => {
   expect(await on('getenforce')).toBe('Enforcing')
   const audit = await on('journalctl --no-pager -o cat _TRANSPORT=audit')
   const denials = audit.match(/avc: +denied.*/g) ?? []
-  // Debian's policy denies some accesses of udev and systemd-tmpfiles at every boot, which shows that the log works.
+  // Debian's policy denies some accesses of udev and systemd-tmpfiles at every boot, which shows that the log
+  // works.
   expect(denials).not.toEqual([])
   expect(denials.filter((line) => !/ scontext=\w+:\w+:(?:udev|systemd_tmpfiles)_t:/.test(line))).toEqual([])
 })
