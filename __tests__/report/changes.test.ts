@@ -42,7 +42,9 @@ it('the last line of a staged rollout has the new version and the remaining memb
   const upgrade = { from: [], to: '3.7.3', minor: true }
   const rollout = { updated: [], remaining: ['b', 'c'] }
   const plan = { kind: 'ready', summary: '', stages, upgrade, rollout } as const
-  expect(finalSentence({ ...rolled(3), plan, applied: stages, remaining: rollout.remaining })).toContain(
+  expect(
+    finalSentence({ ...rolled(3), plan, applied: [release('abc'), ...stages], remaining: rollout.remaining }),
+  ).toContain(
     'Upgraded 1 member to 3.7.3; 3 of 3 endpoints healthy; stop-after leaves b, c for a later run (',
   )
 })

@@ -5,6 +5,7 @@
 import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import type { TargetState, Target } from '../cluster/target.js'
+import { SNAPSHOT_COUNT } from '../etcd/releases/upgrade-flags.js'
 import { ALLOWED_CN } from '../etcd/settings/peer-names.js'
 import { withHiddenEdits } from './adopted/hidden-edits.js'
 import { withRecordedArgs } from './adopted/recorded-args.js'
@@ -133,7 +134,9 @@ const withRemaining = (plan: ReadyPlan, { rollout }: ReadyPlan): ReadyPlan =>
 const isSameWork = (a: PlannedStep, b: PlannedStep): boolean =>
   workFingerprint(a.plan.stages) === workFingerprint(b.plan.stages) &&
   isSameWaypoint(a.target, b.target) &&
-  lastFlag(a.target.etcd.args, ALLOWED_CN) === lastFlag(b.target.etcd.args, ALLOWED_CN)
+  [ALLOWED_CN, SNAPSHOT_COUNT.name].every(
+    (flag) => lastFlag(a.target.etcd.args, flag) === lastFlag(b.target.etcd.args, flag),
+  )
 
 /** Checks whether a step restores or replaces a member that is down, or completes an interrupted change. */
 const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }: PlannedStep): boolean =>

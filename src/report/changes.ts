@@ -80,13 +80,15 @@ const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): reado
     const done = roll?.rolled.length ?? 0
     return done === 0 ? [] : [`${operation}ed ${count(done, operation === 'reboot' ? 'host' : 'member')}`]
   }
-  const items = stages.flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
+  // The earlier steps of a stage restart all members, but only the limited step reaches the requested version.
+  const staged =
+    plan?.kind === 'ready' ? stepsIn(plan).find(({ rollout, upgrade }) => rollout && upgrade) : undefined
+  const items = (staged?.stages ?? stages).flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
   if (items.length === 0) return []
   const members = (some: typeof items): string =>
     count(new Set(some.map(({ member }) => member)).size, 'member')
   const changing = (part: Restarted): typeof items => items.filter(({ parts }) => parts.includes(part))
   // The verdict has the lowest version, which is the old one between the stages of an upgrade.
-  const staged = plan?.kind === 'ready' ? stepsIn(plan).find(({ rollout }) => rollout) : undefined
   const to = staged?.upgrade?.to ?? verdict?.version ?? ''
   const from = before.map(({ version }) => version).filter((version) => version !== '' && version !== to)
   if (to !== '' && from.length > 0 && changing('release').length > 0)

@@ -273,6 +273,7 @@ describe('a staged run with several steps', () => {
     const { remaining } = readyOf(planOf(look(before, asked), asked))
     const after = await deploy(before, asked)
     expect(after.map(({ version }) => version)).toEqual(versions)
+    for (const { unit: text } of after) expect(text).toContain('--snapshot-count=50000')
     expect(remaining).toEqual(after.filter(({ version }) => version !== NEW).map(({ member }) => member.name))
   })
 
@@ -280,8 +281,34 @@ describe('a staged run with several steps', () => {
     const { steps } = readyOf(planOf(running('3.5.16', '3.5.16', '3.5.16'), asking(1)))
     expect(steps?.map(({ summary }) => summary)).toEqual([
       mentioning('3.5.16 to 3.5.33', '3 of 3'),
+      mentioning('remove the temporary --snapshot-count', 'all 3'),
       mentioning('3.5.33 to 3.6.14', '1 of 3'),
     ])
+  })
+
+  it('adds no step if etcd-args asks for the value of the temporary flag', async () => {
+    const before = asking(undefined, OLD, withArgs('snapshot-count', '10'))
+    const model = await deploy(await clusterBefore({ size: [3, 3], runs: OLD }), before)
+    const plan = readyOf(planOf(look(model, before), asking(1, NEW, before)))
+    expect([plan.steps, restarted(plan)]).toEqual([undefined, [one]])
+  })
+
+  it.each(['flags', 'variables', 'config file', 'bash -c'] as const)(
+    'removes the temporary flag from adopted members that use %s',
+    (form) => {
+      const inputs = { release: asking(1).release, stopAfter: 1 }
+      const { steps } = readyOf(planForPlainCluster(inputs, { form, runs: '3.5.16' }))
+      expect(steps?.map(({ stages }) => membersIn(stages, 'roll').length)).toEqual([3, 3, 1])
+    },
+  )
+
+  it('removes the temporary flag that clears v2 requests from the log before the stage', () => {
+    const v2 = w.names.map(
+      (member) => ({ member, kind: 'found', reason: 'detected custom v2 content in WAL records' }) as const,
+    )
+    const plan = readyOf(planOf({ ...running(OLD, OLD, OLD), upgrade: { v2 } }, asking(1)))
+    expect(plan.steps?.map(({ stages }) => membersIn(stages, 'roll').length)).toEqual([3, 3, 1])
+    expect(plan.remaining).toEqual([two, three])
   })
 })
 

@@ -120,7 +120,9 @@ const planNextWaypoint = (all: Waypoints, observed: Observed, options: ChangeOpt
     const [desired, waypoints] = [all[index]!, all.slice(index + 1)]
     const plan = planChange(desired, observed, options, waypoints)
     if (plan.kind === 'blocked') return finalStep(plan, desired)
-    if (hasNoOwnWork(plan) && waypoints.length > 0) continue
+    // A waypoint that is reached still fetches the later releases.
+    const stages = plan.stages.filter(({ kind }) => kind !== 'fetch')
+    if (hasNoOwnWork({ stages }) && waypoints.length > 0) continue
     if (bringsMembersBack(plan)) return interimStep(plan, desired)
     // Replan after the roll: it may unblock pending raft snapshots.
     const savesNext = membersIn(plan.stages, 'roll').length > 0 && snapshotsMustWait(desired, observed)

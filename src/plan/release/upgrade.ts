@@ -89,10 +89,11 @@ export const upgradeOf = (
 
 export const describeWaypoint = (previous: TargetState, target: Target): string => {
   const [from, to] = [previous.release.version, target.release.version]
+  const work = from === to ? 'remove the temporary --snapshot-count' : `upgrade it from ${from} to ${to}`
   const saves = target.waypoints.length === 0 && canLoseMembers(to) && minorOf(from) !== minorOf(to)
   return (
     caSummary(target) ??
-    `upgrade it from ${from} to ${to}: ${describeRestartOfAll(target)}${saves ? ', then save raft snapshots' : ''}`
+    `${work}: ${describeRestartOfAll(target)}${saves ? ', then save raft snapshots' : ''}`
   )
 }
 

@@ -8,7 +8,7 @@ import { hasOnlyLoggedV2Data, judgeUpgrade } from '../../etcd/releases/upgrade.j
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
 import { incompleteMemberListFindings, lowestServedVersion } from '../release/upgrade.js'
-import { servedVersion } from '../state/versions.js'
+import { servedVersion, servedVersions } from '../state/versions.js'
 
 /**
  * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped, or
@@ -66,7 +66,11 @@ export const waypointsTo = (asked: TargetState, observed: Observed, now: Date): 
     asked.stopAfter === 0 || (asked.stopAfter === 'all-but-one' && asked.members.length === 1)
   const releases: Waypoints = upgradesNone
     ? [asked]
-    : withV2LogCleared(upgradePath(asked, observed), asked, observed)
+    : withTemporaryFlagRemoved(
+        withV2LogCleared(upgradePath(asked, observed), asked, observed),
+        asked,
+        observed,
+      )
   const caSteps = caChangeSteps(asked, observed.hosts, now)
   if (caSteps === undefined) return releases
   const [certificates, ...others] = caSteps
@@ -119,9 +123,7 @@ const withV2LogCleared = (path: Waypoints, asked: TargetState, observed: Observe
     hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? []) &&
     minorOf(version) === '3.5' &&
     minorOf(path[0].release.version) === '3.6' &&
-    !observed.hosts.every(
-      (host) => runningSettings(host)?.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value,
-    )
+    !observed.hosts.every(runsWithTemporaryFlag)
   if (!isNeeded) return path
   const release = {
     ...asked.release,
@@ -129,6 +131,30 @@ const withV2LogCleared = (path: Waypoints, asked: TargetState, observed: Observe
     ...(running.every((one) => one === version) && { kept: true as const }),
   }
   return [{ ...asked, release, etcd: withFrequentRaftSnapshots(asked.etcd) }, ...path]
+}
+
+const runsWithTemporaryFlag = (host: HostObserved): boolean =>
+  runningSettings(host)?.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
+
+/**
+ * Adds a stop that removes the temporary `--snapshot-count` before a staged upgrade. Otherwise each member
+ * loses that flag with its upgrade, so those that `stop-after` holds back would keep it for days.
+ */
+const withTemporaryFlagRemoved = (path: Waypoints, asked: TargetState, observed: Observed): Waypoints => {
+  if (asked.stopAfter === undefined) return path
+  const [first, ...others] = path
+  const previous = path.at(-2)
+  const stopOn = (version: string): TargetState => ({ ...asked, release: { ...asked.release, version } })
+  if (previous?.etcd.args.includes(SNAPSHOT_COUNT))
+    return [first, ...others.slice(0, -1), stopOn(previous.release.version), asked]
+  const [version = '', ...mixed] = servedVersions(observed)
+  const isLeftOver =
+    previous === undefined &&
+    mixed.length === 0 &&
+    compareMinors(version, asked.release.version) < 0 &&
+    observed.hosts.some(runsWithTemporaryFlag) &&
+    !hasOnlyLoggedV2Data(observed.upgrade?.v2 ?? [])
+  return isLeftOver ? [stopOn(version), asked] : path
 }
 
 /**
