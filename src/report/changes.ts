@@ -80,7 +80,7 @@ const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): reado
     const done = roll?.rolled.length ?? 0
     return done === 0 ? [] : [`${operation}ed ${count(done, operation === 'reboot' ? 'host' : 'member')}`]
   }
-  // The earlier steps of a stage restart all members, but only the limited step reaches the requested version.
+  // Earlier steps of a stage restart all members, but only the limited one reaches the requested version.
   const staged =
     plan?.kind === 'ready' ? stepsIn(plan).find(({ rollout, upgrade }) => rollout && upgrade) : undefined
   const items = (staged?.stages ?? stages).flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))
