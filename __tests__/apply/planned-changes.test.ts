@@ -45,6 +45,7 @@ const WRITES = [
   'putEntries',
   'putFiles',
   'putUnit',
+  'recordLoadedFiles',
   'releaseInstalled',
   'reloadUnits',
   'removeBootstrapMarker',

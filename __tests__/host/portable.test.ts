@@ -25,7 +25,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   readlink: '-f -m -n',
   rm: '-f -rf --one-file-system',
   setpriv: '--reuid --regid --groups --clear-groups --no-new-privs',
-  sort: '-s -t -u -un',
+  sort: '-c -s -t -u -un',
   stat: '-c -f -L --printf',
   sync: '',
   tail: '-c -n',

@@ -94,12 +94,17 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
       () =>
         put(path, text)
     const [debian, container] = [exits('dpkg', 0), exits('systemd-detect-virt', 0, 'lxc')]
+    // No file can be given an older time of creation or change.
+    const withTimes = (created: number, changed: number) => () => {
+      rmSync(`${root}/bin/stat`)
+      const times = `case $3 in %W) echo ${created}; exit ;; %Z) echo ${changed}; exit ;; esac`
+      program('stat', `${times}; exec ${real('stat')} "$@"`)
+    }
+    const LATER = 2 ** 32
     const oldKernel = () => {
       mkdirSync(`${root}/boot`)
       symlinkSync(real('env'), `${root}/boot/vmlinuz-6.1.0-17`)
-      // No file can be given an older time of change.
-      rmSync(`${root}/bin/stat`)
-      program('stat', `[ "$3" != %Z ] || exec echo 1; exec ${real('stat')} "$@"`)
+      withTimes(1, 1)()
     }
 
     it.each<[string, readonly (() => void)[], string, string]>([
@@ -121,6 +126,8 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
       ['dnf without its plugin', [exits('dnf', 1, 'No such command')], 'unknown', 'No such command'],
       ['Debian with a new kernel', [debian, file('/boot/vmlinuz-6.1.0-18')], 'yes', '6.1.0-18'],
       ['Debian, up to date', [debian, oldKernel], 'no', 'no new kernel'],
+      ['a relabelled kernel', [debian, oldKernel, withTimes(1, LATER)], 'no', 'no new kernel'],
+      ['a new kernel without a creation time', [debian, oldKernel, withTimes(0, LATER)], 'yes', '6.1.0-17'],
       ['Debian whose kernel is elsewhere', [debian], 'unknown', '/boot'],
       ["a container, whose kernel is its machine's", [debian, container, file('/boot/vmlinuz-6')], 'no', ''],
       ['another system', [oldKernel], 'unknown', 'none of'],

@@ -191,6 +191,7 @@ describe('retryAtCurrentAddress', () => {
     retryAtCurrentAddress(wanted, siteOf({ member: member.name, run }), {
       host: runningHost(member),
       results,
+      recordedChanges: new Map(),
       logHead: Buffer.alloc(0),
       raftSnapshot: undefined,
     })

@@ -12,6 +12,7 @@ import {
   type VerifyingContext,
 } from './context.js'
 import { resumeDependentsAfterStages } from './dependents.js'
+import { recordWhatMembersLoaded } from './record-loaded.js'
 import type { RestoreContext } from './restore-work.js'
 import * as bootstrap from './stages/bootstrap.js'
 import { cancelRestore } from './stages/cancel-restore.js'
@@ -174,9 +175,12 @@ export const removeAbandonedFiles = async ({
   )
 }
 
+const STARTS_MEMBERS: readonly (keyof Contexts)[] = ['deploy', 'restart', 'reboot', 'restore']
+
 /**
- * Carries out the stages in their operation's order, then starts the units that were stopped with etcd. Marks
- * the run as changed before a stage that touches a member. Throws Failure if a stage fails.
+ * Carries out the stages in their operation's order, then starts the units that were stopped with etcd, and
+ * records which files the members have loaded. Marks the run as changed before a stage that touches a member.
+ * Throws Failure if a stage fails.
  */
 export const carryOut = async <O extends keyof Contexts>(
   operation: O,
@@ -196,6 +200,7 @@ export const carryOut = async <O extends keyof Contexts>(
     if (planned.length > 0) await carryOutChapter(chapter, planned, context, execute)
   }
   await resumeDependentsAfterStages(stages, context)
+  if (STARTS_MEMBERS.includes(operation)) await recordWhatMembersLoaded(stages, context)
 }
 
 /**

@@ -242,6 +242,8 @@ export interface AdoptedHost
   readonly adopted: AdoptedFact
   readonly unitText: string
   readonly caChangedSince: boolean
+  /** The path of the config file that its process has read; empty if there is none. */
+  readonly configInUse: string
 }
 
 /** Checks whether a member runs in another tool's layout or a container, and stays there during this run. */

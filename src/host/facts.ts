@@ -1,3 +1,4 @@
+import type { RecordedChanges } from '../cluster/facts/loaded.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/places.js'
 import { Failure } from '../failure.js'
@@ -5,7 +6,7 @@ import type { CommandResult } from '../ssh/port.js'
 import { passwordLine } from './as-member.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
 import { unsearchedFailure } from './find-etcds.js'
-import { extractWalHead, parseFacts } from './parse-facts.js'
+import { extractRecordedChanges, extractWalHead, parseFacts } from './parse-facts.js'
 import { extractRaftSnapshot } from './raft-members.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
@@ -31,6 +32,7 @@ export interface FactsReply {
   readonly host: HostObserved
   /** Results of `commands`, in order; empty if the service is not active. */
   readonly results: readonly CommandResult[]
+  readonly recordedChanges: RecordedChanges
   /** The first bytes of the member's WAL; empty if there is none. */
   readonly logHead: Buffer
   /** The member's newest raft snapshot; empty if it has none yet, undefined if there is no member. */
@@ -93,6 +95,7 @@ export const readFacts = async (
   return {
     host,
     results: batchResults(site, commands, batchRows(stdout)),
+    recordedChanges: extractRecordedChanges(stdout),
     logHead: extractWalHead(stdout),
     raftSnapshot: extractRaftSnapshot(stdout),
   }

@@ -1,5 +1,6 @@
 import type { Layout } from '../cluster/desired.js'
 import type { ExposedFact, FileFact, PlacedFile, DirectoryFact } from '../cluster/facts/files.js'
+import { changedByTimes, type FileTimes, type RecordedChanges } from '../cluster/facts/loaded.js'
 import type { AccountFact, ClosedFolder, HostOffers } from '../cluster/facts/offers.js'
 import type { EnvironmentFact, EnvironmentRow, BinaryFact, ListenerFact } from '../cluster/facts/service.js'
 import type { HostObserved } from '../cluster/observed-host.js'
@@ -144,7 +145,11 @@ export const parseFacts = (input: FactsText): HostObserved => {
     machine: first('machine')?.[0] ?? '',
     offers: parseOffers(all('offer')),
     ...estimateClockSkew(values('clock'), trip),
-    service: { ...parseServiceState(values('show')), unit: parseFile(output, 'unit', unitPath(layout)) },
+    service: {
+      ...parseServiceState(values('show')),
+      ...(first('unit-loaded') && { needsReload: false }),
+      unit: parseFile(output, 'unit', unitPath(layout)),
+    },
     process,
     binaries,
     files: filesByRole(layout, (label, path) => parseFile(output, label, path)),
@@ -184,7 +189,10 @@ interface FactsOutput {
   /** File contents by label. */
   readonly texts: ReadonlyMap<string | undefined, string>
   /** Results of stat(1) by path. */
-  readonly stats: ReadonlyMap<string | undefined, Record<'mode' | 'owner' | 'type' | 'changed', string>>
+  readonly stats: ReadonlyMap<
+    string | undefined,
+    Record<'mode' | 'owner' | 'type', string> & { times: FileTimes }
+  >
 }
 
 const indexOutput = (text: string): FactsOutput => {
@@ -196,9 +204,14 @@ const indexOutput = (text: string): FactsOutput => {
     values: (key) => all(key).map(([value = '']) => value),
     texts: new Map(all('text').map(([label, coded]) => [label, fromBase64(coded)])),
     stats: new Map(
-      all('stat').map(([mode = '', owner = '', type = '', path, changed = '']) => [
+      all('stat').map(([mode = '', owner = '', type = '', path, changed, , modified, created]) => [
         path,
-        { mode, owner, type, changed },
+        {
+          mode,
+          owner,
+          type,
+          times: { changed: Number(changed), modified: Number(modified), created: Number(created) },
+        },
       ]),
     ),
   }
@@ -263,10 +276,11 @@ const parseBinaries = (rows: Rows): HostObserved['binaries'] =>
 
 /** Returns the main process of the service, or undefined if none runs. */
 const parseProcess = (
-  { all, first, stats }: FactsOutput,
+  output: FactsOutput,
   layout: Layout,
   installed: BinaryFact | undefined,
 ): HostObserved['process'] => {
+  const { all, first } = output
   // An exiting process no longer has a command line.
   const [pid, argv] = all('process').find(([, line]) => line) ?? []
   if (pid === undefined) return undefined
@@ -277,7 +291,7 @@ const parseProcess = (
     exeSha256: (exe === 'same' ? installed?.sha256 : exe) ?? '',
     argv: decodeArgv(argv),
     ...((suspended === 'signal' || suspended === 'freezer') && { suspended }),
-    ...caChangedSinceStart(stats.get(tlsFilePaths(layout).ca)?.changed, first('born')?.[0]),
+    ...caChangedSinceStart(output, layout),
   }
 }
 
@@ -304,22 +318,29 @@ const parseRaftSnapshotName = (file = ''): Pick<HostObserved, 'raftSnapshot'> =>
     : { raftSnapshot: { term: BigInt(`0x${term}`).toString(), index: BigInt(`0x${index}`).toString() } }
 }
 
-/**
- * Tolerance between file and process times. Both are whole seconds, and the kernel's boot time varies by one.
- */
-const CLOCK_GRAIN_S = 2
-
-/**
- * Determines whether the CA file changed after the process started; returns nothing if a time is unknown.
- * Uses the ctime, because a file that is moved into place keeps its older mtime.
- */
+/** Determines whether the CA file changed after the process started; returns nothing if that is unknown. */
 const caChangedSinceStart = (
-  changed: string | undefined,
-  started: string | undefined,
+  { all, first, values, stats }: FactsOutput,
+  layout: Layout,
 ): { readonly caChangedSince?: boolean } => {
-  if (!/^\d+$/.test(changed ?? '') || !/^\d+$/.test(started ?? '')) return {}
-  return { caChangedSince: Number(changed) - Number(started) > CLOCK_GRAIN_S }
+  const path = tlsFilePaths(layout).ca
+  const recorded = parseRecordedChanges(all('loaded')).get(path)
+  if (recorded !== undefined) return { caChangedSince: recorded }
+  const file = stats.get(path)?.times
+  const start = {
+    time: Number.parseInt(first('born')?.[0] ?? ''),
+    isFirst: values('show').includes('ActiveExitTimestampMonotonic=0'),
+  }
+  if (file === undefined || Number.isNaN(file.changed + start.time)) return {}
+  return { caChangedSince: changedByTimes(file, stats.get(layout.caDir)?.times ?? file, start) }
 }
+
+/** Parses the `loaded` rows of sh/lib/loaded.sh. */
+const parseRecordedChanges = (rows: Rows): RecordedChanges =>
+  new Map(rows.map(([state, path = '']) => [path, state !== 'same']))
+
+export const extractRecordedChanges = (text: string): RecordedChanges =>
+  parseRecordedChanges([...text.matchAll(/^loaded\t(.*)$/gm)].map(([, row = '']) => row.split('\t')))
 
 /**
  * Estimates how far the host's clock is ahead of the runner's, from its readings at the start and the end of

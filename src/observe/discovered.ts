@@ -1,4 +1,5 @@
 /** Completes the facts of members that were found, with those that the facts script must not read as root. */
+import { changedByRecord, type RecordedChanges } from '../cluster/facts/loaded.js'
 import type { AdoptedHost, HostObserved } from '../cluster/observed-host.js'
 import { dataDirOnHost, unitName } from '../cluster/places.js'
 import type { Site } from '../host/site.js'
@@ -11,13 +12,25 @@ import { queryFreeSpace } from '../host/snapshot.js'
 export const hasLayout = ({ discovery }: Site): boolean =>
   discovery === undefined || discovery.layout !== undefined
 
+/** Replaces what the times of an adopted member's files suggest with what their checksums show, if known. */
+export const withRecordedChanges = (host: AdoptedHost, record: RecordedChanges): AdoptedHost => {
+  const { configChangedSince, ...adopted } = host.adopted
+  const { ca, peerCa } = adopted.layout.adopted?.files ?? {}
+  const isConfigChanged = record.get(host.configInUse) ?? configChangedSince
+  return {
+    ...host,
+    adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
+    caChangedSince: changedByRecord(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+  }
+}
+
 /**
  * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
  * `unitHolds`, and removes that unit from `dormantEtcd`.
  */
 export const withAdoptedFacts = (
   { unitHolds, ...host }: HostObserved,
-  { unitText, given, caChangedSince, ...facts }: AdoptedHost,
+  { unitText, given, caChangedSince, configInUse, ...facts }: AdoptedHost,
 ): HostObserved => {
   const { layout } = facts.adopted
   const quotaBytes = layout.adopted?.quotaBytes

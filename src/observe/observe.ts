@@ -32,7 +32,7 @@ import {
   type RecentReads,
   resultsAfterElection,
 } from './cluster.js'
-import { hasLayout, withAdoptedFacts, withDiscoveredFacts } from './discovered.js'
+import { hasLayout, withAdoptedFacts, withDiscoveredFacts, withRecordedChanges } from './discovered.js'
 import {
   mayBePartitioned,
   metricsForObservation,
@@ -353,7 +353,9 @@ const observeHost = async (
     handshake,
     metrics,
     ...facts,
-    host: adopted ? withAdoptedFacts(facts.host, adopted) : await withDiscoveredFacts(site, facts.host),
+    host: adopted
+      ? withAdoptedFacts(facts.host, withRecordedChanges(adopted, facts.recordedChanges))
+      : await withDiscoveredFacts(site, facts.host),
     ...(await retryAtCurrentAddress(member, site, facts)),
   }
   return { ...seen, results: await resultsAfterElection(seen) }

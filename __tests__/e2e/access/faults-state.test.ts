@@ -176,7 +176,7 @@ describe('interrupted bootstraps', () => {
       expect(await lab.on(1, `${ctl} get mine --print-value-only`)).toBe('kept\n')
       for (const host of [1, 2, 3]) {
         const left =
-          "find /opt /etc /var/lib /tmp -name '.upload-*' -o -name '*.etcd-deploy-*' -o -path '/var/lib/etcd-deploy/*' -type f"
+          "find /opt /etc /var/lib /tmp -name '.upload-*' -o -name '*.etcd-deploy-*' -o -path '/var/lib/etcd-deploy/*' -type f ! -name .etcd.loaded"
         expect(await lab.on(host, left)).toBe('')
       }
       const again = await run(inputs)

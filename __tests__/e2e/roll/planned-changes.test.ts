@@ -35,6 +35,7 @@ const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'put the new files of the member in place': ['certificates', 'roll'],
   'restart etcd': ['roll'],
   'confirm the change': ['certificates', 'roll'],
+  'record the checksums of the loaded files': ['verify'],
   'delete older releases': ['prune'],
   // The canary's key, where the gateway is too slow for it: its lease takes it away.
   'run etcdctl lease grant': ['certificates', 'roll'],

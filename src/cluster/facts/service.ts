@@ -12,7 +12,7 @@ export interface ServiceFact extends DependentUnits {
   readonly restarts: number
   /** `enabled`, `disabled`, empty if there is no unit. */
   readonly unitFileState: string
-  /** The file on disk is newer than what systemd has loaded. */
+  /** The unit or one of its drop-ins has changed since systemd loaded it. */
   readonly needsReload: boolean
   /**
    * The kind of check, `Assert...=` or `Condition...=`, that made systemd refuse the last start before any

@@ -1,5 +1,6 @@
 /** Derives the layout and the facts of another tool's member from its service and its files. */
 import type { AdoptedFile, Layout } from '../../cluster/desired.js'
+import { CLOCK_GRAIN_S } from '../../cluster/facts/loaded.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import type { Member } from '../../cluster/member.js'
 import type {
@@ -220,9 +221,6 @@ const releaseAt = (examined: Examined, path: string) => {
     : { sha256: text.slice(0, 64), version: /Version: (\d+\.\d+\.\d+\S*)/.exec(text)?.[1] ?? '' }
 }
 
-/** File and process times are whole seconds, and the kernel's boot time varies by one. */
-const CLOCK_GRAIN_S = 2
-
 const isNewerThanProcess = (examined: Examined, path: string): boolean =>
   (usableFileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.born ?? Infinity) + CLOCK_GRAIN_S
 
@@ -320,6 +318,7 @@ export const describeAdopted = (
         peerCertificate: placed(files.peerCertificate),
         peerKey: placed(files.peerKey),
       },
+      configInUse: configPath(presentStart(examined)),
       caChangedSince: [files.ca, files.peerCa].some(({ path }) => isNewerThanProcess(examined, path)),
     },
   }

@@ -36,6 +36,7 @@ durable_remove "$drops/etcd-deploy-restore.conf"
 set --
 for name in $state_files; do set -- "$@" "${state:?}/$name" "$state/$name.part"; done
 durable_remove -r "$@" "$state"/turn-*
+durable_remove "${state%/*}/.${state##*/}.loaded"
 systemctl daemon-reload
 # Without a unit nothing can start. Ours may have hidden that of a package.
 [ "$(property "$service" LoadState)" != not-found ] || durable_remove "$fence"

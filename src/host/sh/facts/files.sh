@@ -3,14 +3,14 @@
 # `text LABEL PATH` prints a file in base64, at most 256 KiB: no valid file of these kinds is larger.
 text() {
   [ -f "$2" ] || return 0
-  size=${stats#*"$tab$2$tab"} size=${size#*"$tab"} size=${size%%"$end"*}
+  size=${stats#*"$tab$2$tab"} size=${size#*"$tab"} size=${size%%"$tab"*}
   printf 'text\t%s\t' "$1"
   # The usual case needs only one process.
   if [ "$size" -le 262144 ] 2>/dev/null; then base64 -w0 -- "$2"; echo; else coded 262144 "$2"; fi
 }
 
 stats=$(
-  stat -L --printf='stat\t%a\t%U\t%F\t%n\t%Z\t%s\n' -- "$unit" "$ca/ca.pem" "$ca/etcd.pem" "$ca/etcd-key.pem" "$marker" \
+  stat -L --printf='stat\t%a\t%U\t%F\t%n\t%Z\t%s\t%Y\t%W\n' -- "$unit" "$ca/ca.pem" "$ca/etcd.pem" "$ca/etcd-key.pem" "$marker" \
     "$data" "$wal" "$bin" "$ca" "$units" "$temp" "$state" "$snapshot" 2>/dev/null
 )
 printf '%s\n' "$stats"

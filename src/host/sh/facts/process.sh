@@ -1,6 +1,8 @@
-# Prints the command line, the binary, any suspension and the start time of the process `$pid`.
+# Prints the command line, the binary, any suspension and the start time of the process `$pid`, and which of its
+# files are still as it loaded them.
 
 . lib/suspended.sh
+. lib/loaded.sh
 name=
 [ "$pid" -eq 0 ] || read -r name 2>/dev/null <"/proc/$pid/comm" || :
 # The process is still systemd, named (etcd), until it executes etcd.
@@ -15,5 +17,10 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
     say exe "${sum%% *}"
   fi
   ! suspension_of "$pid" || say suspended "$suspension"
+  shown=$slow
+  shown_property ExecMainStartTimestamp && started_at=$value
 . lib/born.sh
+  compared=$(compare_with_record)
+  printf '%s\n' "$compared"
+  ! is_unit_loaded || say unit-loaded yes
 fi

@@ -1,5 +1,13 @@
 # `reboot_need` prints the row `need` with `yes`, `no` or `unknown`, and a reason. Files are read below `$root`.
 
+# `is_installed_after FILE SECONDS`. A package gives its files an old mtime, and an SELinux relabel a new ctime.
+# So the ctime is used only if the file system does not record when a file was created.
+is_installed_after() {
+  created=$(stat -L -c %W -- "$1")
+  case $created in '' | 0 | *[!0-9]*) created=$(stat -L -c %Z -- "$1") ;; esac
+  [ "$created" -gt "$2" ]
+}
+
 reboot_need() {
   # Packages of Debian and Ubuntu leave the first, those of SUSE the second.
   for flag in /run/reboot-required /run/reboot-needed; do
@@ -15,7 +23,7 @@ reboot_need() {
     for image in "$root"/boot/vmlinu[xz]-* "$root"/boot/Image-*; do
       [ -e "$image" ] || continue
       sees_kernel=yes
-      [ "$(stat -L -c %Z -- "$image")" -gt "$booted" ] || continue
+      is_installed_after "$image" "$booted" || continue
       say need yes "${image#"$root"} was installed after the boot"
       return
     done

@@ -15,10 +15,10 @@ unit='' loaded_drop_ins='' user='' group='' more='' pid=0
 while IFS='=' read -r key value; do
   case $key in
     FragmentPath) unit=$value ;; DropInPaths) loaded_drop_ins=$value ;; MainPID) pid=$value ;;
-    User) user=$value ;; Group) group=$value ;; SupplementaryGroups) more=$value ;;
+    User) user=$value ;; Group) group=$value ;; SupplementaryGroups) more=$value ;; ExecMainStartTimestamp) started_at=$value ;;
   esac
 done <<EOF
-$(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups -- "$service.service")
+$(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups,ExecMainStartTimestamp -- "$service.service")
 EOF
 # The files count, even if systemd has not read them yet. A transient unit ends with its process.
 [ ! -f "$units/$service.service" ] || unit=$units/$service.service

@@ -1,7 +1,7 @@
 # `show_service SERVICE` prints what src/host/service.ts reads. `pid:PID` stands for etcd in a container.
 
 service_properties="LoadState,ActiveState,SubState,Result,MainPID,NRestarts,UnitFileState,NeedDaemonReload,DropInPaths,\
-ConditionResult,ConditionTimestampMonotonic,\
+FragmentPath,InvocationID,ExecMainStartTimestamp,ActiveExitTimestampMonotonic,ConditionResult,ConditionTimestampMonotonic,\
 AssertResult,AssertTimestampMonotonic,InactiveEnterTimestamp"
 show_service() {
   case $1 in pid:*)

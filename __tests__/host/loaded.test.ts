@@ -1,0 +1,124 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { appendFileSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { parseFacts } from '../../src/host/parse-facts.js'
+import { sh } from '../../src/host/scripts.js'
+import { SHELLS } from './local-session.js'
+import { ownFolder } from './own-folder.js'
+import { siteOf } from './site.js'
+
+let folder: string
+let etcd: ReturnType<typeof spawn>
+const at = (path: string): string => join(folder, path)
+const [UNIT, DROP_IN, CA] = ['units/kv.service', 'units/kv.service.d/a.conf', 'ssl/ca.pem']
+
+const [PAST, FUTURE] = ['Sat 2000-01-01 00:00:00.000000 UTC', 'Fri 2100-01-01 00:00:00.000000 UTC']
+
+/** Sets what systemd reports. By default it asks for a reload, and its last one was long ago. */
+const setSystemd = (changes: Readonly<Record<string, string>> = {}): void => {
+  const { UnitsLoadTimestamp = PAST, ...service } = changes
+  const properties = {
+    LoadState: 'loaded',
+    ActiveState: 'active',
+    MainPID: String(etcd.pid),
+    NeedDaemonReload: 'yes',
+    FragmentPath: at(UNIT),
+    DropInPaths: at(DROP_IN),
+    InvocationID: 'first',
+    ActiveExitTimestampMonotonic: '0',
+    ...service,
+  }
+  const lines = Object.entries(properties).map(([name, value]) => `${name}=${value}\n`)
+  writeFileSync(at('service'), lines.join(''))
+  writeFileSync(at('manager'), `UnitsLoadTimestamp=${UnitsLoadTimestamp}\n`)
+}
+
+beforeEach(() => {
+  folder = ownFolder('loaded-')
+  for (const path of ['stub', 'ssl', 'state', 'units/kv.service.d', 'units/service.d'])
+    mkdirSync(at(path), { recursive: true })
+  for (const path of [UNIT, DROP_IN, CA]) writeFileSync(at(path), `# ${path}\n`)
+  const stub = `case $* in *UnitsLoad*) cat '${at('manager')}' ;; *LoadState,*) cat '${at('service')}' ;; esac`
+  writeFileSync(at('stub/systemctl'), `#!/bin/sh\n${stub}\n`, { mode: 0o755 })
+  etcd = spawn('sleep', ['60'])
+})
+afterEach(() => {
+  etcd.kill()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+describe.each(SHELLS)('the files that a member has loaded, under $name', ({ argv: [shell, ...options] }) => {
+  const runScript = (script: string, ...args: readonly string[]): string =>
+    execFileSync(shell!, [...options, '-c', script, 'sh', ...args], {
+      encoding: 'utf8',
+      env: { PATH: `${at('stub')}:${process.env['PATH']}` },
+    })
+
+  const record = (): void => {
+    setSystemd({ NeedDaemonReload: 'no' })
+    runScript(sh['record-loaded'], at('state/kv'), 'kv', at('units'), at(CA), at('absent'))
+    setSystemd()
+  }
+
+  const pending = () => {
+    const { layout } = siteOf({}, { serviceName: 'kv', caDir: at('ssl') })
+    const paths = [at('bin'), at('ssl'), at('data'), '']
+    const text = runScript(
+      sh.facts,
+      'kv',
+      ...paths,
+      'root',
+      '',
+      at('state/kv/bootstrap'),
+      at('units'),
+      folder,
+    )
+    const host = parseFacts({ member: 'kv', layout, tempDir: folder, trip: { sentMs: 0, gotMs: 0 }, text })
+    return { unit: host.service.needsReload, ca: host.process?.caChangedSince }
+  }
+
+  it('ignores new times and a drop-in for all services', () => {
+    record()
+    for (const path of [UNIT, DROP_IN, CA]) utimesSync(at(path), 2 ** 32, 2 ** 32)
+    writeFileSync(at('units/service.d/all.conf'), '')
+    expect(pending()).toEqual({ unit: false, ca: false })
+    setSystemd({ InvocationID: 'after a reboot' })
+    expect(pending()).toEqual({ unit: false, ca: false })
+  })
+
+  it.each<[string, () => void]>([
+    ['an edited unit', () => appendFileSync(at(UNIT), 'Nice=1\n')],
+    ['an edited drop-in', () => appendFileSync(at(DROP_IN), 'Nice=1\n')],
+    ['a new drop-in', () => writeFileSync(at('units/kv.service.d/b.conf'), '')],
+    ['a deleted drop-in', () => rmSync(at(DROP_IN))],
+    ['a restart by hand', () => setSystemd({ InvocationID: 'second', ActiveExitTimestampMonotonic: '9' })],
+  ])('trusts NeedDaemonReload after %s', (_, change) => {
+    record()
+    change()
+    expect(pending().unit).toBe(true)
+  })
+
+  it('finds an edited CA file whatever its times are, also after the next record', () => {
+    record()
+    appendFileSync(at(CA), 'another CA\n')
+    expect(pending().ca).toBe(true)
+    record()
+    expect(pending().ca).toBe(true)
+  })
+
+  it('does not record a unit that systemd has not read', () => {
+    setSystemd()
+    runScript(sh['record-loaded'], at('state/kv'), 'kv', at('units'))
+    expect(pending().unit).toBe(true)
+  })
+
+  it.each([
+    ['before the last reload', FUTURE, false],
+    ['after the last reload', PAST, true],
+    ['at an unknown time', '', true],
+  ])('without a record, judges a unit that was written %s', (_, UnitsLoadTimestamp, expected) => {
+    setSystemd({ UnitsLoadTimestamp })
+    expect(pending().unit).toBe(expected)
+  })
+})

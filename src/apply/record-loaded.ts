@@ -1,0 +1,33 @@
+import { overridePaths, tlsFilePaths } from '../cluster/places.js'
+import { errorSentence } from '../failure.js'
+import { recordLoadedFiles } from '../host/loaded.js'
+import type { Site } from '../host/site.js'
+import { membersIn, type Stage } from '../plan/stage.js'
+import type { StageContext } from './context.js'
+
+/**
+ * Records which files the verified and the new members run with, so that later plans can compare contents
+ * instead of times. An error does not fail the run: without a record, the times decide.
+ */
+export const recordWhatMembersLoaded = async (
+  stages: readonly Stage[],
+  context: StageContext,
+): Promise<void> => {
+  const running = membersIn(stages, 'verify', 'join')
+  await Promise.all(
+    context.hosts
+      .filter(({ site }) => running.includes(site.member))
+      .map(({ site }) =>
+        recordLoadedFiles(site, filesReadAtStart(site, context)).catch((error: unknown) =>
+          context.debug(errorSentence(error)),
+        ),
+      ),
+  )
+}
+
+const filesReadAtStart = ({ member, layout }: Site, { observed }: StageContext): readonly string[] => {
+  if (layout.adopted === undefined) return [tlsFilePaths(layout).ca]
+  const { ca, peerCa } = layout.adopted.files
+  const config = observed.hosts.find((host) => host.member === member)?.adopted?.config?.path ?? ''
+  return [...new Set([ca.path, peerCa.path, config, overridePaths(layout).config])].filter(Boolean)
+}

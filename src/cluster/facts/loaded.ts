@@ -1,0 +1,43 @@
+/** Decides whether a file that etcd reads only at its start has changed since then. */
+
+/** By path, whether a file differs from the checksum that was recorded for the running process. */
+export type RecordedChanges = ReadonlyMap<string, boolean>
+
+/** Returns whether any of the files has changed; undefined if the record does not tell. */
+export const changedByRecord = (record: RecordedChanges, paths: readonly string[]): boolean | undefined => {
+  const answers = paths.filter((path) => path !== '').map((path) => record.get(path))
+  if (answers.includes(true)) return true
+  return answers.includes(undefined) ? undefined : false
+}
+
+/** File and process times are whole seconds, and the kernel's boot time varies by one. */
+export const CLOCK_GRAIN_S = 2
+
+/** Epoch seconds. A time that is unknown is NaN or 0. */
+export interface FileTimes {
+  readonly created: number
+  readonly modified: number
+  /** The ctime. */
+  readonly changed: number
+}
+
+export interface ProcessStart {
+  /** Epoch seconds. */
+  readonly time: number
+  /** The service has not been restarted since the boot. */
+  readonly isFirst: boolean
+}
+
+/**
+ * Decides by times alone, for a file without a record. Only the ctime shows a file that was moved or copied
+ * into place with an older mtime, but chmod, chown and an SELinux relabel also set it. So a newer ctime
+ * counts, unless the other times show that only metadata has changed.
+ */
+export const changedByTimes = (file: FileTimes, directory: FileTimes, start: ProcessStart): boolean => {
+  const isLater = (time: number): boolean => time - start.time > CLOCK_GRAIN_S
+  const wasWritten = isLater(file.modified) || !(Math.abs(file.modified - file.created) <= CLOCK_GRAIN_S)
+  const wasMovedIn = isLater(directory.modified)
+  // `cp -p` restores the mtime when an edit is undone after a restart. A relabel includes the directory.
+  const mayBeCopiedBack = !start.isFirst && !isLater(directory.changed)
+  return isLater(file.changed) && (wasWritten || wasMovedIn || mayBeCopiedBack)
+}

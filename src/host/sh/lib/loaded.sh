@@ -1,0 +1,70 @@
+# Finds out whether a running member has loaded its files as they are now. File times and systemd's
+# NeedDaemonReload also change without an edit, so a run that changes a cluster records checksums: `$record`
+# has the service's InvocationID, then the output of sha256sum.
+# Needs `$service`, `$state`, `$units`, `$tab`, `$end`, and the output of show_service in `$shown`.
+
+. lib/unit-files.sh
+record=${state%/*}/.${state##*/}.loaded
+
+# `shown_property NAME` sets `$value`.
+shown_property() {
+  value=$end$shown
+  case $value in *"$end$1="*) value=${value#*"$end$1="} value=${value%%"$end"*} ;; *) value= ;; esac
+}
+
+# The time limit is for the files of an adopted member, which its user could replace with a pipe.
+checksums() { timeout 5 sha256sum -- "$@" 2>/dev/null </dev/null; }
+
+# Prints `loaded<TAB>same|changed<TAB>PATH` for each recorded file about which the record is conclusive.
+# The record also holds for the first process after a reboot, if the file still matches. It does not hold
+# after any other restart, which somebody may have used to try out an edit.
+compare_with_record() {
+  [ -f "$record" ] && { read -r recorded_id && recorded=$(cat); } <"$record" || return 0
+  shown_property InvocationID && invocation_id=$value
+  shown_property ActiveExitTimestampMonotonic
+  [ "$recorded_id" = "$invocation_id" ] || [ "$value" = 0 ] || return 0
+  printf '%s\n' "$recorded" | {
+    set --
+    while read -r _ path; do set -- "$@" "$path"; done
+    checksums "$@"
+  } | while IFS= read -r line; do
+    case $end$recorded$end in
+      *"$end$line$end"*) printf 'loaded\tsame\t%s\n' "${line#*  }" ;;
+      *) [ "$recorded_id" != "$invocation_id" ] || printf 'loaded\tchanged\t%s\n' "${line#*  }" ;;
+    esac
+  done
+}
+
+# `matches_record PATH` needs the output of compare_with_record in `$compared`.
+matches_record() { case $compared$end in *"${tab}same$tab$1$end"*) ;; *) return 1 ;; esac; }
+
+# Prints the service's unit and its drop-ins, both those on disk and those that systemd has loaded. Drop-ins
+# for all services belong to the distribution, and come and go with its packages.
+files_of_unit() {
+  shown_property FragmentPath
+  {
+    [ ! -f "$units/$service.service" ] || echo "$units/$service.service"
+    echo "$value"
+    drop_ins "$service"
+    shown_property DropInPaths
+    echo "$value" | tr ' ' '\n'
+  } | grep -v -e '/service\.d/' -e '^$' | sort -u
+}
+
+# Succeeds if no file of the unit has changed since systemd loaded it. NeedDaemonReload cannot tell: it compares
+# mtimes, and since systemd 255 it is set for all units once any was enabled or masked without a reload
+# (src/core/unit.c, unit_need_daemon_reload).
+is_unit_loaded() {
+  shown_property NeedDaemonReload
+  [ "$value" = yes ] || return 0
+  # The time of the last reload, or else of the boot. Before systemd 250 a reload leaves no time.
+  loaded_at=$(
+    systemctl show --timestamp=us+utc -p UnitsLoadStartTimestamp,UnitsLoadTimestamp 2>/dev/null |
+      cut -s -d ' ' -f 2,3 | LC_ALL=C sort | tail -n 1
+  )
+  files_of_unit | while IFS= read -r file; do
+    matches_record "$file" && continue
+    changed_at=$(TZ=UTC stat -L -c %z -- "$file" 2>/dev/null) || exit
+    printf '%s\n' "$changed_at" "$loaded_at" | LC_ALL=C sort -c 2>/dev/null || exit
+  done
+}
