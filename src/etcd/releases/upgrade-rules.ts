@@ -154,8 +154,8 @@ export const HOPS: readonly Hop[] = [
       readSince: '3.7.4',
       warning:
         'a member that ever ran 3.5 does not start on 3.7 before it has taken a raft snapshot on 3.6, as 3.7.0 to 3.7.3 cannot read what 3.5 ' +
-        'left in its log ("unmarshal should never fail"): unless every member has logged ' +
-        '"saved snapshot" since it runs 3.6, set version to 3.7.4 or later',
+        'left in its log ("unmarshal should never fail"): continue only if every member has logged ' +
+        '"saved snapshot" since it runs 3.6, or else see docs/upgrading.md#before-37',
     },
     source:
       'etcd.io docs/v3.7/upgrades/upgrade_3_7; etcd pull requests 16966, 21263; seen with 3.5.33, 3.6.14, 3.7.1; server/internal/legacyv2 of 3.7.4',
