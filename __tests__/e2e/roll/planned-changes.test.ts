@@ -5,11 +5,11 @@ import { run } from '../../../lab/runner.js'
 import type { ReportedStage } from '../../../src/plan/stage.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
-/** Commands that leave nothing that lasts, but for lines in the journal. */
+/** Commands that change nothing, apart from lines in the journal. */
 const LOOKS =
   /^(look |inspect |list |read |lock |check |have etcd |write a line into the journal|run etcdctl (member list|endpoint)|run etcdutl snapshot status)/
 
-/** The stages that each command may belong to. What is in neither list is a write that nobody has thought of. */
+/** The stages that each command may belong to. A command in neither list is an unexpected write. */
 const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'create user etcd': ['prepare'],
   'create etcd': ['prepare'],
@@ -37,7 +37,7 @@ const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'confirm the change': ['certificates', 'roll'],
   'record the checksums of the loaded files': ['verify'],
   'delete older releases': ['prune'],
-  // The canary's key, where the gateway is too slow for it: its lease takes it away.
+  // The canary's key, if the gateway is too slow. It is deleted when its lease expires.
   'run etcdctl lease grant': ['certificates', 'roll'],
   'run etcdctl put': ['certificates', 'roll'],
   'run etcdctl lease revoke': ['certificates', 'roll'],
@@ -63,7 +63,10 @@ describe('planned changes only: every change on a host is in a stage of the plan
     await blankHosts(lab, [1])
   })
 
-  /** Deploys, and gives the kinds of stages shown, with the commands that write and are in none of them. */
+  /**
+   * Deploys, and returns the kinds of the planned stages, and the writing commands that belong to none of
+   * them.
+   */
   const deploy = async (inputs: Readonly<Record<string, string>>) => {
     ran.clear()
     Object.assign(more, inputs)
@@ -78,7 +81,7 @@ describe('planned changes only: every change on a host is in a stage of the plan
     return { shown, outside, writes: writes.length }
   }
 
-  test('in a bootstrap, a run with nothing to change, a correction, a renewal and a roll', async () => {
+  test('in a bootstrap, a run with nothing to change, a correction, a renewal and a rolling upgrade', async () => {
     expect(await deploy({})).toMatchObject({
       shown: expect.arrayContaining(['prepare', 'found']),
       outside: [],
