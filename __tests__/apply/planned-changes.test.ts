@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
-/** Functions of src/host/ that leave something on a host, or take something away there. */
+/** Functions of src/host/ that create, change or delete something on a host. */
 const WRITES = [
   'activateRelease',
   'armRevert',
@@ -75,7 +75,7 @@ const WRITES = [
   'writeDowngradeNote',
   'writeUsersNote',
 ]
-/** Those that ask, or leave nothing that lasts. */
+/** Functions that only read, or leave no lasting change. */
 const READS = [
   'prefetchingEtcdctl',
   'awaitInitialCheck',
@@ -148,16 +148,18 @@ const READS = [
   'readOldRevisionSources',
   'sinceRestore',
 ]
-/** The lock, which goes with the connection, and a line in the journal for what was done. */
+/** The lock, which ends with the connection, and the audit entry in the journal. */
 const MARKS = ['writeAuditEntry', 'holdLock']
-/** What a user types is outside of every plan. */
+/** Commands that the user types are not part of any plan. */
 const USERS_OWN = ['attachEtcdctl']
 
 const SRC = new URL('../../src/', import.meta.url)
 const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.ts'))
 const textOf = (path: string): string => readFileSync(new URL(path, SRC), 'utf8')
 
-/** Functions that a file exports and that run something on a host, themselves or through others of that file. */
+/**
+ * Returns the exported functions that run a host command, directly or through other functions of the file.
+ */
 const runningIn = (text: string): readonly string[] => {
   const parts = text.split(/^(?=(?:export )?(?:const|interface|type|class) \w)/m).map((part) => ({
     name: /^(?:export )?const (\w+)/.exec(part)?.[1],
@@ -175,19 +177,19 @@ const runningIn = (text: string): readonly string[] => {
   return parts.flatMap(({ name = '', exported }) => (exported && running.has(name) ? [name] : []))
 }
 
-/** What a file imports from src/host/, types aside. */
+/** Returns the values that a file imports from src/host/. */
 const importsOf = (path: string): readonly string[] =>
   [...textOf(path).matchAll(/^import \{([^}]*)\} from '(?:\.\.?\/)+host\/[a-z-]+\.js'/gm)].flatMap(
     ([, names = '']) => names.split(',').map((name) => name.trim().split(' as ')[0] ?? ''),
   )
 
-describe('planned changes only: what writes to hosts is used by executors of stages alone', () => {
-  it('every function of src/host/ that runs something there is known for what it does', () => {
+describe('planned changes only: only stage executors use functions that write to hosts', () => {
+  it('every function of src/host/ that runs a host command is classified in this file', () => {
     const found = files.filter((path) => path.startsWith('host/')).flatMap((path) => runningIn(textOf(path)))
     expect(found.toSorted()).toEqual([...WRITES, ...READS, ...MARKS, ...USERS_OWN].toSorted())
   })
 
-  it('outside of src/apply/ nobody imports what writes', () => {
+  it('no file outside src/apply/ imports a function that writes to a host', () => {
     const others = files.filter((path) => !/^(?:apply|host)\//.test(path))
     const found = others.flatMap((path) =>
       importsOf(path)
