@@ -47,7 +47,7 @@ const SCRIPTS = Object.entries(sh)
 const scriptsWith = (pattern: RegExp) =>
   SCRIPTS.filter(([, text]) => pattern.test(text)).map(([name]) => name)
 
-describe('the scripts for hosts', () => {
+describe('host scripts', () => {
   it('use only portable options', () => {
     expect(SCRIPTS.flatMap(([name, text]) => unportable(text).map((use) => `${name}: ${use}`))).toEqual([])
   })
@@ -56,15 +56,15 @@ describe('the scripts for hosts', () => {
     ['x=$(df -P -m -- "$a")', 'df -m'],
     ['cp a b && sync -f -- b', 'sync -f'],
     ['setpriv --reuid=$(id -u -- "$1") --init-groups test', 'setpriv --init-groups'],
-  ])('would not pass with %s', (script, use) => {
+  ])('would fail the portability check with %s', (script, use) => {
     expect(unportable(script)).toEqual([use])
   })
 
-  it('name the group for chown', () => {
+  it('give chown an explicit group', () => {
     expect(scriptsWith(/chown [^;&|\n]*\w:["\s]|owner=\$\w+:\s/)).toEqual([])
   })
 
-  it('give setpriv numbers, not names', () => {
+  it('give setpriv numeric IDs, not names', () => {
     expect(scriptsWith(/--re[ug]id="?\$(?:\d|user|\(id -\wn)/)).toEqual([])
   })
 
@@ -75,19 +75,16 @@ describe('the scripts for hosts', () => {
   })
 })
 
-describe.each(SHELLS)('under $name', ({ argv }) => {
+describe.each(SHELLS)('portable shell functions under $name', ({ argv }) => {
   const run = (text: string) =>
     localSession(argv).run({ label: 'try a function', script: shellScript(text), timeoutMs: 10_000 })
 
-  it.each(['', 'head\\n', 'head\\nnone - - - - /\\n'])(
-    'df that prints %j gives no free space',
-    async (text) => {
-      const result = await run(`. lib/free-bytes.sh\ndf() { printf '${text}'; }\nfree_bytes /`)
-      expect(result).toMatchObject({ code: 1, stdout: '', stderr: 'df does not tell the free space in /\n' })
-    },
-  )
+  it.each(['', 'head\\n', 'head\\nnone - - - - /\\n'])('free_bytes fails if df prints %j', async (text) => {
+    const result = await run(`. lib/free-bytes.sh\ndf() { printf '${text}'; }\nfree_bytes /`)
+    expect(result).toMatchObject({ code: 1, stdout: '', stderr: 'df does not tell the free space in /\n' })
+  })
 
-  it('the notice of etcd 3.4 on arm64 is not taken for its version', async () => {
+  it('the architecture warning of etcd 3.4 on arm64 is not parsed as its version', async () => {
     const notice = 'running etcd on unsupported architecture "arm64" since ETCD_UNSUPPORTED_ARCH is set'
     const lines = `'${notice}' 'etcd Version: 3.4.45' 'Git SHA: 0'`
     const { stdout } = await run(`. lib/any-machine.sh\nprintf '%s\\n' ${lines} | version_line`)

@@ -18,11 +18,11 @@ import { desiredOf } from '../etcd/desired.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './own-folder.js'
 
-/** The programs of the machine that the scripts may use. Those that tell of packages and disks are stand-ins. */
+/** The real programs that the scripts may use. Programs that report on packages and disks are stubs. */
 const TOOLS =
   'sh dash bash env timeout cat cut date grep head id mkdir chmod mv readlink rm sed sleep sort stat sync tail tr'
 
-describe.each(SHELLS)('under $name', ({ argv }) => {
+describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
   let root: string
   const put = (path: string, text = '', mode = 0o644): void => {
     mkdirSync(dirname(root + path), { recursive: true, mode: 0o755 })
@@ -47,7 +47,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
   })
   afterEach(() => rmSync(root, { recursive: true }))
 
-  it('sees whether the process has the database and the log open that its settings name', async () => {
+  it('detect whether the process has the configured database and WAL open', async () => {
     const files = ['used', 'stale'].flatMap((name) => [
       `/${name}/member/snap/db`,
       `/${name}/member/wal/0.wal`,
@@ -67,16 +67,19 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     ])
   })
 
-  it.each(['yes', 'no'])('has systemd read the unit before a turn, if it needs that: %s', async (needs) => {
-    program(
-      'systemctl',
-      `case $* in *NeedDaemonReload*) echo NeedDaemonReload=${needs} ;; daemon-reload) : >${root}/read ;; esac`,
-    )
-    await openTurn(site(), 'restart')
-    expect(existsSync(`${root}/read`)).toBe(needs === 'yes')
-  })
+  it.each(['yes', 'no'])(
+    'reload systemd before a restart only if it is needed (NeedDaemonReload=%s)',
+    async (needs) => {
+      program(
+        'systemctl',
+        `case $* in *NeedDaemonReload*) echo NeedDaemonReload=${needs} ;; daemon-reload) : >${root}/read ;; esac`,
+      )
+      await openTurn(site(), 'restart')
+      expect(existsSync(`${root}/read`)).toBe(needs === 'yes')
+    },
+  )
 
-  it('asks for a full reboot, because a soft reboot keeps the boot ID', async () => {
+  it('request a full reboot, because a soft reboot keeps the boot ID', async () => {
     program('systemd-cat', 'cat')
     program('systemctl', `[ "$1" != reboot ] || echo "$SYSTEMCTL_SKIP_AUTO_SOFT_REBOOT" >${root}/skips`)
     const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
@@ -84,7 +87,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     expect(readFileSync(`${root}/skips`, 'utf8')).toBe('1\n')
   })
 
-  describe('whether a reboot is needed', () => {
+  describe('detect whether a reboot is needed', () => {
     const exits =
       (name: string, code: number, says = '') =>
       () =>
@@ -129,8 +132,8 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
       ['a relabelled kernel', [debian, oldKernel, withTimes(1, LATER)], 'no', 'no new kernel'],
       ['a new kernel without a creation time', [debian, oldKernel, withTimes(0, LATER)], 'yes', '6.1.0-17'],
       ['Debian whose kernel is elsewhere', [debian], 'unknown', '/boot'],
-      ["a container, whose kernel is its machine's", [debian, container, file('/boot/vmlinuz-6')], 'no', ''],
-      ['another system', [oldKernel], 'unknown', 'none of'],
+      ["a container, which uses its host's kernel", [debian, container, file('/boot/vmlinuz-6')], 'no', ''],
+      ['an unknown distribution', [oldKernel], 'unknown', 'none of'],
     ])('%s', async (_, setUp, answer, words) => {
       for (const step of setUp) step()
       const { need } = await readBootFacts(site(), 'reboot', [])
@@ -138,7 +141,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     })
   })
 
-  describe('whether a disk comes back', () => {
+  describe('check whether storage is available after a reboot', () => {
     interface Disk {
       readonly type?: string
       readonly fstab?: string
@@ -146,7 +149,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
       readonly crypttab?: string
       readonly tokens?: string
     }
-    /** The real findmnt reads a table of mounts in which /data is a disk. */
+    /** The real findmnt reads a fake mount table in which /data is a separate disk. */
     const faultsOf = async ({
       type = 'ext4',
       fstab = '',
@@ -174,31 +177,55 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     const listed = { fstab: 'defaults' }
 
     it.each<[string, Disk, string]>([
-      ['in fstab', listed, ''],
-      ['mounted by hand', {}, 'unlisted'],
-      ['noauto', { fstab: 'noatime,noauto' }, 'noauto'],
-      ['mounted on demand', { fstab: 'noauto,x-systemd.automount' }, ''],
-      ['tmpfs, although in fstab', { ...listed, type: 'tmpfs' }, 'memory'],
-      ['an enabled unit', { unit: 'FragmentPath=/etc/systemd/system/data.mount UnitFileState=enabled' }, ''],
+      ['a disk in fstab', listed, ''],
+      ['a manually mounted disk', {}, 'unlisted'],
+      ['a disk with noauto', { fstab: 'noatime,noauto' }, 'noauto'],
+      ['a disk that is mounted on demand', { fstab: 'noauto,x-systemd.automount' }, ''],
+      ['a tmpfs in fstab', { ...listed, type: 'tmpfs' }, 'memory'],
       [
-        'a unit that nothing wants',
+        'an enabled mount unit',
+        { unit: 'FragmentPath=/etc/systemd/system/data.mount UnitFileState=enabled' },
+        '',
+      ],
+      [
+        'a mount unit that no target wants',
         { unit: 'FragmentPath=/etc/systemd/system/data.mount WantedBy=' },
         'unlisted',
       ],
       [
-        'a line that has left fstab',
+        'a mount that was removed from fstab',
         { unit: 'FragmentPath=/run/x SourcePath=/etc/fstab RequiredBy=a.target' },
         'unlisted',
       ],
-      ['a passphrase', { ...listed, crypttab: 'vault /dev/c none luks\n' }, 'passphrase'],
-      ['opened by hand', { ...listed, crypttab: '', tokens: 'clevis' }, 'passphrase'],
-      ['a key file', { ...listed, crypttab: 'vault /dev/c /etc/key\n' }, ''],
-      ['a key file that is gone', { ...listed, crypttab: 'vault /dev/c /etc/gone luks\n' }, 'passphrase'],
-      ['a TPM', { ...listed, crypttab: 'vault /dev/c - tpm2-device=auto\n' }, ''],
-      ['clevis', { ...listed, crypttab: 'vault /dev/c none _netdev\n', tokens: '0: clevis' }, ''],
+      [
+        'an encrypted disk with a passphrase',
+        { ...listed, crypttab: 'vault /dev/c none luks\n' },
+        'passphrase',
+      ],
+      [
+        'an encrypted disk that was unlocked manually',
+        { ...listed, crypttab: '', tokens: 'clevis' },
+        'passphrase',
+      ],
+      ['an encrypted disk with a key file', { ...listed, crypttab: 'vault /dev/c /etc/key\n' }, ''],
+      [
+        'an encrypted disk whose key file is missing',
+        { ...listed, crypttab: 'vault /dev/c /etc/gone luks\n' },
+        'passphrase',
+      ],
+      [
+        'an encrypted disk that a TPM unlocks',
+        { ...listed, crypttab: 'vault /dev/c - tpm2-device=auto\n' },
+        '',
+      ],
+      [
+        'an encrypted disk that clevis unlocks',
+        { ...listed, crypttab: 'vault /dev/c none _netdev\n', tokens: '0: clevis' },
+        '',
+      ],
     ])('%s', async (_, disk, faults) => expect(await faultsOf(disk)).toBe(faults))
 
-    it('a file below /run does not, and one that is missing is named', async () => {
+    it('a file below /run is reported as volatile, and a missing file as missing', async () => {
       put('/run/secrets/key.pem')
       const [key, gone] = [`${root}/run/secrets/key.pem`, `${root}/gone`]
       expect(await readBootFacts(site(), 'reboot', [key, gone])).toMatchObject({
@@ -208,7 +235,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     })
   })
 
-  it('the note of a turn tells how far it came, and how long ago', async () => {
+  it('record the progress and age of a restart in a marker file', async () => {
     const note = async () => (await readBootFacts(site(), 'restart', [])).note
     const startedAt = (time: number) => program('systemctl', `[ "$1" != show ] || echo Started=${time}`)
     startedAt(1)
@@ -231,22 +258,31 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
   })
 
   it.each([
-    ['runs', 'boot', 'ActiveState=active', undefined, false],
+    ['is running', 'boot', 'ActiveState=active', undefined, false],
     ['has failed', 'boot', 'ActiveState=failed Result=exit-code', 'failed', true],
     ['was not started', 'boot', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', true],
-    ['waits for a person', 'manual', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', true],
-    ['had nothing to do', 'boot', 'Result=success ExecMainStartTimestampMonotonic=5', 'ended', false],
-    ['was disabled since', 'boot', 'Result=exit-code UnitFileState=disabled', 'ended', false],
-  ])('service continuity: a service that %s after the reboot', async (_, kind, facts, state, isOpen) => {
-    put('/var/lib/etcd-deploy/etcd/reboot', `earlier\nopen\nshop.service\t${kind}\n`)
-    program('systemctl', `printf '%s\\n' ${facts}`)
-    expect(await closeTurn(site(), 'reboot', 0)).toEqual(state ? [{ unit: 'shop.service', state }] : [])
-    const { note, stillDown = [] } = await readBootFacts(site(), 'reboot', [])
-    expect(note).toMatchObject({ isOpen })
-    expect(stillDown).toEqual(isOpen ? [{ unit: 'shop.service', state }] : [])
-  })
+    ['needs a manual start', 'manual', 'Result=success ExecMainStartTimestampMonotonic=0', 'inactive', true],
+    [
+      'ran and exited successfully',
+      'boot',
+      'Result=success ExecMainStartTimestampMonotonic=5',
+      'ended',
+      false,
+    ],
+    ['has been disabled', 'boot', 'Result=exit-code UnitFileState=disabled', 'ended', false],
+  ])(
+    'service continuity: report the state of a service that %s after the reboot',
+    async (_, kind, facts, state, isOpen) => {
+      put('/var/lib/etcd-deploy/etcd/reboot', `earlier\nopen\nshop.service\t${kind}\n`)
+      program('systemctl', `printf '%s\\n' ${facts}`)
+      expect(await closeTurn(site(), 'reboot', 0)).toEqual(state ? [{ unit: 'shop.service', state }] : [])
+      const { note, stillDown = [] } = await readBootFacts(site(), 'reboot', [])
+      expect(note).toMatchObject({ isOpen })
+      expect(stillDown).toEqual(isOpen ? [{ unit: 'shop.service', state }] : [])
+    },
+  )
 
-  it('actionable advice: the file that the advice names gives up a service, for this turn alone', async () => {
+  it('actionable advice: skip a service listed in the advised file, for this reboot only', async () => {
     const noteService = () => put('/var/lib/etcd-deploy/etcd/reboot', 'earlier\nopen\nshop.service\tmanual\n')
     const file = unwantedServicesFile('etcd')
     noteService()
@@ -263,7 +299,7 @@ describe.each(SHELLS)('under $name', ({ argv }) => {
     }
   })
 
-  it('a service that stopped before any reboot is not one that a reboot took down', async () => {
+  it('do not blame the reboot for a service that stopped before it', async () => {
     const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8')
     put('/var/lib/etcd-deploy/etcd/reboot', `${bootId}open\nshop.service\tboot\n`)
     expect((await readBootFacts(site(), 'reboot', [])).stillDown).toBeUndefined()

@@ -11,7 +11,7 @@ beforeAll(async () => {
 })
 afterAll(() => rm(folder, { recursive: true }))
 
-/** An etcd that does what these shell lines say. */
+/** Creates a stub etcd that runs these shell lines. */
 const etcd = async (lines: string): Promise<string> => {
   const binary = join(folder, 'etcd')
   await writeFile(binary, `#!/bin/sh\n${lines}\n`)
@@ -24,16 +24,17 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
   const tried = async (lines: string, flags: readonly string[] = []) =>
     tryFlags(session, { binary: await etcd(lines), version: '3.6.14', flags })
 
-  it('has etcd read its flags as they are, with --version last and nothing of the environment', async () => {
+  it('passes the flags unchanged, with --version last and without environment variables', async () => {
     const lines = `[ "$#|$1|$2|$3" = '3|--name=a b|--x=$HOME|--version' ] && [ -z "\${ETCD_NAME-}" ]`
     await expect(tried(lines, ['--name=a b', '--x=$HOME'])).resolves.toBeUndefined()
   })
 
-  it.runIf(process.getuid?.() === 0)('gives it no right but to be read', async () => {
+  it.runIf(process.getuid?.() === 0)('runs etcd as the unprivileged user nobody', async () => {
     const lines = 'exec 2>&1; [ "$(id -u) $(id -g) $(id -G)" = "65534 65534 65534" ] || { id >&2; exit 2; }'
     await chmod(folder, 0o755)
     await expect(tried(lines)).resolves.toBeUndefined()
-    // A binary that the user nobody cannot reach keeps our rights: the upload has tested it unprivileged.
+    // If the user `nobody` cannot reach the binary, it runs as root. The upload has already tested it
+    // unprivileged.
     await chmod(folder, 0o700)
     await expect(tried('[ "$(id -u)" = 0 ]')).resolves.toBeUndefined()
   })
@@ -49,7 +50,7 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
       'WARNING: Package "generator" is deprecated.\n\tA future release\n\nflag provided but not defined: -old',
       'flag provided but not defined: --old',
     ],
-  ])('names the flag: %s', async (said, shown) => {
+  ])('reports the rejected flag: %s', async (said, shown) => {
     await expect(tried(`echo '${said}' >&2; echo Usage: >&2; exit 2`)).rejects.toThrow(
       `etcd 3.6.14 rejects the flags that it would be started with: ${shown}; no member was restarted; correct the flag in etcd-args`,
     )
@@ -57,18 +58,18 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
 
   it.each([
     [
-      'may not be started',
+      'is not executable',
       '',
       0o644,
       /cannot be started on the host: the host does not permit running its etcd .*noexec/,
     ],
     [
-      'has no loader here',
+      'has no program loader on the host',
       '#!/no/such/loader',
       0o755,
       /cannot be started on the host: its etcd needs a program loader/,
     ],
-  ])('does not blame flags of an etcd that %s', async (_, text, mode, sentence) => {
+  ])('does not blame the flags if etcd %s', async (_, text, mode, sentence) => {
     const binary = join(folder, 'other')
     await writeFile(binary, `${text}\n`)
     await chmod(binary, mode)
@@ -77,7 +78,7 @@ describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
     await expect(trying).rejects.not.toThrow(/rejects the flags/)
   })
 
-  it('is no success where etcd says nothing', async () => {
+  it('fails if etcd exits with an error or is killed without any output', async () => {
     await expect(tried('exit 3')).rejects.toThrow(/exit status 3/)
     await expect(tried('kill -9 $$')).rejects.toThrow(/: it was killed by SIGKILL;/)
   })

@@ -24,7 +24,7 @@ const ON = failing('Error: etcdserver: authentication failed, invalid user ID or
 const CLEAN = ok('No custom content found in both v2store and WAL records.\n')
 const DIRTY = failing('Error: detected custom v2 content in WAL records\n')
 
-/** Members by the version they serve, each with what its tool answers. */
+/** Builds members from their running version and the result that their etcd tool returns. */
 const world = (...answers: readonly (readonly [version: string, answer: CommandResult | Error])[]) => {
   const ran: string[] = []
   const hosts = answers.map(([, answer], index): SeenHost => {
@@ -47,19 +47,19 @@ const world = (...answers: readonly (readonly [version: string, answer: CommandR
   return { observe, ran }
 }
 
-describe('what only one upgrade needs to know', () => {
+describe('observeUpgrade', () => {
   it.each([
     ['3.5.33', ['3.4.23', '3.4.23'], 2],
     ['3.5.33', ['3.5.30', '3.4.23'], 1],
-    // Data of the v2 API, and both readings of the members in the database, as the quick one finds none here.
+    // One v2 data check and two reads of the database's members, because the quick read finds none here.
     ['3.6.14', ['3.5.33', '3.6.14'], 3],
     ['3.5.33', ['3.5.16', '3.5.16'], 0],
     ['3.6.14', ['3.6.13', '3.6.14'], 0],
     ['3.7.1', ['3.6.14', '3.6.14'], 0],
-    // The raft snapshots, which show keys of the v2 API, come with the facts.
+    // The raft snapshots, which reveal v2 keys, are read together with the host facts.
     ['3.6.14', ['3.4.23', '3.4.23'], 2],
     ['3.7.1', ['3.5.33', '3.5.33'], 6],
-  ])('is asked for %s of members with %j alone: of %i', async (to, versions, count) => {
+  ])('to %s from %j runs only the checks that this upgrade needs: %i', async (to, versions, count) => {
     const { observe, ran } = world(...versions.map((version) => [version, CLEAN] as const))
     const facts = await observe(to)
     expect(ran).toHaveLength(count)
@@ -67,16 +67,20 @@ describe('what only one upgrade needs to know', () => {
   })
 
   it.each([
-    ['switched on', [ON, ON], { authentication: true }],
-    ['switched off', [ok('[{}]'), ON], { authentication: false }],
-    ['told by the one that can', [new Error('lost'), ON], { authentication: true }],
-    ['told by nobody', [failing('Error: context deadline exceeded'), new Error('lost')], undefined],
-  ])('authentication is %s', async (_name, answers, facts) => {
+    ['enabled', [ON, ON], { authentication: true }],
+    ['disabled', [ok('[{}]'), ON], { authentication: false }],
+    ['enabled if only one member can report it', [new Error('lost'), ON], { authentication: true }],
+    [
+      'unknown if no member can report it',
+      [failing('Error: context deadline exceeded'), new Error('lost')],
+      undefined,
+    ],
+  ])('reports authentication as %s', async (_name, answers, facts) => {
     const { observe } = world(...answers.map((answer) => ['3.4.23', answer] as const))
     expect(await observe('3.5.33')).toEqual(facts)
   })
 
-  it('v2 data is looked for on every member, by the tool of what it runs', async () => {
+  it('checks every member for v2 data, using the etcdutl of its running release', async () => {
     const { observe, ran } = world(
       ['3.5.33', CLEAN],
       ['3.5.33', DIRTY],
@@ -84,7 +88,7 @@ describe('what only one upgrade needs to know', () => {
     )
     const [first, second, third] = members.map(({ name }) => name)
     expect(await observe('3.6.14')).toEqual({
-      // No pages of a database are in these answers.
+      // These results contain no database pages.
       rows: [first, second, third].map((member) => ({ member, rows: [] })),
       v2: [
         { member: first, kind: 'none', reason: '' },
@@ -117,34 +121,34 @@ const NO_PAIR =
   '{"level":"fatal","msg":"discovery failed","error":"tls: private key does not match public key"}'
 const SAID = 'tls: private key does not match public key'
 
-describe('a pair that etcd ended for', () => {
+describe('an exit caused by a rejected key and certificate', () => {
   it.each<[string, Parameters<typeof seen>, string | undefined]>([
-    ['between two tries', ['activating', 'auto-restart', NO_PAIR], SAID],
-    ['for good', ['failed', 'failed', NO_PAIR], SAID],
+    ['is detected between automatic restarts', ['activating', 'auto-restart', NO_PAIR], SAID],
+    ['is detected for a failed service', ['failed', 'failed', NO_PAIR], SAID],
     [
-      'as 3.4 writes it',
+      'is detected in the log format of 3.4',
       ['failed', 'failed', '2026-11-26 01:00:00.1 C | etcdmain: tls: private key does not match public key'],
       SAID,
     ],
     [
-      'is none where it ended otherwise',
+      'is not reported if etcd exited for another reason',
       ['failed', 'failed', '{"level":"fatal","error":"no space left"}'],
       undefined,
     ],
-    ['is none where it was stopped', ['inactive', 'dead', NO_PAIR], undefined],
-    ['is none where it runs', ['active', 'running', NO_PAIR, true], undefined],
+    ['is not reported if the service was stopped', ['inactive', 'dead', NO_PAIR], undefined],
+    ['is not reported if etcd is running', ['active', 'running', NO_PAIR, true], undefined],
   ])('%s', async (_name, args, pairRefused) =>
     expect(await seen(...args)).toEqual(pairRefused === undefined ? {} : { pairRefused }),
   )
 })
 
-describe('data that etcd ended for', () => {
+describe('an exit caused by damaged data', () => {
   const LOG = '{"level":"fatal","msg":"failed to read WAL, cannot be repaired","error":"walpb: crc mismatch"}'
   const DATABASE = 'panic: assertion failed: Page expected to be: 21, but self identifies as 0'
   it.each([
-    ['its log', LOG, 'failed to read WAL, cannot be repaired: walpb: crc mismatch'],
-    ['its database', DATABASE, DATABASE],
-  ])('%s', async (_name, line, damaged) => {
+    ['the WAL', LOG, 'failed to read WAL, cannot be repaired: walpb: crc mismatch'],
+    ['the database', DATABASE, DATABASE],
+  ])('is detected for %s, unless etcd is running', async (_name, line, damaged) => {
     expect(await seen('activating', 'auto-restart', line)).toEqual({ damaged })
     expect(await seen('active', 'running', line, true)).toEqual({})
   })
@@ -153,34 +157,34 @@ describe('data that etcd ended for', () => {
 const member = memberAt('127.0.0.1')
 const ca = makeCa({ key: 'P-256', subject: '/CN=wire' })
 
-/**
- * A TLS alert of this number, as a record of its own: what Go sends where it has no pair of key and
- * certificate.
- */
+/** Starts a server that sends this TLS alert, as Go does if it has no usable key and certificate. */
 const alert = (number: number): Server =>
   createTcpServer((socket) =>
     socket.once('data', () => socket.end(Buffer.from([0x15, 3, 3, 0, 2, 2, number]))),
   )
 
-describe('what a member serves', () => {
-  it('is known by its serial number', async () => {
+describe('observeServedCertificate', () => {
+  it('returns the serial number of the served certificate', async () => {
     const host = await hostWith(createServer({ cert: ca.certPem, key: ca.keyPem }))
     const serial = new X509Certificate(ca.certPem).serialNumber.toLowerCase().replace(/^0+/, '')
     expect(await observeServedCertificate(host, member)).toEqual({ kind: 'served', serial })
   })
 
   it.each([
-    ['for a fault of its own, is nothing', 80, { kind: 'broken' }],
-    ['for what the client is, tells nothing', 42, undefined],
-    ['for want of a certificate of the client, tells nothing', 116, undefined],
-  ])('where it breaks handshakes off %s', async (_name, number, fact) => {
+    ['reports a broken certificate after an internal_error alert', 80, { kind: 'broken' }],
+    ['is inconclusive after a bad_certificate alert', 42, undefined],
+    ['is inconclusive after a certificate_required alert', 116, undefined],
+  ])('%s', async (_name, number, fact) => {
     expect(await observeServedCertificate(await hostWith(alert(number)), member)).toEqual(fact)
   })
 
-  it.each(['refused', 'prohibited', 'timeout'] as const)('is unknown where the way is %s', async (kind) => {
-    const host = { openTcp: () => Promise.reject(new OpenFailure(kind, 'open failed')) }
-    expect(await observeServedCertificate(host, member)).toBeUndefined()
-  })
+  it.each(['refused', 'prohibited', 'timeout'] as const)(
+    'is inconclusive after a connection error of kind %s',
+    async (kind) => {
+      const host = { openTcp: () => Promise.reject(new OpenFailure(kind, 'open failed')) }
+      expect(await observeServedCertificate(host, member)).toBeUndefined()
+    },
+  )
 })
 
 describe('retryAtCurrentAddress', () => {
@@ -196,7 +200,7 @@ describe('retryAtCurrentAddress', () => {
       raftSnapshot: undefined,
     })
 
-  it('replaces failed results by those from the address that the member still serves at', async () => {
+  it("replaces failed results with those from the member's current address", async () => {
     const fromThere = { code: 0, stdout: expect.stringContaining(member.clientUrl) }
     expect(await retry(moving, [failing('refused'), failing('refused')])).toMatchObject({
       member: { clientUrl: member.clientUrl },
@@ -205,8 +209,8 @@ describe('retryAtCurrentAddress', () => {
   })
 
   it.each([
-    ['has answered', moving, [ok(''), ok('')]],
-    ['does not run', moving, []],
+    ['has responded', moving, [ok(''), ok('')]],
+    ['is not running', moving, []],
     ['keeps its address', member, [failing('refused'), failing('refused')]],
   ])('replaces nothing if the member %s', async (_, wanted, results) => {
     expect(await retry(wanted, results)).toEqual({})
