@@ -50,6 +50,10 @@ test('a crash blocks a minor upgrade until the restart operation has run, but a 
     approved.summary,
   ).toHaveLength(2)
 
+  // The table describes the members as they are, whatever else the inputs ask for.
+  const moved = await cluster.go(NEW, { operation: 'plan', 'peer-port': '2390' })
+  expect(moved.summary.match(/\| no findings \|/g), moved.summary).toHaveLength(3)
+
   await reboot()
   passed(await cluster.go(NEW, { 'expect-plan': approved.outputs['plan-digest']! }))
   expect(await oldMembers()).toBe(0)

@@ -1,7 +1,10 @@
 /** Gathers how the upgraded members have fared, while an upgrade is unfinished. */
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MemberEvidence, MemberHistory } from '../../cluster/roll/history.js'
 import { isDowngrade } from '../../cluster/version.js'
+import { atCurrentAddress } from '../../etcd/settings/settings.js'
 import { errorClause } from '../../failure.js'
 import { causeWithEvidence } from '../../health/finding.js'
 import type { HealthVerdict } from '../../health/verdict.js'
@@ -56,13 +59,21 @@ export const showUpgradeEvidence = async (
   const { histories } = observed
   if (histories === undefined) return
   const { desired } = run.inputs
+  const members = membersAsTheyAre(desired, observed)
   const once = runFor(run, {
     ...desired,
+    members,
     operation: 'health',
     mode: 'do',
     health: { ...desired.health, timeoutMs: 0 },
   })
-  const health = await assessHealth(once, hostCollector(once, sites)).then(
+  const health = await assessHealth(
+    once,
+    hostCollector(
+      once,
+      sites.filter(({ member }) => members.some(({ name }) => name === member)),
+    ),
+  ).then(
     ({ verdict }) => verdict,
     (error: unknown) => errorClause(error),
   )
@@ -77,12 +88,20 @@ export const showUpgradeEvidence = async (
   for (const line of evidenceLines(evidence)) run.ci.info(line)
 }
 
+/** The check is about the present cluster. The inputs may also ask for other members, addresses or ports. */
+const membersAsTheyAre = (desired: Desired, { hosts, cluster }: Observed): readonly Member[] =>
+  stayingAndLeavingMembers(desired).flatMap((member) => {
+    const host = hosts.find((candidate) => candidate.member === member.name)
+    const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true
+    return isListed ? (host ? atCurrentAddress(member, host) : member) : []
+  })
+
 const healthOf = (
   member: string,
   { findings, endpoints }: HealthVerdict,
 ): Pick<MemberEvidence, 'findings' | 'latencyMs'> => {
   const endpoint = endpoints.find(({ name }) => name === member)
-  if (endpoint === undefined) return { findings: ['not checked: it is not in hosts'] }
+  if (endpoint === undefined) return { findings: ['not checked: it is not in the member list'] }
   return {
     findings: findings
       // That warning only says that the upgrade is unfinished.
