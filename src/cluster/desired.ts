@@ -169,7 +169,7 @@ export interface DesiredEtcd {
   /** etcd keeps the proxy variables that systemd or a drop-in gives it. */
   readonly keepProxy: boolean
   readonly hardening: boolean
-  /** The user's own flags; they override the document's tuning values. */
+  /** The user's own flags; they override kubeasz's tuning values. */
   readonly args: readonly EtcdFlag[]
 }
 

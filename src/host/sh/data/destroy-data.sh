@@ -1,6 +1,6 @@
-# Sets the data of a stopped member aside or deletes it, and takes this action's unit and drop-ins away.
-# Arguments: those of lib/destroy.sh, the cluster's ID, a timestamp, `set-aside` or `delete`, and `ours` if
-# this action has written the unit.
+# Renames or deletes a stopped member's data, and removes the unit and drop-ins that this action wrote.
+# Arguments: those of lib/destroy.sh, cluster ID, timestamp, `set-aside` or `delete`, and `ours` if this
+# action wrote the unit.
 # Exit code 21: the data is in use.
 
 set -e
@@ -10,7 +10,7 @@ take_lock
 
 # shellcheck disable=SC2016 # the inner shell expands it
 { is_stopped && inside "$data" sh -c '[ ! -f "$0" ] || flock -w 5 3 3<"$0"' member/snap/db; } || exit 21
-# The rename comes first, so that half-deleted data is never taken for a member.
+# Rename before deleting, so that half-deleted data is never mistaken for a member.
 retire() (
   reach "${1%/*}/"
   folder=$at/${1##*/}
@@ -19,12 +19,12 @@ retire() (
 )
 [ -z "$log" ] || retire "$log"
 retire "$data/member"
-# An unfinished restore has built these from a snapshot, and no client has written to them.
+# An unfinished restore built these directories from a snapshot. They hold no client writes.
 (reach "$data" && durable_remove -r "$at/.etcd-deploy-restore")
 [ -z "$log" ] || (reach "${log%/*}/" && durable_remove -r "$at/${log##*/}.etcd-deploy-restore")
 
-# The files are kept for somebody who wants to start the old data again. They are copied, because the state
-# folder may be on another disk.
+# Keep the unit files in case somebody wants to start the old data again. Copy instead of renaming, because
+# the state directory may be on another disk.
 for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* ${whose:+"$units/$service.service"}; do
   case $file in */zz-etcd-deploy.*) ! keeps_drop_in || continue ;; esac
   [ -f "$file" ] || continue
@@ -38,7 +38,7 @@ for name in $state_files; do set -- "$@" "${state:?}/$name" "$state/$name.part";
 durable_remove -r "$@" "$state"/turn-*
 durable_remove "${state%/*}/.${state##*/}.loaded"
 systemctl daemon-reload
-# Without a unit nothing can start. Ours may have hidden that of a package.
+# The drop-in that blocks starts is needed only if a unit remains, such as a packaged one that ours overrode.
 [ "$(property "$service" LoadState)" != not-found ] || durable_remove "$fence"
 durable_rmdir "$drops"
 systemctl reset-failed -- "$service.service" 2>/dev/null || :

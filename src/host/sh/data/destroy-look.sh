@@ -1,5 +1,5 @@
-# Prints the state of a member's service and directories as rows of a name and a text in base64. Rows without
-# a name are pages of its database. Writes nothing. Arguments: those of lib/destroy.sh.
+# Prints the state of a member's service and directories, as rows with a name and a base64 value. Rows without
+# a name are database pages. Read-only. Arguments: those of lib/destroy.sh.
 
 . lib/destroy.sh
 . lib/database-pages.sh
@@ -22,7 +22,7 @@ for file in "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$
   [ ! -e "$file" ] || say ours yes
 done
 for file in "$notes/unfinished" "$state/restore"; do [ ! -f "$file" ] || row note <"$file"; done
-# A member that runs or has data is newer than the note of a finished destroy.
+# The marker file of a finished destroy is out of date if the member is running or has data.
 if [ -f "$notes/member" ] && [ ! -e "$data/member" ] && is_stopped; then row note <"$notes/member"; fi
 for folder in "$data/member" ${log:+"$log"}; do
   [ ! -e "$folder" ] || say data "$folder"

@@ -1,4 +1,5 @@
-# Prints the members that `destroy` has begun or finished, one a line. Argument: the action's state folder.
+# Prints the members that `destroy` has started or finished removing, one per line.
+# Argument: the action's state directory.
 
 . lib/private-way.sh
 

@@ -1,9 +1,11 @@
 # Copies a member's data and starts it once with force-new-cluster. Then restarts it normally, except on etcd
 # 3.6. Prints the paths of the copies.
-# Arguments: service, service user, data-dir, log folder or '', suffix of the copies, seconds for a start, and
-# for etcd 3.6 whether the members in its newest raft snapshot are `right` or `old`, else ''. Then an offset and, in
-# base64, a record to write there into its newest WAL file, else two empty ones (src/etcd/storage/commit-mark.ts). Then
-# `inherited` if another tool chose the directories, whose parents may belong to the service user.
+# Arguments: service, service user, data-dir, WAL directory or '', suffix of the copies, start timeout in
+# seconds, then:
+# - on etcd 3.6, `right` or `old` for the member list in the newest raft snapshot; otherwise ''
+# - an offset and a base64 record to write into the newest WAL file (src/etcd/storage/commit-mark.ts), or two
+#   empty arguments
+# - `inherited` if another tool chose the directories, whose parents may belong to the service user
 # Exit codes: 21 the copy failed, 22 the member exited, 23 it was not ready in time, 24 the record was not written.
 
 service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 offset=$8 record=$9 inherited=${10-} newest=
@@ -15,12 +17,12 @@ service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 offset=$8 record
 . lib/systemd-version.sh
 
 as_user "$user" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
-# The member's settings stay untouched. The flag comes from an environment file that systemd itself deletes
-# once the member is ready or has failed. So no later start finds it, even if this script is killed: that
-# would split the member from all that have joined since.
+# The member's configuration is not edited. The flag is set in an environment file that systemd deletes once
+# the member is ready or has failed, even if this script is killed. A later start with the flag would split
+# the member from all members that have joined since.
 folder=/run/systemd/system/$service.service.d
 guard "$folder"
-# This script may still be running for a run that died. In that case its result is awaited.
+# An interrupted run may have left this script running. If so, wait for its result.
 exec 9>>"/run/etcd-deploy-force-$service.lock"
 flock -n 9 || { flock 9 && systemctl is-active --quiet -- "$service.service" && exit 0; }
 once=$folder/etcd-deploy-force.conf flag_file=/run/etcd-deploy-force-$service.env
@@ -60,13 +62,13 @@ cd / || exit
 # shellcheck disable=SC2086,SC2015 # word splitting is intended, and either failure stops
 if [ -n "$record" ]; then
   for log in "${wal:-$data/member/wal}"/*.wal; do :; done
-  # Nothing may be overwritten.
+  # Write the record only into unused (zeroed) space.
   [ -z "$($as od -An -v -tx1 -j "$offset" -N 64 -- "$log" | tr -d ' \n0')" ] &&
     printf %s "$record" | base64 -d | $as dd of="$log" bs=1 seek="$offset" conv=notrunc,fsync 2>/dev/null || stop 24
 fi
 
-# A member with old members would never become leader. Without this snapshot it starts from the previous one,
-# or replays its whole log. The copy still has the snapshot.
+# With an outdated member list in its raft snapshot, the member would never become leader. Without that
+# snapshot it starts from the previous one, or replays its whole log. The backup copy keeps the snapshot.
 if [ "$members" = old ]; then
   for newest in "$data"/member/snap/*-*.snap; do :; done
   acting_as "$as" durable_rename "$newest" "$newest.old" || stop 22
@@ -76,11 +78,11 @@ allow_start "$service"
 start() {
   systemctl daemon-reload
   systemctl reset-failed -- "$service.service" 2>/dev/null
-  # The member is ready once it has a quorum, which is now only itself.
+  # The member is ready once it has a quorum, which it now forms alone.
   timeout "$seconds" systemctl "$1" -- "$service.service" >&2
 }
 [ -d "$folder" ] || mkdir -m 0755 -- "$folder" || stop 22
-# Only root can delete the flag. The prefix + for that came with systemd 231.
+# Only root can delete the environment file. The + prefix, which runs a command as root, needs systemd 231.
 as_root='' remove="+/bin/rm -f $flag_file"
 if [ "$(systemd_version)" -lt 231 ] 2>/dev/null; then as_root=PermissionsStartOnly=yes remove=${remove#+}; fi
 printf '%s\n' '[Service]' "EnvironmentFile=-$flag_file" "ExecStartPost=$remove" "ExecStopPost=$remove" ${as_root:+"$as_root"} >"$once" || stop 22

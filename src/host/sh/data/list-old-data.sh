@@ -1,7 +1,9 @@
-# Prints the folders that were set aside, and writes nothing. Each begins with a row `folder PATH KIB`, which
-# ends with `shared` if another service has moved its data from or to that place. These rows may follow:
-# `log HEAD` with the start of its WAL, pages of its database, and `last KEY` in hex for each bucket.
-# Arguments: the service's state folder, then the folders beside which to look. Those of its moves are added.
+# Lists the old data directories that earlier runs renamed and kept. Read-only. Each begins with the row
+# `folder PATH KIB`, which ends with `shared` if another service has moved its data from or to that path.
+# These rows may follow: `log HEAD` with the start of the WAL, database pages, and `last KEY` in hex for each
+# bucket.
+# Arguments: the service's state directory, then the data directories whose old copies to list. The paths of
+# earlier data moves are searched too.
 
 . lib/stored-file.sh
 . lib/database-pages.sh
@@ -11,7 +13,7 @@ shift
 guard "$state"
 [ ! -f "$state/data-folders" ] || while IFS= read -r folder; do set -- "$@" "$folder"; done <"$state/data-folders"
 
-# `last_key PAGE` prints the start of the last key below a page.
+# `last_key PAGE` prints the first bytes of the last key in the B+tree whose root is that page.
 last_key() {
   for _ in 1 2 3 4 5 6 7 8; do
     at=$(($1 * db_size))
@@ -45,7 +47,7 @@ printf '%s\n' "$@" | sort -u | while IFS= read -r folder; do
   for notes in "${state%/*}"/*/data-folders; do
     [ "$notes" = "$state/data-folders" ] || ! grep -s -q -x -F -e "$folder" -- "$notes" || shared=shared
   done
-  # The numbers in a damaged database may end the subshell.
+  # Invalid numbers in a corrupt database may abort the shell, so use a subshell.
   for old in "$folder".removed-*Z "$folder".kept-*Z "$folder".moved-*Z; do
     [ ! -d "$old" ] || (describe "$old" "$shared") 2>/dev/null </dev/null
   done

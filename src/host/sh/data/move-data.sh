@@ -1,11 +1,14 @@
-# Stops a member, moves its folders, and starts it with the staged unit. The revert timer must be running.
-# Prints the originals that stay behind after a copy to another disk.
+# Stops a member, moves its directories, and starts it with the staged unit. The rollback timer must be
+# running.
+# Prints the original directories that remain after a copy to another disk.
 #
-# The script needs no runner. However it ends, it starts the revert unit, which keeps the move if the member
-# serves, and undoes it otherwise. If the script is killed, the timer or the next boot does that.
-# Arguments: state folder, revert unit, unit folder, service, seconds for the start, then FROM TO for at most
-# two folders, in order.
-# Exit codes: 21 no timer runs, 22 a folder cannot be moved, 23 etcd did not start, 24 it was not ready in time.
+# The script finishes even if the runner disconnects. On any exit it starts the rollback unit, which keeps the
+# move if the member is serving and undoes it otherwise. If the script is killed, the timer or the next boot
+# starts that unit.
+# Arguments: state directory, rollback unit, unit directory, service, seconds for the start, then FROM TO for
+# at most two directories, in order.
+# Exit codes: 21 no timer runs, 22 a directory cannot be moved, 23 etcd did not start, 24 it was not ready in
+# time.
 
 state=$1 revert=$2 units=$3 service=$4 seconds=$5
 shift 5
@@ -26,7 +29,7 @@ all_free() { while [ $# -ge 2 ]; do [ ! -e "$2" ] || stop 22 "$2 already exists"
 all_writable() { while [ $# -ge 2 ]; do [ ! -e "$1" ] || [ -w "$1" ] || stop 22 "$1 is on a read-only file system"; shift 2; done; }
 # After a failed move, the member must be able to start from its old directories.
 all_writable "$@"
-# A stopped member may have been moved in part, by a version of the action that kept no record.
+# An older version of the action may have partly moved a stopped member without recording it.
 [ "$(started "$service")" = 0 ] || all_free "$@"
 { : >"$previous/swapped" && flush_new "$previous/swapped" && durable_rename "$state/next/moves" "$previous/moves"; } || exit 1
 { note_dependents "$service" && stop_for_move; } || exit 1
@@ -35,7 +38,7 @@ step=0
 while [ $# -ge 2 ]; do
   step=$((step + 1))
   on_folder check "$1" "$2" || exit 22
-  # Old data stays at these places, which the unit will no longer name (list-old-data.sh).
+  # Record both paths for list-old-data.sh: old data may remain at a path that is no longer in the unit.
   { printf '%s\n' "$1" "$2" >>"$state/data-folders" && flush_new "$state/data-folders"; } || exit 1
   printf '%s\n' "$1" "$2" | durable_write "$previous/move-$step" || exit 1
   on_folder there "$1" "$2" || exit 22

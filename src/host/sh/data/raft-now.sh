@@ -1,16 +1,16 @@
-# Prints the last line in which the running etcd logged its raft members. The journal may have none: etcd may
-# log less or elsewhere, and old lines expire. Then prints `snapshot` if the newest raft snapshot still
-# applies, because the process started from it or wrote it while active. One written in between is from the
-# middle of the log's replay.
+# Prints the last log line in which the running etcd listed its raft members. The journal may have none,
+# because of etcd's log settings or because the line has expired. In that case, prints `snapshot` if the
+# newest raft snapshot is current: the process started from it, or wrote it after becoming active. A snapshot
+# written during startup reflects only part of the replayed log.
 # Arguments: service, data-dir.
 
 . lib/property.sh
 id=$(property "$1" InvocationID)
 pid=$(property "$1" MainPID)
 [ "${pid:-0}" -ne 0 ] || exit 0
-# Before systemd 232 a start has no ID, and only the PID matches.
+# Before systemd 232 there is no invocation ID, so only the PID matches.
 id=${id:-none}
-# The search runs backwards, so that a timeout cannot make an older line pass for the last one.
+# Search backwards, so that a timeout cannot return an older line as the last one.
 line=$(
   timeout 10 journalctl --no-pager --quiet --boot --reverse --output=cat _SYSTEMD_UNIT="$1.service" _SYSTEMD_INVOCATION_ID="$id" \
     + _SYSTEMD_UNIT="$1.service" _PID="$pid" 2>/dev/null | grep -m 1 -F 'switched to configuration voters=('

@@ -2,8 +2,8 @@
 # 1. The first bytes of the newest WAL file, in hex.
 # 2. An offset that is a multiple of eight, and in base64 the last 256 KiB written to the file from there.
 #    etcd preallocates 64 MiB.
-# 3. The entries of the WAL and the raft snapshots which show that a member was up, on one line.
-# 4. The newest entries of the WAL that give a member its peer URLs, on one line.
+# 3. The WAL and raft snapshot entries which show that a member has started, on one line.
+# 4. The newest WAL entries that set a member's peer URLs, on one line.
 # 5. The database pages that hold the member list.
 
 . lib/database-pages.sh
@@ -31,7 +31,7 @@ echo
 published='/0/members/[0-9a-f]{1,16}/attributes'
 moved='[{]"id":[0-9]+,"peerURLs":\[("[^" ]+",?)+][}]'
 found=$(cat -- "$1"/*.wal "${2%/*}"/*.snap 2>/dev/null | tr -d '\0' | LC_ALL=C timeout 60 grep -aoE "$published|$moved")
-# A member that is missing from the list would pass for one that never ran.
+# Fail on a timeout: a member missing from an incomplete list would be treated as never started.
 [ $? -ne 124 ] || { echo 'reading its log took more than a minute' >&2; exit 1; }
 printf '%s\n' "$found" | grep -a '^/' | sort -u | tr '\n' ' '
 echo

@@ -1,5 +1,5 @@
-# Deletes one folder that was set aside, if it still exists. Arguments: the state folder, that folder.
-# Exit codes: 21 a restore or a change is unfinished, 22 it is not a folder that was set aside.
+# Deletes one old data directory, if it still exists. Arguments: state directory, the old data directory.
+# Exit codes: 21 a restore or a change is unfinished, 22 the path is not an old data directory.
 
 . lib/stored-file.sh
 . lib/durable.sh

@@ -1,7 +1,7 @@
 # Stops and disables a removed member, renames its data, and prints the new paths. The data stays in its
 # directory, so nothing is copied and a mount point stays in place.
-# Arguments: service, data-dir, wal-dir or '', ID of the removed member, timestamp, and `adopted` for another
-# tool's layout, in which wal-dir is the log's own folder.
+# Arguments: service, data-dir, wal-dir or '', ID of the removed member, timestamp, and `adopted` for an
+# adopted member, whose WAL files are directly in wal-dir.
 
 set -e
 service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
@@ -14,21 +14,22 @@ service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
 case $(property "$service" LoadState) in
   not-found) ;;
   *)
-    # The host may get a new member.
+    # Record the dependent units, so that they are started again if the host gets a new member.
     note_dependents "$service"
     durable_disable "$service"
     systemctl stop -- "$service.service"
-    # A removed member exits at each start. With Restart=always its unit may have failed, which alerts people.
+    # A removed member exits at each start. With Restart=always its unit may have failed, which triggers
+    # alerts.
     systemctl reset-failed -- "$service.service" 2>/dev/null || : ;;
 esac
 
-# A later member on this host must not be compared with this one, or inherit its turn.
+# A later member on this host must not inherit this member's health baseline or unfinished restart.
 for marker in "/var/lib/etcd-deploy/$service/health-before" "/var/lib/etcd-deploy/$service/turn"; do
   [ ! -e "$marker" ] || { guard "${marker%/*}" && durable_remove "$marker"; }
 done
 
-# `aside DIRECTORY NAME` enters the directory and only renames NAME, because the service user could have made
-# that a link to anything.
+# `aside DIRECTORY NAME` enters the directory and renames NAME without following it, because the service user
+# could have replaced it with a symlink.
 aside() {
   found=0
   approach "$1" || found=$?

@@ -1,9 +1,9 @@
-# Runs a program that was found through an etcd process: as that process's user, and inside its container.
-# Arguments: the five values of lib/member-rights.sh, CA, certificate and key (or ''), a private folder (or ''),
-# then the program and its arguments.
+# Runs a binary that was discovered from an etcd process, as that process's user and inside its container.
+# Arguments: the five values of lib/member-rights.sh, CA, certificate and key (or ''), a private directory (or
+# ''), then the program and its arguments.
 #
-# With a folder, the program works in its subfolder `scratch`. If the folder has a snapshot.db, the program
-# can read it as descriptor 6. Otherwise the snapshot.db that the program writes is moved there.
+# With a directory, the program works in its subdirectory `scratch`. If the directory has a snapshot.db, the
+# program can read it as descriptor 6. Otherwise the snapshot.db that the program writes is moved there.
 
 pid=$1 uid=$2 gid=$3 groups=$4 container=$5 ca=$6 cert=$7 key=$8 folder=$9
 shift 9
@@ -11,13 +11,13 @@ shift 9
 . lib/private-way.sh
 stop() { echo "Error: $1" >&2; exit 126; }
 owner=$uid:$gid
-# The program inherits neither the directory nor the further descriptors of the calling script.
+# The program must not inherit the working directory or the extra file descriptors of the calling script.
 exec 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 cd /
 
 if [ -z "$container" ]; then
   member_user
-  # The ID without an account, which tests snapshots, gets a program in a closed folder as a descriptor.
+  # Snapshots are verified as the reserved UID 65533. If it cannot reach the binary, pass a file descriptor.
   # shellcheck disable=SC2086 # word splitting is intended
   if [ "$uid" = 65533 ] && [ "$pid" = 0 ] && [ -f "$1" ] && ! $drop test -x "$1"; then
     exec 7<"$1"
@@ -29,8 +29,8 @@ if [ -z "$container" ]; then
 else
   [ "$(base64 -w0 2>/dev/null <"/proc/$pid/cgroup")" = "$container" ] || stop 'the container of etcd has stopped during this run'
   if [ "$uid" = 0 ]; then
-    # Root would keep all capabilities of the host, so a reserved ID without an account takes its place. It
-    # gets the TLS files as descriptors 3 to 5: files in memory that lose their names before they are filled.
+    # Root would keep all host capabilities, so run as a reserved UID without an account instead. Pass the TLS
+    # files as descriptors 3 to 5: in-memory files that are unlinked before they are written.
     owner=65533:65533 number=3
     for path in ${ca:+"$ca" "$cert" "$key"}; do
       { copy=$(mktemp /run/etcd-deploy-XXXXXXXX) && eval "exec $number<\"\$copy\"" && rm -- "$copy" &&
@@ -50,11 +50,11 @@ fi
 
 guard "$folder"
 file=$folder/snapshot.db
-# The folder itself is never created here: if the run has died, it may be deleted already.
+# Never create the parent directory here: it may already have been cleaned up after an interrupted run.
 mkdir -- "$folder/scratch" 2>/dev/null
 { chown -- "$owner" "$folder/scratch" && cd -- "$folder/scratch"; } || stop "cannot create $folder/scratch"
 [ ! -f "$file" ] || exec "$@" 6<"$file"
 "$@" || exit
-# The file is checked only where the program can no longer replace it.
+# Move the file before checking it, so that the program cannot replace it after the check.
 mv -T -- snapshot.db "$file" && [ "$(stat -c '%F %h %u' -- "$file")" = "regular file 1 ${owner%:*}" ] || stop 'etcdctl wrote no snapshot'
 chown 0:0 -- "$file" && chmod 0644 -- "$file"

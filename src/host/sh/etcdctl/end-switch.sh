@@ -1,8 +1,8 @@
-# Ends the time in which authentication is on without a proof.
-# Arguments: state folder, and one of these words:
-#   confirm  ends the timer; exit code 21 if it has begun to switch off
-#   undo     has the timer switch off now; exit code 21 if there is none, or it does not succeed
-#   forget   ends the timer, whatever it has done
+# Ends the period in which authentication is enabled but the logins are not yet verified.
+# Arguments: state directory, and one of these actions:
+# - `confirm` stops the timer. Exit code 21 if the timer has started to disable authentication.
+# - `undo` makes the timer disable authentication now. Exit code 21 if there is no timer, or it fails.
+# - `forget` stops the timer unconditionally.
 
 state=$1
 . lib/unproven-switch.sh

@@ -1,9 +1,9 @@
-# Runs etcdctl once for each call on stdin, in turn, and prints a row for each (lib/ask-etcdctl.sh).
-# Arguments: seconds for a call, logged-in.sh, stdin-as-file.sh, then the program.
+# Runs the etcdctl calls on stdin one after another, and prints a row for each (lib/ask-etcdctl.sh).
+# Arguments: timeout per call in seconds, logged-in.sh, stdin-as-file.sh, then the program.
 #
-# stdin has an empty line, then a line for each call, with fields in base64 behind a `=`: the user to log in as
-# or nothing, `file` if its stdin must be a file, a part of the error after which the others still run, its
-# stdin, and its words.
+# stdin has an empty line, then one line per call. Each field is `=` followed by base64: the user to log in as
+# (may be empty), `file` if the call's stdin must be a file, a substring of an error that does not stop the
+# remaining calls, the call's stdin, and its arguments.
 
 limit=$1 logged_in=$2 as_file=$3
 shift 3
@@ -15,7 +15,7 @@ call() (
   for word in $coded_words; do set -- "$@" "$(decoded "$word")"; done
   [ "$form" = '=' ] || set -- sh -c "$as_file" sh "$@"
   [ "$user" = '=' ] || set -- sh -c "$logged_in" sh "$(decoded "$user")" always "$@"
-  # The dot keeps the last line ends.
+  # The dot keeps command substitution from stripping trailing newlines.
   password=$(decoded "$input"; echo .)
   ask_first "$limit" $# "$@" || case $complaint in *"$(decoded "$harmless")"*) ;; *) exit 1 ;; esac
 )

@@ -1,5 +1,5 @@
-# Runs etcdctl with this script's stdin, and cuts off an output that is too long.
-# Arguments: the most bytes to print, seconds, then the program and its arguments.
+# Runs etcdctl with this script's stdin, and truncates long output.
+# Arguments: maximum bytes to print, timeout in seconds, then the program and its arguments.
 
 . lib/etcdctl-environment.sh
 most=$1 seconds=$2

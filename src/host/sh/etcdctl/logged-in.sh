@@ -1,9 +1,9 @@
 # Runs etcdctl with a login. The password is the first line of stdin, and reaches etcdctl in its environment:
-# any user of the host could read an argument, and etcdctl's prompt would mix with its answer.
+# any user of the host could read an argument, and a password prompt would mix with etcdctl's output.
 # Arguments: the user, `always` or `if-refused`, then the program and its arguments.
 #
-# A login goes through raft, so a learner and a member without a quorum accept none. `if-refused` is for what
-# they may answer without one.
+# A login goes through raft, so it fails on a learner and on a member without a quorum. `if-refused` tries the
+# request without a login first, because such members may still answer it.
 
 IFS= read -r password
 user=$1 when=$2

@@ -1,5 +1,5 @@
-# Runs a program whose stdin it can open again as /proc/self/fd/0, as any user: etcdctl reads a key several
-# times. The file is in memory, and loses its name before it is filled.
+# Runs a program with a stdin that any user can reopen as /proc/self/fd/0, because etcdctl reads a key file
+# several times. The file is in memory, and is unlinked before it is written.
 # Arguments: the program and its arguments.
 
 file=$(mktemp /run/etcd-deploy-XXXXXXXX) && exec 3<"$file" && rm -- "$file" &&

@@ -1,13 +1,13 @@
-# Starts the timer that switches authentication off again, and then switches it on.
-# Arguments: state folder, the cluster's ID, seconds, switch-timer.sh, then etcdctl with its flags.
+# Enables authentication, after starting a timer that disables it again unless the logins are verified.
+# Arguments: state directory, the cluster's ID, seconds, switch-timer.sh, then etcdctl with its flags.
 # stdin is a line with the password of the login, which may be empty.
-# Exit codes 22 to 24: authentication was not touched.
+# Exit codes 22 to 24: authentication was not changed.
 
 state=$1 cluster=$2 seconds=$3 script=$4
 shift 4
 . lib/unproven-switch.sh
 
-# Without its password the timer could not log in.
+# The timer needs the password to log in.
 IFS= read -r password || stop 24 'no input'
 command -v systemd-run >/dev/null || stop 23 'systemd-run'
 take_lock
@@ -20,7 +20,7 @@ start_timer() {
   systemd-run --quiet --unit="$unit" --property=SyslogIdentifier=etcd-deploy \
     --description='Switch authentication off unless etcd-deploy has proven the logins' /bin/sh "$note/timer"
 }
-# systemd may not yet have dropped the unit of an earlier timer.
+# systemd may not have unloaded the unit of an earlier timer yet.
 start_timer 2>/dev/null || { sleep 1; start_timer; } || undo 22
 # A pipe keeps the password off the disk and out of the unit, which every user can read.
 # shellcheck disable=SC2016 # the inner shell expands it

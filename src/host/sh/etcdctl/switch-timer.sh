@@ -2,8 +2,8 @@
 # Left by etcd-deploy while it switches etcd's authentication on: switches it off again, unless the logins are
 # proven in time.
 
-# It gets its seconds, the password and the words of etcdctl through a pipe, and keeps them in memory. So it
-# does not outlast a reboot, but its note does, and the next deploy does its work.
+# The timeout, the password and the etcdctl command arrive through a pipe and stay in memory. The timer
+# therefore does not survive a reboot, but its marker file does, and the next deploy finishes the work.
 
 # systemd starts this script, so it sets the environment of src/ssh/shell.ts itself.
 LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
@@ -26,7 +26,7 @@ switch_off() (
   unproven || exit 0
   mark_undone
   listed=$(ask "$@" member list) || exit
-  # A restore may have put another cluster in its place.
+  # Check the cluster ID first, because a restore may have replaced the cluster.
   case $listed in
     *"$(printf '%u' "0x$(cat -- "$note/cluster")")"*)
       ask "$@" auth disable >/dev/null || exit

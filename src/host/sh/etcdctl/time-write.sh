@@ -19,8 +19,8 @@ rm -f -- "$directory/input" && rmdir -- "$directory"
 [ -z "$password" ] || printf '%s\n' "$password" >&3
 printf '\n%s\n\n' "$request" >&3
 
-# Starting date takes as long as a write, so one process reads the clock for each line. Ubuntu with uutils has
-# GNU's date under another name.
+# Starting date takes as long as a write, so a single date process prints the time for each input line. Ubuntu
+# with uutils installs GNU date as gnudate.
 clock=$(command -v gnudate || echo date)
 exec 4>&1
 status=$(

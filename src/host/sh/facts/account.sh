@@ -1,5 +1,5 @@
-# Prints the account `$user`: its ID, the first user with that ID (who is shown as the owner of files), and
-# whether its group exists. Without getent, only /etc/group counts.
+# Prints the UID of `$user`, the first user name with that UID (which stat shows as the owner of files), and
+# whether its group exists. Without getent, only /etc/group is searched.
 
 if number=$(id -u -- "$user" 2>/dev/null); then
   named=$(grep -m 1 "^[^:]*:[^:]*:$number:" /etc/passwd) || named=

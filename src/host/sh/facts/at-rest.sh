@@ -1,5 +1,5 @@
-# Looks for reasons why a member does not serve, also in a restart loop. Prints `locked PATH USER OWNER`
-# for the first data path that the service user cannot access.
+# Looks for reasons why a member is stopped or in a restart loop. Prints `locked PATH USER OWNER` for the
+# first data path that the service user cannot access.
 
 case $slow$end in *"ActiveState=active$end"*) served=yes ;; *) served=no ;; esac
 if [ $served = no ] && [ -f "$unit" ] && [ -d "$data/member" ]; then

@@ -8,7 +8,8 @@ database=$data/member/snap/db deleted='' rewritable=''
 if [ "$pid" != 0 ] && { [ -z "$first_log" ] || ! has_open "$pid" "$database"; }; then
   # shellcheck disable=SC2012 # one process reads all links
   unlinked=$(ls -l "/proc/$pid/fd" 2>/dev/null | sed -nE 's,.* -> (/.*(/member/snap/db|\.wal)) \(deleted\)$,\1,p')
-  # etcd itself replaces its database and purges old WAL files while they are open, but then has newer ones open.
+  # etcd itself replaces its database and purges WAL files while they are open, but then has newer files open
+  # too.
   while IFS= read -r file; do
     case $file in
       *.wal) has_open "$pid" "/proc/$pid/root${file%/*}"/*.wal || { deleted=${file%/*}; break; } ;;
@@ -20,7 +21,7 @@ EOF
 fi
 if [ -z "$deleted" ] && [ ! -e "$database" ] && [ -n "$first_log" ] && [ -d "$data/member" ]; then deleted=$database; fi
 if [ -n "$deleted" ] && [ -n "$first_log" ] && [ "${deleted%/db}" -ef "$data/member/snap" ]; then
-  # A start needs either a raft snapshot or the WAL from its beginning.
+  # To start, etcd needs either a raft snapshot or the WAL from its first entry.
   case $first_log in */0000000000000000-*.wal) rewritable=rewritable ;; esac
   for file in "$data"/member/snap/*.snap; do [ ! -e "$file" ] || rewritable=rewritable; done
 fi

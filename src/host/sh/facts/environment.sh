@@ -22,7 +22,7 @@ env_file() { # PATH LINE NAMED-BY
   [ $env_there = yes ] || [ $env_needed = no ] || env_row missing "$env_path" "$2" "$3" ''
 }
 env_specifier() { ! specifier "$service" "$1" || env_row specifier '' '' '' "$1=$meaning"; } # LETTER
-# A word of a unit, or a part of one, with its quotes.
+# Matches one quoted string or one unquoted character of a value in a unit file.
 env_unit_word='"([^"\\]|\\.)*"|'"'([^'\\\\]|\\\\.)*'"'|\\.|[^[:space:]"'"'"'\\]'
 env_is_unfinished() { # KEY VALUE: succeeds if a continued value cannot be read without its next line
   case $1,$2 in
@@ -33,7 +33,8 @@ env_is_unfinished() { # KEY VALUE: succeeds if a continued value cannot be read 
 }
 env_unit() { # PATH
   env_number=0 env_key='' env_more=no env_begun=''
-  # Each line comes after its indent, so that `read` can trim it. A pattern takes minutes for a long one.
+  # awk prints the indentation on a separate line, so that `read` can trim the line itself. Trimming a long
+  # line with a shell pattern takes minutes.
   head -c 65536 "$1" | LC_ALL=C awk '{ sub(/\r$/, ""); match($0, /^[ \t]*/); print substr($0, 1, RLENGTH); print }' |
   while IFS= read -r env_indent && read -r env_line; do
     env_number=$((env_number + 1))

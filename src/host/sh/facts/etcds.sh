@@ -1,6 +1,6 @@
-# Finds every etcd on the host, running or not, except the process `$pid` and the unit `$unit`. Only lines
-# about paths and URLs are read from settings files, and a file that a process names is read with its
-# rights. Directories are only checked for what exists.
+# Finds every etcd on the host, running or not, except the process `$pid` and the unit `$unit`. Only path and
+# URL settings are read from config files. A file that a process refers to is read with that process's
+# permissions. In data directories, the script only tests which files exist.
 #
 # Rows, with texts in base64; KEY is a PID, NAME, PATH or ID:
 # - `first` CGROUP: PID 1
@@ -12,20 +12,20 @@
 # - `start` KEY VARIABLES FOLDER, `config` KEY PATH LINES, `holds` KEY DIRECTORY: details of any of these
 # - `unit-show` PROPERTY
 # - `found-data` DIRECTORY PID COMMAND
-# - `unsearched` WHAT: the time ran out, so an etcd may be missing from the rows
+# - `unsearched` WHAT: the search timed out, so an etcd may be missing from the rows
 
 . lib/unit-files.sh
 
-# Settings that locate an etcd. No others leave the host.
+# The flags that identify an etcd's paths and URLs. No other flags leave the host.
 found_flags='name|data-dir|wal-dir|config-file|listen-peer-urls|listen-client-urls|initial-advertise-peer-urls|advertise-client-urls'
 # systemd's unit directories; the first match wins (systemd.unit(5)).
 found_roots="$units /run/systemd/system /run/systemd/transient /run/systemd/generator /usr/local/lib/systemd/system /usr/lib/systemd/system"
-# These two are usually the same folder.
+# These two are usually the same directory.
 [ /lib/systemd/system -ef /usr/lib/systemd/system ] || found_roots="$found_roots /lib/systemd/system"
 found_late() { [ "$1" -ne 124 ] || say unsearched "$2"; } # STATUS WHAT
 found_coded() { head -c 16384 | base64 -w0; }
 found_vars() { grep -E '^ETCD_(NAME|DATA_DIR|WAL_DIR|CONFIG_FILE|LISTEN_PEER_URLS|LISTEN_CLIENT_URLS|INITIAL_ADVERTISE_PEER_URLS|ADVERTISE_CLIENT_URLS)=' | head -n 64; }
-# Prints the prefix that gives a command the rights of a process, because any user can name any file in one.
+# Prints the prefix that runs a command as a process's user. Any user can put any path on a command line.
 found_rights() { # PID
   awk -v own="$(id -u)" '/^Uid:/ { uid = $2 } /^Gid:/ { gid = $2 } /^Groups:/ { for (i = 2; i <= NF; i++) more = more "," $i }
     END { if (uid == "") exit 1; if (uid != own) print "setpriv --no-new-privs --reuid=" uid " --regid=" gid " --groups=" gid more " --" }' "/proc/$1/status" ||
@@ -76,7 +76,7 @@ found_namesake() { # PID
 }
 found_last() { sed -nE '/^--?config-file$/{n;p;}; s/^--?config-file=//p' | tail -n 1; }
 
-# Processes, found by executable, by name, and by the first word of their command line.
+# Find processes by executable, by name, and by argv[0].
 found_named=$(
   # shellcheck disable=SC2012 # one process for all links, and the name of each is a number
   ls -l /proc/[0-9]*/exe | sed -nE 's,^.* /proc/([0-9]+)/exe -> (.*/)?etcd( \(deleted\))?$,\1,p'
@@ -129,7 +129,7 @@ found_late $? units
 for found in $found_hits; do
   found_name=${found%/*.conf} found_name=${found_name%.d} found_name=${found_name##*/}
   case $found_name in *@.service)
-    # An instance shows by its link, if it is enabled, or by its own drop-ins.
+    # Find instances of a template unit by their symlinks (if enabled) or by their own drop-ins.
     for found_want in "$units"/*.wants/"${found_name%.service}"?*.service "$units/${found_name%.service}"?*.service.d; do
       [ -L "$found_want" ] || [ -d "$found_want" ] || continue
       found_want=${found_want%.d}
@@ -155,7 +155,7 @@ for found_name in $found_names; do
     # An alias, like Debian's etcd2, is reported under the name of its file.
     case ${found_file##*/} in *@.service) ;; *.service) found_name=${found_file##*/} found_stem=${found_name%.service} ;; esac
     [ "$found_file" != "$unit" ] || continue
-    # An administrator's unit, such as ours, hides a package's unit of the same name.
+    # A unit in /etc, such as ours, overrides a packaged unit of the same name.
     [ ! -f "$units/$found_name" ] || [ "$units/$found_name" -ef "$found_file" ] || continue
   fi
   case $found_name,$found_files in *@*,*) ;; *,*" $found_file "*) continue ;; esac
@@ -165,7 +165,7 @@ for found_name in $found_names; do
     [ -z "$found_file" ] || head -c 16384 -- "$found_file"
     drop_ins "$found_stem" | while IFS= read -r found; do echo; head -c 16384 -- "$found"; done
   )
-  # The backslash of an escaped name would be read as an escape in the text.
+  # Skip specifier expansion for an escaped unit name: its backslash would be parsed as an escape sequence.
   case $found_stem in *\\*) ;; *) found_text=$(with_specifiers "$found_stem" "$found_text") ;; esac
   say dormant "$found_name" "$found_file" "$(printf '%s\n' "$found_text" | head -c 65536 | base64 -w0)"
   found_given=$(
@@ -192,7 +192,7 @@ if [ -n "$found_units" ]; then
   printf '%s\n' "$found_text" | while IFS= read -r line; do say unit-show "$line"; done
 fi
 
-# The directories in our own unit, if it is stopped: its data may not be where the inputs say.
+# If our own unit is stopped, check its directories too: they may differ from those in the inputs.
 [ "$pid" -ne 0 ] || [ ! -f "$unit" ] || found_dirs "$service.service" / <"$unit"
 
 # Static pods: those of kubeadm and OpenShift, and of RKE2.
@@ -235,7 +235,7 @@ done <<EOF
 $found_files
 EOF
 
-# Usual data directories of distributions, installers and people.
+# Common data directories of distributions, installers and manual setups.
 for found in /var/lib/etcd /var/lib/etcd/* /var/lib/etcd-events /var/lib/etcd2 \
   /var/lib/rancher/*/server/db/etcd /var/lib/minikube/etcd /var/snap/etcd/current /var/snap/etcd/common \
   /var/snap/microk8s/common/etcd /var/snap/microk8s/current/etcd /var/lib/k0s/etcd /var/lib/origin/etcd \
@@ -243,7 +243,7 @@ for found in /var/lib/etcd /var/lib/etcd/* /var/lib/etcd-events /var/lib/etcd2 \
   /var/lib/containers/storage/volumes/*/_data /var/lib/containers/storage/volumes/*/_data/data \
   /var/lib/nerdctl/*/volumes/*/*/_data /var/lib/nerdctl/*/volumes/*/*/_data/data /opt/etcd/data /data/etcd /srv/etcd /etcd-data \
   /default.etcd /root/default.etcd; do
-  # Our own data is skipped, including what was set aside.
+  # Skip our own data, including old data that earlier runs renamed.
   case $found in "$data" | */member | "$wal" | "$wal"/wal | *.removed-* | *.moved-* | *.kept-*) continue ;; esac
   { [ -d "$found" ] && found_member "$found"; } || continue
   found_pid=0 found_who=

@@ -40,11 +40,11 @@ for label in data wal bin ca unit temp state snapshot; do
   [ ! -w "$near" ] || writable=yes
   for entry in "$path"/* "$path"/.[!.]* "$path"/..?*; do
     { [ -e "$entry" ] || [ -L "$entry" ]; } || continue
-    # These entries do not count: the file system's own, and those that this action left or set aside.
+    # Ignore lost+found, and the temporary files and old data that this action left.
     case ${entry##*/} in lost+found | *.removed-* | *.moved-* | *.kept-* | *.etcd-deploy-restore | .etcd-deploy-sync) continue ;; esac
     empty=no named=$((named + 1))
     case $label in data | wal) ;; *) break ;; esac
-    # The service user may have chosen the name, which must not pass for a row.
+    # The service user may have chosen this name, so make sure that it cannot inject an output row.
     case ${entry##*/} in *[!A-Za-z0-9._+-]*) ;; *) say entry "$label" "${entry##*/}" ;; esac
     [ $named -lt 5 ] || break
   done
@@ -57,7 +57,7 @@ done
 unmounted "unmounted$tab" "$data" "$wal"
 unmounted "unmounted-snapshots$tab" "$snapshot"
 
-# Our members use a folder inside wal-dir. One set up by others may have its WAL in wal-dir itself.
+# Members that we create keep the WAL in a subdirectory of wal-dir. Adopted members may use wal-dir itself.
 set -- "$data"/member/wal/*.wal
 [ -z "$wal" ] || set -- "$wal"/wal/*.wal "$wal"/*.wal "$@"
 first_log=

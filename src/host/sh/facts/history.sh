@@ -1,7 +1,9 @@
-# Prints what earlier runs have noted, in base64: `destroyed NOTE UNIT` for each service that was destroyed,
-# `restored RECORD` for the latest restore of `$service`, and `restoring RECORD` for an unfinished one.
-# `aside PATH` is data that was set aside, in plain text. `switched CLUSTER` and `users` are logins that a run
-# has not proven. `turn NAME TEXT` is the marker file of an unfinished turn.
+# Prints the marker files of earlier runs, in base64:
+# - `destroyed NOTE UNIT`: a service that was destroyed
+# - `restored RECORD`, `restoring RECORD`: the latest and the unfinished restore of `$service`
+# - `aside PATH`: old data that was renamed, in plain text
+# - `switched CLUSTER`, `users`: authentication changes whose logins are not verified yet
+# - `turn NAME TEXT`: a member's unfinished step of a rolling operation
 
 noted() { [ ! -f "$1" ] || head -c 65536 -- "$1" | base64 -w0; }
 for file in "${state%/*}"/*/destroyed/member; do
@@ -16,6 +18,6 @@ done
 for file in "$state"/turn "$state"/turn-*; do [ ! -f "$file" ] || say turn "${file##*/}" "$(noted "$file")"; done
 [ ! -e "$data/.etcd-deploy-restore" ] || say newdata yes
 for file in "$data"/member.*Z ${wal:+"$wal".*Z "$wal"/wal.*Z}; do
-  # The user of etcd can give a folder any name, even one with a line break.
+  # The service user can give a directory any name, even one with a line break.
   case ${file#"$data/"} in *[!A-Za-z0-9/._-]*) ;; *) [ ! -d "$file" ] || say aside "$file" ;; esac
 done

@@ -1,5 +1,5 @@
-# `offers` prints what the host has of the things that src/plan/checks/needs.ts asks for, as rows
-# `offer KIND VALUE...`. It needs the arguments of facts.sh.
+# `offers` checks the host prerequisites of src/plan/checks/needs.ts, and prints rows `offer KIND VALUE...`.
+# It needs the arguments of facts.sh.
 
 . lib/systemd-version.sh
 
@@ -11,7 +11,7 @@ nearest() {
 
 lacking_programs() {
   for program in adduser awk flock gzip mountpoint runuser setpriv setsid stat systemd-run tar useradd; do
-    # Those of BusyBox may lack options that the scripts use.
+    # The BusyBox versions of stat and tar may lack options that the scripts use.
     { command -v $program && case $program in
       stat) stat --printf= / ;;
       tar) head -c 10240 /dev/zero | tar -tf - --strip-components=1 --no-same-owner --exclude='*' ;;
@@ -19,8 +19,9 @@ lacking_programs() {
   done
 }
 
-# `closed_folders LABEL PATH...` prints each folder on these paths that the service user cannot enter. A user
-# that does not exist yet is played by an ID without an account. Data folders are given to it anyway.
+# `closed_folders LABEL PATH...` prints each directory on these paths that the service user cannot enter. If
+# the user does not exist yet, a UID without an account is tested instead. Data directories are skipped,
+# because the user will own them.
 closed_folders() {
   label=$1 given=$(($# - 1))
   shift
@@ -37,13 +38,13 @@ closed_folders() {
     { [ ! "$way" -ef "$data" ] && [ ! "$way" -ef "$wal" ] && cd -- "$way"; } || continue
     uid=$(id -u -- "$user") || uid=65533
     groups=$({ id -G -- "$user"; getent group "$user" | cut -d : -f 3; echo 65533; } | tr '\n ' ,,)
-    # Only a try also takes access lists into account.
+    # Test the access itself, because the mode bits do not show ACLs.
     [ -z "$(setpriv --reuid="$uid" --regid=65533 --groups="${groups%,}" sh -c '[ -x . ] || echo closed')" ] ||
       say offer "closed-$label" "${way%/}" "$mode, owner $owner"
   done
 }
 
-# New programs get the SELinux type of their folder. fapolicyd goes by the path without links.
+# New binaries inherit the SELinux type of their directory. fapolicyd matches the path with symlinks resolved.
 program_policies() {
   if command -v getenforce >/dev/null && [ "$(getenforce)" = Enforcing ]; then
     nearest "$bin/.etcd"
@@ -54,7 +55,7 @@ program_policies() {
     ! grep -qE '^permissive *= *1' "$rules/fapolicyd.conf" || return 0
   nearest "$bin"
   say offer fapolicyd "$(readlink -m -- "$bin")" "$(readlink -m -- "$near")"
-  # Rules for root, for one caller or for trusted files do not help. One for all programs stands for the folder /.
+  # Ignore rules limited to root, one caller or trusted files. A rule for all binaries is reported as /.
   cat "$rules/compiled.rules" "$rules/fapolicyd.rules" | grep -E '^allow[a-z_]* +perm=(any|execute) ' |
     grep -vE ' (trust=1|uid=0|uid=root)( |$)| (exe|comm)=' |
     sed -nE 's#(exec|system)dirs#/usr/#; s#.*: +(all|ftype=application/x-executable) *$#/#p; s#.*:.* dir=([^ ]+).*#\1#p' |

@@ -12,7 +12,7 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
   coded 131072 "/proc/$pid/cmdline"
   if [ "/proc/$pid/exe" -ef "$bin/etcd" ]; then say exe same; else
     sum=$(sha256sum <"/proc/$pid/exe")
-    # The manifest may have no digest to compare it with.
+    # Hash the installed binary too, because the manifest may not record its digest.
     [ "$sum" != "$(sha256sum 2>/dev/null <"$bin/etcd")" ] || sum=same
     say exe "${sum%% *}"
   fi

@@ -9,14 +9,15 @@ is_installed_after() {
 }
 
 reboot_need() {
-  # Packages of Debian and Ubuntu leave the first, those of SUSE the second.
+  # Debian and Ubuntu packages create the first file, SUSE packages the second.
   for flag in /run/reboot-required /run/reboot-needed; do
     [ -e "$root$flag" ] || continue
     packages=$(sort -u -- "$root$flag.pkgs" 2>/dev/null | head -n 10 | tr '\n' ' ')
     say need yes "$flag exists${packages:+ (${packages% })}"
     return
   done
-  # Version numbers would call for a reboot for ever where the boot loader is told to keep an older kernel.
+  # Compare installation times, not kernel versions: a host pinned to an older kernel would always need a
+  # reboot.
   sees_kernel=$in_container
   if [ -z "$in_container" ]; then
     booted=$(sed -n 's/^btime //p' /proc/stat)

@@ -1,4 +1,4 @@
-# Describes files and folders of another tool's layout. Writes nothing.
+# Describes files and directories of an adopted member. Read-only.
 # Arguments: pairs of `entry`, `program`, `certificate` or `text` and a path.
 # Prints a line for each pair: `missing`, `unsafe`, or MODE OWNER GROUP and the content in base64. The content
 # of a program is its version.

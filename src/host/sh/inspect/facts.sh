@@ -1,7 +1,7 @@
-# Reads all facts of a host, and writes nothing. Prints lines `KEY<TAB>VALUE...`, with file contents in
+# Reads all facts of a host. Read-only. Prints lines `KEY<TAB>VALUE...`, with file contents in
 # base64, and `end` last.
 # Arguments: service, bin-dir, ca-dir, data-dir, wal-dir or '', service user, ports ('2379 2380'), marker,
-# unit folder, temporary folder, snapshot-dir or '', then etcdctl commands (lib/ask-etcdctl.sh).
+# unit directory, temporary directory, snapshot-dir or '', then etcdctl commands (lib/ask-etcdctl.sh).
 
 service=$1 bin=$2 ca=$3 data=$4 wal=$5 user=$6 ports=$7 marker=$8 units=$9 temp=${10} snapshot=${11-}
 state=${marker%/*} mounts=
@@ -43,7 +43,7 @@ say machine "$(uname -m)"
 . facts/mount-of.sh
 . facts/offers.sh
 
-# Slow commands run in parallel. Their output is collected separately, because only short lines never mix.
+# Slow commands run in parallel. Their output is collected separately, because long lines could interleave.
 slow=$(
   for of in $unknown; do binary "$of" & done
   offers 2>/dev/null &
@@ -75,7 +75,7 @@ read_member() {
 } 2>/dev/null
 }
 
-# etcdctl runs here to save a round trip. It takes as long as the other facts, so it runs beside them.
+# etcdctl runs here to save a round trip. It takes as long as the other facts, so it runs in parallel.
 . lib/ask-etcdctl.sh
 case $slow$end in *"ActiveState=active$end"*) ;; *) set -- ;; esac
 if [ $# -le 11 ]; then read_member; else

@@ -1,6 +1,6 @@
-# Finds the etcds that a system service or a container engine runs, and those that are configured. Any user
-# can start a process named etcd, so nothing that another process names is opened. Writes nothing.
-# Argument: the unit folder.
+# Finds configured etcds, and those that a system service or a container engine runs. Any user can start a
+# process named etcd, so files that other processes refer to are never opened. Read-only.
+# Argument: the unit directory.
 #
 # Prints the rows of facts/etcds.sh, and for each process, with texts in base64:
 # `running` PID UID GID GROUPS service|container host|own CGROUP PROGRAM ARGV VARIABLES FOLDER DATABASE CONFIG-PATH CONFIG
@@ -15,7 +15,8 @@ pid=1 unit='' service='' data='' wal='' found_no_processes=yes
 . facts/etcds.sh
 say first "$(base64 -w0 </proc/1/cgroup)"
 
-# A host with cgroup v2 may list the hierarchy name=systemd too, for old containers. Its systemd is not there.
+# A cgroup v2 host may also list the name=systemd hierarchy for old containers, but its systemd does not use
+# it.
 hierarchy='^0::|:name=systemd:'
 case $(grep -m 1 '/init\.scope$' /proc/1/cgroup) in 0::*) hierarchy='^0::' ;; esac
 cgroup_of() { grep -m 1 -E "$hierarchy" "/proc/$1/cgroup" | cut -d : -f 3-; }
@@ -24,7 +25,7 @@ top=$(cgroup_of 1)
 for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
   cgroup=$(cgroup_of "$pid") container='' kind=service network=own
   cgroup=${cgroup#"${top%/init.scope}"}
-  # Only root can create cgroups at these places. Users can name theirs freely, below user.slice.
+  # Only root can create cgroups at these paths. Below user.slice, users can choose any name.
   case $cgroup in
     /user.slice/*) continue ;;
     /kubepods* | /kubelet.slice/* | /docker/* | /libpod_parent/* | /machine.slice/libpod-* | /system.slice/docker-*.scope | /system.slice/nerdctl-*.scope)
@@ -33,7 +34,7 @@ for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
     *) continue ;;
   esac
   [ ! "/proc/$pid/ns/net" -ef /proc/1/ns/net ] || network=host
-  # A pod with its own network is somebody's workload, whatever address it advertises.
+  # A pod with its own network namespace is an application workload, whatever address it advertises.
   case $network,$cgroup in own,/kube*) continue ;; esac
   # A member keeps running if its database is deleted or moved away. Its WAL then shows the directory.
   # shellcheck disable=SC2012,SC2016 # one process for all links, and `$` is sed's last line

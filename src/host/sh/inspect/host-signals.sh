@@ -1,6 +1,6 @@
-# Prints the rows of running.sh, and then those that src/observe/health/host-signals.ts parses. Writes nothing.
-# Arguments: the five of running.sh; for how many seconds a restart is recent; the PID at which a search found
-# etcd, or 0; `container` or ''; then settings as `--NAME=VALUE`, for those that the host does not show.
+# Prints the rows of running.sh, and then those that src/observe/health/host-signals.ts parses. Read-only.
+# Arguments: the five of running.sh; how many seconds a restart counts as recent; the PID of the discovered
+# etcd, or 0; `container` or ''; then `--NAME=VALUE` fallbacks for settings that cannot be read on the host.
 
 running_rows() {
 . lib/running-rows.sh
@@ -9,7 +9,7 @@ running_rows "$@"
 service=$1 recent=$6 found=$7 container=$8
 shift 8
 say() { printf '%s\t%s\t%s\n' "$1" "${2-}" "${3-}"; }
-# No signal ends a process that waits for a hung disk, so only the reader of its output is waited for.
+# A process blocked on a hung disk cannot be killed, so wait only for the reader of its output.
 detached() { { exec timeout -k 1 4 "$@" </dev/null 2>/dev/null & } | timeout 4 cat; }
 now=$(date +%s)
 say now "$now"

@@ -1,5 +1,5 @@
 # Prints the name and the size of every revision of every key in an etcd database, and never a value. The
-# database may be in use. Nothing is written, and etcd is not asked. Argument: the database.
+# database may be in use. Read-only, and sends no request to etcd. Argument: the database.
 # etcd/storage/key-sizes.ts reads the lines:
 #
 #   start                                          forget all lines so far: the reading begins again
@@ -10,24 +10,25 @@
 #
 # A deletion has -1 value bytes. LEASE is a hash of the lease's ID, or 0. Keys are cut off after 4096 bytes.
 #
-# etcd sorts its rows by revision, so a write replaces only the pages on the right edge of the tree. Those
-# are read between two commits, and all others stay as they are until a compaction. So the lines show one
-# revision without a lock. The formats are those of go.etcd.io/bbolt (page.go) and of mvccpb.KeyValue.
+# etcd sorts its rows by revision, so a write replaces only the pages on the right edge of the B+tree. Those
+# pages are read between two commits, and all others are stable until a compaction. The output is therefore
+# consistent without a lock. The formats are those of go.etcd.io/bbolt (page.go) and of mvccpb.KeyValue.
 
 [ -f "$1" ] || { echo "there is no $1" >&2; exit 21; }
-# A defragmentation puts another file in its place.
+# Keep the file open, because a defragmentation replaces it.
 exec 3<"$1"
 gently() {
   set -- nice -n 10 "$@"
   ! ionice -c 2 -n 7 true 2>/dev/null || set -- ionice -c 2 -n 7 "$@"
-  # A kernel with autogroups shares the processor among sessions first, and `nice` counts only within one.
+  # With autogroups, the kernel divides CPU time among sessions first, and `nice` applies only within a
+  # session.
   # shellcheck disable=SC2016 # the inner shell expands it
   ! command -v setsid >/dev/null || set -- setsid sh -c '{ echo 10 >/proc/self/autogroup; } 2>/dev/null; exec "$@"' sh "$@"
   "$@"
 }
 # shellcheck disable=SC2016 # awk expands it
 gently awk '
-# awk reads no binary data, so base64 stands between. `line` has the bytes from `from` to `to`.
+# awk cannot read binary data, so the file is read as base64. `line` has the bytes from `from` to `to`.
 function fetch(at,  block) {
   if (at < from || at >= limit || at > to + 1048576) {
     if (source != "") close(source)
@@ -60,7 +61,7 @@ function word(at, count,  text) {
   if (count <= 32) while (count--) text = text sprintf("%c", byte(at++))
   return text
 }
-# Reads the number of protobuf at `cursor`, and moves that behind it.
+# Reads the protobuf varint at `cursor`, and advances `cursor`.
 function varint(  sum, unit, last) {
   for (unit = 1; unit < 1e20; unit *= 128) {
     last = byte(cursor++)
@@ -69,8 +70,8 @@ function varint(  sum, unit, last) {
   }
   return -1
 }
-# Returns the groups of base64 that hold these bytes. Up to two bytes on each side come along: around a key,
-# those are tags and counters.
+# Returns the base64 groups that cover these bytes. They include up to two extra bytes on each side, which
+# around a key are only protobuf tags and counters.
 function coded(at, end,  text, stop) {
   for (at -= at % 3; at < end; at = to) {
     if (at >= to || at < from) fetch(at)
@@ -80,7 +81,7 @@ function coded(at, end,  text, stop) {
   return text
 }
 
-# Prints a row only if all of it has the form of one, so that no part of a value can pass for a key.
+# Prints a row only if all of it parses, so that no part of a value is ever printed as a key.
 function key_row(at, size, end,  revision, named, skip, name, tag, value, lease) {
   revision = big(at + 1, 7)
   if (byte(at + 8) != 95) return ++lost
@@ -109,15 +110,15 @@ function row(bucket, at, size, end,  name, root) {
   else if (bucket == "meta") { name = word(at, size); if (name ~ /CompactRev$/) META[name] = big(at + size + 1, 7) }
   else {
     name = word(at, size); root = field(at + size, 8, 6)
-    # A small bucket has no page of its own, but stands behind its name.
+    # A small bucket has no page of its own. It is stored inline, after its name.
     ROOT[name] = root; INLINE[name] = at + size + 16; INLINE_END[name] = end
   }
 }
 function fits(bucket, size) { return bucket == "key" ? size == 17 || size == 18 : bucket != "lease" || size == 8 }
 function revision_at(at) { return sprintf("%.0f.%.0f", big(at + 1, 7), big(at + 13, 4)) }
 
-# Reads a node of a tree. The children of the two large buckets are only marked, for `sweep`. A page of the
-# edge may have got another use since its parent was read, and then does not begin with the revision `first`.
+# Reads a B+tree node. Children in the key and lease buckets are only marked, for `sweep`. A page on the right
+# edge may have been reused since its parent was read, and then does not begin with the revision `first`.
 function node(bucket, at, end, depth, is_edge, first,  type, count, i, place, starts, sizes, ends, children) {
   type = field(at + 8, 2, 2); count = field(at + 10, 2, 2); place = at + 16 + 16 * count
   if ((type != 1 && type != 2) || place > end || depth > 12) return ++lost
@@ -148,7 +149,7 @@ function page(bucket, number, depth, is_edge, first,  at, more) {
   if (number + more >= pages) return ++lost
   node(bucket, at, at + (more + 1) * page_size, depth, is_edge, first)
 }
-# One number of WANTED stands for 30 pages, which keeps this small beside a large database.
+# Each entry of WANTED is a bitmap of 30 pages, which saves memory on a large database.
 function mark(bucket, number, depth,  group, bit) {
   if (number >= pages) return ++lost
   group = bucket SUBSEP depth SUBSEP int(number / 30); bit = 2 ^ (number % 30)
@@ -170,7 +171,7 @@ function enter(bucket) {
   if (!(bucket in ROOT)) return
   if (ROOT[bucket]) page(bucket, ROOT[bucket], 0, 1); else node(bucket, INLINE[bucket], INLINE_END[bucket], 0)
 }
-# Returns the newest commit, and sets `header` to its place.
+# Returns the newest transaction ID, and sets `header` to the offset of its meta page.
 function newest(  first, second) {
   forget()
   first = field(64, 8, 6); second = field(page_size + 64, 8, 6); header = first > second ? 0 : page_size
@@ -187,14 +188,14 @@ function most_pages(  command, bytes) {
   command = "stat -L -c %s /proc/self/fd/3"; command | getline bytes; close(command)
   return bytes / page_size
 }
-# Reads all that a commit replaces. Returns whether none came between.
+# Reads the pages that a commit replaces. Returns whether no commit happened during the read.
 function edge(  commit, tries) {
   for (tries = 1; tries <= 30; tries++) {
     print "start"; lost = 0; split("", WANTED); split("", LEVEL)
     commit = newest(); buckets(); enter("alarm"); enter("lease"); enter("key")
     if (!("key" in ROOT)) lost++
     if (newest() == commit) return 1
-    # A very busy etcd leaves no pause. Pages that fit their parents must do then.
+    # A very busy etcd commits during every attempt. Then accept pages that are consistent with their parents.
     if (tries > 15 && !lost) break
   }
   return 0
@@ -222,5 +223,5 @@ BEGIN {
   }
   print "end " steady
 }'
-# Not the last command, which a shell may exec: setsid would then fork, and not wait.
+# The explicit exit keeps the shell from using exec for the last command: setsid would then fork and not wait.
 exit $?

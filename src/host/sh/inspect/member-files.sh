@@ -1,6 +1,6 @@
 # Checks which programs and TLS files of a running etcd can be used. Writes nothing, and prints no key.
-# Arguments: the five values of lib/member-rights.sh, the service whose pairs may be replaced (empty: none), then
-# pairs of a kind (see WantedFile) and a path.
+# Arguments: the five values of lib/member-rights.sh, the service whose key pairs may be replaced (or ''),
+# then KIND PATH for each file (see WantedFile).
 # Prints a line for each pair: `missing`, `unsafe`, or `ok` with the text in base64 and MODE OWNER GROUP MTIME
 # OBSTACLE. Exits with 22 if reading a file takes too long, which does not show that it is missing.
 
@@ -15,14 +15,15 @@ member_user
 for helper in ${drop:+setpriv} ${container:+setpriv nsenter unshare}; do
   command -v "$helper" >/dev/null || { echo "$helper" >&2; exit 21; }
 done
-# Succeeds if running a program of the host gives nobody the rights of etcd who does not have them already.
+# Succeeds if only users who already have etcd's permissions can modify this binary.
 is_safe() {
   case $(stat -L -c %a -- "$1") in *[2367] | *[2367]?) return 1 ;; esac
   owner=$(stat -L -c %u -- "$1")
   if [ "$uid" = 0 ]; then [ "$owner" = 0 ] && approach "$1"
   else [ "$owner" = 0 ] || [ "$owner" = "$uid" ] || [ "$owner" = "$(stat -L -c %u "/proc/$pid/exe")" ]; fi
 }
-# `obstacle KIND PATH` prints why lib/their-pairs.sh would refuse to replace a file, so that a plan knows it.
+# `obstacle KIND PATH` prints why lib/their-pairs.sh would refuse to replace a file, so that a plan can report
+# it.
 obstacle() {
   [ -n "$service" ] && [ "$1" != text ] || return 0
   if member_read "$2" | holds_key; then held=key; else held=certificate; fi

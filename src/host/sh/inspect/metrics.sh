@@ -2,8 +2,8 @@
 # Arguments: pattern, address, port, then for TLS the certificate and the key (or ''), and the command prefix
 # that runs a program with etcd's permissions.
 #
-# The host asks, so that neither forwarding nor a key on the runner is needed. It does not verify the
-# certificate of its own etcd: it sends nothing but the request.
+# The request is sent from the host, so the runner needs neither port forwarding nor a key. The server
+# certificate is not verified, because the request goes to the host's own etcd and contains no secret.
 
 pattern=$1 address=$2 port=$3
 shift 3

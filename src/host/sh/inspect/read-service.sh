@@ -1,5 +1,5 @@
-# Reads how systemd starts another tool's service, whether it runs or not. Writes nothing.
-# Arguments: service, unit folder.
+# Reads how systemd starts an adopted service, whether it is running or not. Read-only.
+# Arguments: service, unit directory.
 #
 # Prints nothing if the service has no unit file. Otherwise the rows of facts/environment.sh, and:
 # - `unit` PATH TEXT: the unit, then each drop-in, in base64
@@ -20,7 +20,7 @@ while IFS='=' read -r key value; do
 done <<EOF
 $(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups,ExecMainStartTimestamp -- "$service.service")
 EOF
-# The files count, even if systemd has not read them yet. A transient unit ends with its process.
+# Use the files on disk, even if systemd has not loaded them yet. A transient unit ends with its process.
 [ ! -f "$units/$service.service" ] || unit=$units/$service.service
 case $unit in /run/systemd/transient/*) exit 0 ;; esac
 [ -f "$unit" ] || exit 0

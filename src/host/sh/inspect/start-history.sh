@@ -1,11 +1,11 @@
 # Prints a service's counter of automatic restarts, and the recent journal entries on its starts and failures
-# and on etcd-deploy's changes, from all boots. Writes nothing. Argument: service.
+# and on etcd-deploy's changes, from all boots. Read-only. Argument: service.
 
 printf 'NOW=%s\n' "$(date +%s)"
 systemctl show -p NRestarts -- "$1.service" || exit
 
-# The IDs are those of src/host/start-history.ts. Only systemd and root can send these entries. Of two matches
-# on one field, either may apply.
+# The message IDs are those of src/host/start-history.ts. Only systemd and root can send these entries.
+# journalctl combines matches on the same field with OR.
 timeout 20 journalctl --no-pager --quiet --output=export --lines=2000 _PID=1 _UID=0 "UNIT=$1.service" \
   MESSAGE_ID=7d4958e842da4a758f6c1cdc7b36dcc5 MESSAGE_ID=39f53479d3a045ac8e11786248231fbf \
   MESSAGE_ID=de5b426a63be47a7b6ac3eaac82e2f69 MESSAGE_ID=d9b373ed55a64feb8242e02dbe79a49c \

@@ -1,8 +1,8 @@
 # Writes 8 KiB blocks and syncs each, as etcd does with its WAL, and prints dd's report of each.
-# Arguments: service user, folder, number of writes, time limit in seconds, and `adopted` for another tool's
-# layout.
+# Arguments: service user, directory, number of writes, timeout in seconds, and `adopted` for an adopted
+# member.
 #
-# The writes run as the service user, so that a link in the folder cannot lead to root's files. dd's times
+# The writes run as the service user, so that a link in the directory cannot lead to root's files. dd's times
 # exclude opening the file. No program may open it through /proc with O_CREAT, which SELinux logs as a denial.
 
 . lib/private-way.sh
@@ -13,8 +13,8 @@
 as_user "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
 if [ -n "${5-}" ]; then pin "$2/."; else approach "$2"; fi || { [ $? -ne 29 ] || not_private; exit 28; }
 cd -P "./$last" || exit 28
-# The file loses its name at once, so that a loss of power leaves nothing. But btrfs and ZFS do not sync a
-# file without a name. So elsewhere it keeps a fixed one, by which the next measurement removes it.
+# The file is unlinked at once, so that a power loss leaves nothing behind. btrfs and ZFS do not sync unlinked
+# files, so on other file systems it keeps a fixed name, and the next measurement removes any leftover.
 file=./.etcd-deploy-sync
 case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname='rm' ;; *) unname=: ;; esac
 sweep() { durable_remove "$file"; }

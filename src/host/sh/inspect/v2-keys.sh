@@ -1,5 +1,5 @@
-# Runs `etcdctl ls --recursive -p` of the v2 API, and exits as it did. Prints a summary of bounded size:
-# `name PATH` for the first few entries at the top, then `total ENTRIES-AT-THE-TOP KEYS`.
+# Runs `etcdctl ls --recursive -p` of the v2 API, and exits with its status. Prints a summary of bounded size:
+# `name PATH` for the first few top-level entries, then `total TOP-LEVEL-ENTRIES KEYS`.
 # Arguments: seconds, the number of names, then the program and its arguments.
 
 . lib/etcdctl-environment.sh

@@ -1,5 +1,5 @@
 # Points the links in bin-dir at a release. Prints `changed` if anything changed.
-# Arguments: bin-dir, name of the store in it, name of the release in the store.
+# Arguments: bin-dir, name of the release store in bin-dir, name of the release in the store.
 
 set -e
 . lib/private-way.sh

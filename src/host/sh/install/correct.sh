@@ -11,7 +11,8 @@ found=0
 approach "$key" || found=$?
 [ $found -ne 29 ] || not_private
 if [ $found -eq 0 ] && [ -f "./$last" ]; then
-  # The owner comes first: etcd reads the key at each handshake, so far perhaps only as group or other.
+  # Change the owner before the mode: etcd reads the key at each handshake, and may rely on group or other
+  # access.
   [ "$(stat -c '%U' -- "./$last")" = "$user" ] || chown -h -- "$(with_group "$user")" "./$last"
   [ "$(stat -c '%a' -- "./$last")" = 600 ] || chmod 0600 -- "./$last"
   flush "./$last"

@@ -1,7 +1,7 @@
 # Creates directories, and prints a line for each change.
 # Arguments: the service user, then CLAIM MODE OWNER PATH for each directory, parents first. CLAIM is `own`
 # (mode and owner are enforced) or `shared` (others use it too, so an existing one is left as it is).
-# `inherited` is like `own`, but the service user does the work if others than root can write to a parent.
+# `inherited` is like `own`, but runs as the service user if a non-root user can write to a parent.
 # `parent` is only created if it is missing.
 
 set -e
@@ -15,10 +15,10 @@ shift
 stop() { [ "$1" -ne 29 ] || not_private; echo "cannot create $path: it, or one of its parents, is not a directory" >&2; exit "$1"; }
 newline='
 ' changed=''
-# Lists a change of the current directory, and notes it for the one sync at the end.
+# Prints a change to the current directory, and adds the directory to the single sync at the end.
 say() { changed=$changed$newline$PWD/; [ $made = yes ] || echo "$1"; }
 reaches() { setpriv --reuid="$id" --regid="$group" --groups="$groups" test -x "$1" 2>/dev/null; }
-# A run may have ended before it gave the new directory its owner.
+# An interrupted run may have created the directory without setting its owner.
 is_half_made() { [ "$(stat -c '%u %a' -- "$path")" = '0 700' ] && [ -z "$(ls -A -- "$path")" ]; }
 can_check=no
 if [ "$user" != root ] && command -v setpriv >/dev/null; then
@@ -46,7 +46,7 @@ while [ $# -ge 4 ]; do
     *) stop $found ;;
   esac
   if [ ! -e "./$last" ]; then
-    # It gets its mode in the same step, because a later run would leave a shared directory as it is.
+    # Set the mode at creation, because a later run does not correct an existing shared directory.
     # shellcheck disable=SC2174 # -p is for bin-dir, which the upload of a release may make at the same moment
     ( umask 022; mkdir -p -m "$mode" -- "./$last" )
     made=yes changed=$changed$newline$PWD/$newline$PWD/$last/

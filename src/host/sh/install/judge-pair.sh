@@ -1,8 +1,8 @@
-# Tries a key and certificate in a scratch etcd, with etcdctl as its client.
-# Arguments: scratch folder (in a directory of root's), etcd, etcdctl, service user, path of an existing key
-# or '', then the sizes of CA, certificate and (without that path) key, which follow on stdin in this order.
+# Tests a key and certificate in a temporary etcd, with etcdctl as the client.
+# Arguments: temporary directory (below one that root owns), etcd, etcdctl, service user, path of an existing
+# key or '', then the sizes of the CA, the certificate and (without that path) the key, which follow on stdin.
 # Prints `accepted`, or else the output of etcd and etcdctl on stderr. Exits with 0 in both cases, and with 21
-# if the pair could not be tried. Only root and the service user can ever read the copy of the key.
+# if the test could not run. Only root and the service user can ever read the copy of the key.
 
 scratch=$1 etcd=$2 etcdctl=$3 user=$4 known=$5
 shift 5
@@ -14,7 +14,7 @@ shift 5
 guard "${scratch%/*}" "${known%/*}/"
 scratch_etcd=
 sweep() {
-  # The folder is removed last, because a running etcd would write into it.
+  # The directory is removed last, because a running etcd would write into it.
   [ -z "$scratch_etcd" ] || { kill -s KILL -- "-$scratch_etcd" "$scratch_etcd" 2>/dev/null; wait "$scratch_etcd" 2>/dev/null; }
   durable_remove -r "$scratch"
 }

@@ -14,7 +14,7 @@ if command -v useradd >/dev/null; then
   # shellcheck disable=SC2086 # two words, where there is such a group
   useradd --system --no-create-home --home-dir /nonexistent --shell "$shell" $group -- "$user" >&2
 elif command -v addgroup >/dev/null && command -v adduser >/dev/null; then
-  # BusyBox knows short options only.
+  # BusyBox supports only short options.
   grep -q "^$user:" /etc/group || addgroup -S "$user" >&2
   adduser -S -D -H -h /nonexistent -s "$shell" -G "$user" "$user" >&2
 else

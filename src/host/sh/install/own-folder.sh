@@ -1,4 +1,4 @@
-# Creates a state folder that only root can read. Argument: its path.
+# Creates a state directory that only root can read. Argument: its path.
 
 set -e
 . lib/private-way.sh

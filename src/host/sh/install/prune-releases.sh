@@ -1,5 +1,5 @@
 # Deletes unused releases, and prints their names.
-# Arguments: bin-dir, store in it, parent of all state folders, then the versions to keep (vX.Y.Z).
+# Arguments: bin-dir, store in it, parent of all state directories, then the versions to keep (vX.Y.Z).
 
 bin=$1 store=$2 states=$3
 shift 3
@@ -20,7 +20,7 @@ for release in v*-*; do
     case $(readlink -- "$bin/$tool") in "$store/$release"/*) continue 2 ;; esac
   done
   case $running in *"$here/$release"/*) continue ;; esac
-  # The manifest goes first, so that a half-deleted folder does not count as a release.
+  # Delete the manifest first, so that a half-deleted directory is not treated as a release.
   durable_remove "$release/.manifest" && durable_remove -r "$release" && echo "$release"
 done
 exit 0

@@ -1,8 +1,8 @@
-# Creates one file or folder of another tool's layout. It gets its owner and mode in a private folder, and is
-# then renamed into place.
+# Creates one file or directory for a member of an adopted cluster. It gets its owner and mode in a directory
+# that only root can write to, and is then renamed into place.
 # Arguments: KIND PATH MODE OWNER GROUP DETAIL. The kinds are:
 # - `folder`: an existing one is left as it is.
-# - `data`: an existing folder gets the owner and the mode, because it may be a new disk.
+# - `data`: an existing directory gets the owner and the mode, because it may be a new disk.
 # - `program`: a copy of the file DETAIL, if that exists. An existing program is left as it is.
 # - `file`: DETAIL bytes from stdin. An existing file is kept as PATH.replaced, unless that name is taken.
 
@@ -32,7 +32,7 @@ if [ -e "./$last" ] || [ -L "./$last" ]; then
 fi
 [ "$kind" != program ] || [ -e "$detail" ] || exit 0
 
-# The fixed name lets this run remove what a killed one left.
+# The fixed name lets this run remove the leftovers of a killed run.
 temp=${safe%/}/.$last.etcd-deploy-new
 sweep() { if [ -d "$temp" ]; then rmdir -- "$temp"; else rm -f -- "$temp"; fi; }
 trap sweep EXIT
@@ -46,7 +46,7 @@ esac
 hand_over "$temp"
 [ ! -e "./$last" ] || [ -e "./$last.replaced" ] || durable_rename "./$last" "./$last.replaced"
 durable_rename "$temp" "./$last"
-# If this directory is on another disk, mv has made a copy. Root must not open that, because it may be a link by now.
+# Across disks, mv makes a copy that must be synced. Root must not open it, because it may now be a symlink.
 if [ "$(stat -c %d -- "$safe")" != "$(stat -c %d .)" ] && as_user "$(stat -c %U .)" && [ -n "$as" ]; then
   acting_as "$as" flush "./$last" 2>/dev/null || :
 fi

@@ -9,7 +9,7 @@ temp_of() { stem=${1%/*}/.${1##*/}.etcd-deploy- temp=$stem$$; }
 # shellcheck disable=SC2086 # one path a line
 sweep() { set -f; IFS=$newline; rm -f -- $temps; }
 trap 'sweep; exit 143' HUP INT TERM
-# A message to a lost connection must not kill the cleanup.
+# Writing to a closed connection must not kill the script before it cleans up.
 trap '' PIPE
 stop() { echo "$2" >&2; sweep; exit "$1"; }
 . lib/private-way.sh
@@ -43,6 +43,6 @@ guard_all "$@"
 stage "$@"
 # shellcheck disable=SC2086 # one path a line
 ( set -f; IFS=$newline; flush $temps ) || stop 23 'sync'
-# From here on an interruption must not leave one half of a pair behind.
+# From here on, an interruption must not leave a key with the wrong certificate.
 trap '' HUP INT TERM
 commit "$@"

@@ -1,4 +1,4 @@
-# Exits with 0 if a release is complete and unchanged. Argument: its folder.
+# Exits with 0 if a release is complete and unchanged. Argument: its directory.
 
 . lib/private-way.sh
 . lib/intact.sh

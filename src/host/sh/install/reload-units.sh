@@ -1,3 +1,3 @@
-# Makes systemd read all units again. It may not notice a new folder of drop-ins by itself.
+# Makes systemd read all units again. It may not notice a new directory of drop-ins by itself.
 
 systemctl daemon-reload

@@ -1,5 +1,6 @@
-# Deletes the temporary files and folders that no run uses any more. The caller holds the lock of its service.
-# Arguments: state folder, bin-dir, ca-dir, snapshot-dir, folder of the locks (lock.sh).
+# Deletes the temporary files and directories that no run uses any more. The caller holds the lock of its
+# service.
+# Arguments: state directory, bin-dir, ca-dir, snapshot-dir, directory of the locks (lock.sh).
 
 state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5
 . lib/private-way.sh
@@ -11,7 +12,7 @@ remove() {
   for lock in "$locks"/*.lock; do
     [ ! -f "$lock" ] || [ "${lock##*/}" = "${state##*/}.lock" ] || flock -n "$lock" true || exit 0
   done
-  # A plan holds no lock of a service, but that of its own folder.
+  # A plan takes no service lock. It locks only its own temporary directory.
   # shellcheck disable=SC2094 # it is opened only for its lock
   ! enter "${1%/*}/" || { flock -n 9 && durable_remove -r "./${1##*/}"; } 9<"./${1##*/}"
 }

@@ -1,4 +1,4 @@
-# Has etcd parse flags: it reads all of them before it prints its version. Arguments: the binary, its flags.
+# Validates flags with `etcd --version`, which parses all of them first. Arguments: the binary, its flags.
 
 . lib/unprivileged.sh
 . lib/any-machine.sh

@@ -1,5 +1,5 @@
-# Saves stdin, a part of an archive, for upload-release.sh, which runs at the same time and cleans up.
-# Arguments: the folder that upload-release.sh makes to work in, and the offset of the part in the archive.
+# Saves one part of an archive from stdin. upload-release.sh runs concurrently, reads the part and cleans up.
+# Arguments: the working directory that upload-release.sh creates, and the part's offset in the archive.
 
 . lib/private-way.sh
 

@@ -1,7 +1,7 @@
 # Verifies the archive on stdin, and unpacks it into the release store.
-# If stdin ends early, the archive goes on in the parts that upload-part.sh has received by then.
-# Arguments: store, folder of the release, digest, size, version, `yes` to record etcd's own digest, and the
-# folder to work in.
+# If stdin ends early, the rest of the archive is read from the parts that upload-part.sh has received.
+# Arguments: store, directory of the release, digest, size, version, `yes` to record etcd's own digest, and
+# the directory to work in.
 
 . lib/private-way.sh
 . lib/durable.sh
@@ -15,10 +15,11 @@ stop() { echo "$2" >&2; exit "$1"; }
 guard "$store" "$release"
 trap 'durable_remove -r "$work"' EXIT
 trap 'exit 143' HUP INT TERM
-# A message to a lost connection must not kill the cleanup.
+# Writing to a closed connection must not kill the script before it cleans up.
 trap '' PIPE
 
-# Writes the manifest of a folder. This must come last, because any later change to a file alters its ctime.
+# Writes the manifest of a directory. This must come last, because any later change to a file alters its
+# ctime.
 record() {
   for name in etcd etcdctl etcdutl; do
     [ -f "$1/$name" ] || continue
@@ -29,7 +30,7 @@ record() {
 }
 
 umask 022
-# A missing bin-dir is made as directories.sh would make it, which may run at the same moment.
+# Create a missing bin-dir with the same mode as directories.sh, which may run concurrently.
 ( making=yes; approach "$store" ) || exit 23
 durable_mkdir "$store" && durable_remove -r "$store"/.upload-* || exit 23
 mkdir -m 0700 -- "$work" && mkdir -- "$work/release" || exit 23
@@ -50,8 +51,8 @@ received=$(stat -c %s -- "$work/archive") || exit 23
 [ "$received" -eq "$size" ] || stop 22 "$received of $size bytes"
 [ "${arrived%% *}" = "$digest" ] || stop 21 "SHA-256 is ${arrived%% *}, expected $digest"
 
-# Archives of different builders differ only in their top folder. The documentation is not needed.
-# GNU tar copies 10 KiB at a time, unless it is told to take what a pipe holds.
+# Archives from different builders differ only in their top-level directory. The documentation is not needed.
+# The record size matches the pipe buffer; by default GNU tar copies only 10 KiB at a time.
 TAR_OPTIONS=--record-size=65536 tar -xzf "$work/archive" -C "$work/release" --strip-components=1 --no-same-owner --exclude='*.md' || exit 23
 rm -f -- "$work/archive"
 for name in etcd etcdctl; do
@@ -66,10 +67,10 @@ for name in etcd etcdctl etcdutl; do
 done
 # The files are synced in the background while etcd is tested.
 flush "$work/new"/* </dev/null >/dev/null 2>&1 &
-# Prints the architecture in an ELF header. For a foreign binary, the shell would only report a syntax error.
+# Prints the architecture in an ELF header. For the wrong architecture, the shell only reports a syntax error.
 machine() { od -An -tx1 -j18 -N2 "$1" 2>/dev/null | tr -d ' \n'; }
 # The binary is tested as the user nobody, because its digest may come from the same mirror as the archive.
-# Behind a closed folder, that user gets it as a descriptor.
+# If that user cannot enter the directory, the binary is passed as a file descriptor.
 chmod 0711 -- "$work"
 tried=$work/new/etcd
 nobody_reads "$tried" || tried=/proc/self/fd/3
@@ -87,7 +88,7 @@ record "$work/new" || exit 23
 if [ ! -e "$release" ]; then
   durable_rename "$work/new" "$release" || exit 23
 elif ! intact "$release"; then
-  # Links point into this folder, so its files are replaced one by one, and none is ever missing.
+  # Links point into this directory, so its files are replaced one by one, and none is ever missing.
   durable_remove "$release/.manifest"
   for file in "$work/new"/*; do durable_rename "$file" "$release/${file##*/}" || exit 23; done
   record "$release" || exit 23

@@ -1,4 +1,4 @@
-# `allow_start SERVICE` removes the drop-in with which `destroy` keeps a service from starting, if it has one.
+# `allow_start SERVICE` removes the drop-in that `destroy` adds to keep a service from starting, if it exists.
 
 . lib/durable.sh
 allow_start() {

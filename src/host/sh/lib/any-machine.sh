@@ -1,5 +1,5 @@
 # etcd 3.4 exits on arm64 without this variable, even for --version. With it, a notice precedes the version on
-# stdout (etcdmain/etcd.go checkSupportArch). Other releases and machines have no use for it.
+# stdout (etcdmain/etcd.go checkSupportArch). Other releases and architectures do not need it.
 
 any_machine=ETCD_UNSUPPORTED_ARCH=arm64
 # `version_line` prints the first line of stdin that is neither that notice, nor a part of the warning about a

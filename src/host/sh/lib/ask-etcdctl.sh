@@ -1,4 +1,5 @@
-# Runs batches of etcdctl commands. Each command is passed as its seconds, its number of words, and its words.
+# Runs batches of etcdctl commands. Each is passed as a timeout in seconds, an argument count, and the
+# arguments.
 # Each prints the row `etcdctl STATUS STDOUT STDERR`, with texts in base64.
 # A line on stdin is the password for logged-in.sh, and each command gets it as its stdin.
 
@@ -32,7 +33,7 @@ ask_first() {
   return "$status"
 }
 
-# Runs all commands in parallel, because starting etcdctl takes longer than its answer. Rows stay in order.
+# Runs all commands in parallel, because starting etcdctl takes longer than the request. Rows stay in order.
 ask_all() {
   [ $# -gt 0 ] || return 0
   [ $# -gt $((2 + $2)) ] || { ask_first "$@"; return 0; }

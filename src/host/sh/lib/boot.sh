@@ -1,9 +1,10 @@
-# What the scripts of `restart` and `reboot` share. It consumes their first three arguments: the state folder,
-# the service, and the operation.
+# Shared code of the `restart` and `reboot` scripts. It consumes their first three arguments: the state
+# directory, the service, and the operation.
 #
-# Before a member is restarted, its host gets a note that is named after the operation. The first line is the
-# mark from before. While the turn is not over, the second is `open`, and the rows of `running_services` follow.
-# In the file `$unwanted`, a person may list those of them that need not come back. It ends with the note.
+# Before a member is restarted, a marker file named after the operation is written on its host. The first line
+# is the output of `mark` before the restart. Until the member is done, the second line is `open`, and the
+# rows of `running_services` follow. An operator can list services that need not start again in the file
+# `$unwanted`, which is deleted with the marker file.
 
 # shellcheck disable=SC2034 # not every script needs the note
 state=$1 service=$2 operation=$3 note=$1/$3 unwanted=$1/$3-without
@@ -14,13 +15,13 @@ shift 3
 . lib/property.sh
 read -r boot_id </proc/sys/kernel/random/boot_id
 
-# Prints a text that changes exactly when the operation has had its effect, whoever brought that about.
+# Prints a value that changes exactly when the host reboots or the service restarts, whoever triggers that.
 mark() {
   if [ "$operation" = reboot ]; then echo "$boot_id"
   else echo "$boot_id/$(property "$service" ExecMainStartTimestampMonotonic)"; fi
 }
 
-# Prints the state of the system. It counts as `stopping` also while logind lets programs delay a shutdown.
+# Prints the system state. It is `stopping` also while logind inhibitors delay a shutdown.
 system_state() {
   case $(timeout 2 busctl --auto-start=no get-property org.freedesktop.login1 /org/freedesktop/login1 \
     org.freedesktop.login1.Manager PreparingForShutdown 2>/dev/null) in
@@ -29,9 +30,9 @@ system_state() {
   esac
 }
 
-# Prints `UNIT<TAB>KIND` for the other services that run. The kind is `boot` if systemd starts it by itself,
-# `manual` if somebody must, and `transient` if its unit ends with this boot. Services that come on demand, and
-# those that have no say in their own start (static), are left out.
+# Prints `UNIT<TAB>KIND` for the other running services. The kind is `boot` if systemd starts the service at
+# boot, `manual` if it must be started by hand, and `transient` if its unit disappears at reboot. On-demand
+# and static services are omitted.
 running_services() (
   set -f
   # shellcheck disable=SC2046 # one word for each unit
@@ -57,8 +58,8 @@ running_services() (
   done
 )
 
-# Prints the state of the unit $1, which ran before the reboot and was of the kind $2. It is `ended` if
-# nothing is wrong with its absence.
+# Prints the state of the unit $1, which ran before the reboot and was of the kind $2. `ended` means that the
+# unit is not running and that this is expected.
 state_of() {
   facts=" $(systemctl show -p LoadState,ActiveState,Job,Result,UnitFileState,ExecMainStartTimestampMonotonic,ConditionResult,ConditionTimestampMonotonic -- "$1" | tr '\n' ' ')"
   has() { case $facts in *\ $1\ *) ;; *) false ;; esac; }
@@ -68,7 +69,7 @@ state_of() {
   elif has LoadState=not-found || has LoadState=masked; then echo ended
   elif [ "$2" = boot ] && has UnitFileState=disabled; then echo ended
   elif ! has Result=success; then echo failed
-  # It has left when it had nothing to do, or its conditions say that this boot does not need it.
+  # The unit ran and exited successfully, or its conditions skipped it in this boot.
   elif ! has ExecMainStartTimestampMonotonic=0; then echo ended
   elif has ConditionResult=no && ! has ConditionTimestampMonotonic=0; then echo ended
   else echo inactive; fi

@@ -6,8 +6,9 @@
 # small one. Free pages hold stale rows, and are never read. The format is that of go.etcd.io/bbolt (page.go,
 # bucket.go, db.go), in the machine's byte order.
 #
-# `database_pages FILE quick` prints only the pages that lead to the buckets, which hold the smallest ones, in
-# one pass. That works on a busy database too. A page may then be of a later transaction, never of an earlier.
+# `database_pages FILE quick` prints only the pages that lead to the buckets, including inline buckets, in one
+# pass. That also works on a busy database. A page may then be from a later transaction, but never an earlier
+# one.
 
 # `db_numbers SIZE OFFSET LENGTH` prints a range of the file as numbers of SIZE bytes each.
 db_numbers() { od -An -v -w16 -t "u$1" -j "$2" -N "$3" -- "$db_file" 2>/dev/null; }
@@ -74,8 +75,8 @@ database_pages() {
       db_root=$(db_numbers 8 $((db_header + 32)) 8)
       db_walk $((db_root))
     ) || return 0
-    # An unchanged header proves the excerpt consistent: only a later transaction reuses the pages that one
-    # frees.
+    # An unchanged header means that the excerpt is consistent, because only a later transaction reuses freed
+    # pages.
     [ -n "$db_quick" ] || db_newest
     [ "$db_change" -ne "$db_seen" ] || { printf '%s\n' "$db_found"; return 0; }
   done

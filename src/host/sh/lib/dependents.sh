@@ -2,14 +2,15 @@
 # that name it in Requires=, Requisite=, BindsTo= or PartOf=, but never a start (systemd.unit(5)).
 #
 # A script calls `note_dependents SERVICE` before it stops or restarts etcd, and `start_dependents SERVICE`
-# once it has asked systemd to start it. The note is the file `dependents` in the state folder, which is
-# `$state` if the script sets that. So it outlasts the run and a reboot. Without such units nothing is written.
+# after it has asked systemd to start etcd. The units are recorded in the marker file `dependents` in the
+# state directory (`$state` if set), so the list survives the run and a reboot. Without such units nothing is
+# written.
 
 # shellcheck source=/dev/null # most scripts have it already, and ShellCheck misreads a second copy
 . lib/private-way.sh
 . lib/own-state.sh
 
-# Sets $_note to the path of a service's note.
+# Sets $_note to the path of the marker file that lists a service's dependent units.
 find_note() { _note=${state:-/var/lib/etcd-deploy/$1}/dependents; }
 
 # Prints the units that depend on a service, also through other units, nearest first: `Dependent=UNIT` for
@@ -50,11 +51,11 @@ all_dependents() (
 # Prints the running units that would stop with a service.
 dependents() { all_dependents "$1" | sed -n 's/^Dependent=//p'; }
 
-# Prints the units that were noted and have not been started successfully since.
+# Prints the recorded dependent units that have not been started successfully yet.
 noted_dependents() { find_note "$1" && { [ ! -f "$_note" ] || cat -- "$_note"; }; }
 
-# Prints the rows `UNIT STATE` of the note `dependents-down`: the units that a run has started in vain.
-# Leaves out those that somebody has dealt with since: started, stopped on purpose, masked or deleted.
+# Prints the rows `UNIT STATE` of the marker file `dependents-down`: the units that a run failed to start.
+# Omits units that have since been started, deliberately stopped, masked or deleted.
 down_dependents() {
   find_note "$1"
   [ -f "$_note-down" ] || return 0
@@ -66,10 +67,10 @@ down_dependents() {
   done <"$_note-down"
 }
 
-# Adds the running dependents to the note. Fails if it cannot be written.
+# Adds the running dependent units to the marker file. Fails if the file cannot be written.
 note_dependents() (
   find_note "$1"
-  # The unit that start_dependents has left must not end the new note.
+  # Stop any pending helper unit from start_dependents, which would rename the new marker file.
   [ ! -f "$_note" ] || systemctl stop -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
   durable_remove "$_note-started"
   running=$(dependents "$1" 2>/dev/null)
@@ -78,19 +79,19 @@ note_dependents() (
   { printf '%s\n' "$running"; noted_dependents "$1" | grep -v -x -F -e "$running" || :; } | durable_write "$_note"
 )
 
-# Has systemd start one unit, without waiting.
+# Starts one unit without waiting for it.
 start_dependent() {
-  # A target would also start units that did not run.
+  # Ignore a target's requirements, or it would also start units that were not running before.
   case $1 in *.target) _mode=ignore-requirements ;; *) _mode=replace ;; esac
   systemctl reset-failed -- "$1" 2>/dev/null || :
   systemctl start --no-block --job-mode=$_mode -- "$1" 2>/dev/null || :
 }
 
-# Has systemd start the noted units, without waiting. They pull etcd in, so it must be meant to run.
+# Starts the recorded units without waiting. They pull in etcd, so call this only if etcd should be running.
 #
-# Once etcd is active, the host renames the note to `dependents-started`, where the run looks up what to check.
-# So no later run starts a unit that somebody has stopped on purpose since. The note stays while a change is
-# unconfirmed, because its revert needs it.
+# Once etcd is active, a transient unit renames the marker file to `dependents-started`, from which the run
+# reads the units to check. This keeps later runs from starting a unit that was deliberately stopped. The file
+# is not renamed while a change is unconfirmed, because a rollback needs it.
 start_dependents() {
   find_note "$1"
   [ -f "$_note" ] || return 0
@@ -101,7 +102,7 @@ start_dependents() {
     --property="After=$1.service" mv -f -T -- "$_note" "$_note-started" 2>/dev/null || :
 }
 
-# Deletes the note of a service that stays stopped.
+# Deletes the list of dependent units of a service that stays stopped.
 forget_dependents() {
   find_note "$1"
   [ ! -f "$_note" ] || systemctl stop -- "etcd-deploy-resume-$1.service" 2>/dev/null || :

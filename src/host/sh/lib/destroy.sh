@@ -1,5 +1,5 @@
-# The common part of the scripts of `destroy`. It consumes their first five arguments: the state folder, the
-# unit folder, the service, the data directory, and the WAL directory ('' if it is inside the data).
+# The common part of the scripts of `destroy`. It consumes their first five arguments: the state directory,
+# the unit directory, the service, the data directory, and the WAL directory ('' if it is inside the data).
 
 # shellcheck disable=SC2034 # not every script needs the directories
 state=$1 units=$2 service=$3 data=$4 log=$5
@@ -7,7 +7,7 @@ shift 5
 drops=$units/$service.service.d notes=$state/destroyed
 # While this drop-in exists, systemd refuses to start the service. lib/allow-start.sh removes it.
 fence=$drops/etcd-deploy-destroyed.conf
-# The action's notes about the cluster. Anything else in the state folder stays.
+# The action's marker files for the cluster. Anything else in the state directory is kept.
 state_files='authentication bootstrap dependents dependents-down dependents-started downgrade health-before next previous .previous .done outcome .outcome reboot reboot-without renamed restart restore restore-log restore-port restored turn users'
 . lib/roll.sh
 . lib/as-user.sh
@@ -17,9 +17,9 @@ guard "$notes" "$drops"
 user=$(property "$service" User)
 [ "$(property "$service" LoadState)" != not-found ] || user=$(cat -- "$notes/user" 2>/dev/null) || :
 
-# `reach DIRECTORY` prepares a subshell for work in a directory, and exits it if there is none. `$at` is then the
-# directory's path. If others than root control that path, the service user is the `$actor` of lib/durable.sh.
-# Exits with 29 if that user is root.
+# `reach DIRECTORY` prepares a subshell to work in a directory, and exits it if the directory is missing. Sets
+# `$at` to the directory's path. If a non-root user controls that path, commands run as the service user
+# (`$actor` in lib/durable.sh). Exits with 29 if the service user is root in that case.
 reach() {
   _found=0
   approach "$1" || _found=$?
@@ -40,7 +40,8 @@ inside() (
   # shellcheck disable=SC2016,SC2086 # the inner shell expands it; word splitting is intended
   exec $actor sh -c '[ ! -d "$0" ] || { cd -- "$0" && exec "$@"; }' "$at" "$@"
 )
-# Succeeds if the unit of another tool has a release or TLS from us. Its drop-in then stays for a restore: the
-# tool's own release may be too old for the data, and its own files would serve that data with plain HTTP.
+# Succeeds if our drop-in upgraded an adopted unit or enabled TLS in it. The drop-in is then kept for a
+# restore: the original etcd may be too old for the data, and the original configuration would serve it over
+# plain HTTP.
 keeps_drop_in() { grep -Eqs '^# (program|tls): ' -- "$drops/zz-etcd-deploy.conf" && [ "$(property "$service" LoadState)" != not-found ]; }
 is_stopped() { case $(property "$service" ActiveState) in inactive | failed) ;; *) false ;; esac; }

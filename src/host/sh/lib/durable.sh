@@ -69,8 +69,8 @@ durable_install() {
   ) && durable_rename "$@"
 }
 
-# `durable_write FILE [FROM TO]...` replaces a file of root with stdin. The file is never empty or incomplete.
-# Further renames follow at once, and share the sync of its name.
+# `durable_write FILE [FROM TO]...` atomically replaces a root-owned file with stdin. Any further renames
+# follow immediately, and share the directory sync.
 durable_write() {
   { cat >"$1.part" && flush "$1.part" && durable_rename "$1.part" "$@"; } || { rm -f -- "$1.part" && false; }
 }

@@ -1,4 +1,5 @@
-# `free_bytes DIRECTORY` prints the free bytes of its file system. Fails, and says so, if df gives no number.
+# `free_bytes DIRECTORY` prints the free bytes of its file system. Fails with a message if df prints no
+# number.
 
 free_bytes() {
   df -P -k -- "$1" | {

@@ -1,6 +1,7 @@
-# Hands a member over to a unit with another user, name or origin, and back. It needs lib/roll.sh and the lock.
-# The file `hand-over` has a line each for the former service and user, the new service and user, the unit
-# folder, data-dir, wal-dir and the key. The lines after them are the files that the new unit makes obsolete.
+# Migrates a member to a unit with a different user, name or origin, and back. Needs lib/roll.sh and the lock.
+# The file `hand-over` has one line each for the old service and user, the new service and user, the unit
+# directory, data-dir, wal-dir and the key. The remaining lines are the files that the new unit makes
+# obsolete.
 
 . lib/as-user.sh
 . lib/with-group.sh
@@ -10,7 +11,8 @@ read_hand_over() {
     IFS= read -r "${_name?}" || return 1
   done
 }
-# `give_data FROM TO` follows no link and changes only files of FROM, so that neither user can gain another's.
+# `give_data FROM TO` changes the owner of the data. It follows no symlinks and changes only files that FROM
+# owns, so that neither user can take over a third user's files.
 # shellcheck disable=SC2154 # read_hand_over sets them
 give_data() {
   for _folder in "$data" ${wal:+"$wal"}; do
@@ -20,7 +22,7 @@ give_data() {
     as_user "$2" && acting_as "$as" flush_data . || return 1
   done
 }
-# `keep_copy PATH` saves a file in `replaced/`, for people. That folder outlasts the change.
+# `keep_copy PATH` saves a copy in `replaced/` for operators. The copy remains after the change.
 keep_copy() {
   [ ! -f "$1" ] || { durable_mkdir "$state/replaced" && cp -p -- "$1" "$state/replaced/" && flush_new "$state/replaced/${1##*/}"; }
 }
@@ -32,7 +34,7 @@ hand_over() {
   [ -e "$_saved/swapped" ] && [ -z "$(outcome)" ] && read_hand_over <"$state/next/hand-over" || return 1
   _obsolete=$(tail -n +9 -- "$state/next/hand-over") _new=$units/$new_service.service
   guard "$units" "${key%/*}/"
-  # Data that cannot be given away cannot be given back either, so the member must not be stopped for that.
+  # Check the paths before stopping the member: if changing the owner is refused, the rollback would fail too.
   [ "$old_user" = "$new_user" ] || guard "${data%/*}/" ${wal:+"${wal%/*}/"}
   while IFS= read -r _path; do
     [ -f "$_path" ] || continue

@@ -1,5 +1,5 @@
-# `hang_up_once_closed PID` watches an etcd that is about to be stopped, in the background, and ends it once
-# it has closed its WAL and its database.
+# `hang_up_once_closed PID` watches an etcd that is about to be stopped, in the background, and sends it
+# SIGHUP once it has closed its WAL and its database.
 #
 # etcd 3.4 to 3.7 syncs and closes the WAL, then commits and closes the database (server/etcdserver/server.go,
 # run). After that it only waits up to a second for idle connections of its peers (server/embed/etcd.go,

@@ -1,5 +1,5 @@
-# The start of every script. src/ssh/shell.ts sets the environment and frames the answer, but the login's
-# umask would be inherited.
+# The start of every script. src/ssh/shell.ts sets the environment and frames the output, but does not reset
+# the umask of the login user.
 #
 # `script/generate` stores the scripts in sh.json, and src/host/scripts.ts adds this head and their includes.
 # Comment lines are dropped, because every byte is sent. ShellCheck reads the scripts, and the tests run them

@@ -1,5 +1,5 @@
-# `keep_binary FILE STORE` saves a binary that this action did not install as STORE/replaced/NAME, before a link
-# takes its place.
+# `keep_binary FILE STORE` saves a binary that this action did not install as STORE/replaced/NAME, before a
+# symlink replaces it.
 
 . lib/durable.sh
 

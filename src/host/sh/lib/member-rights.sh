@@ -1,4 +1,4 @@
-# Functions that work with the rights of an etcd process, because that process chose the paths.
+# Functions that run with the permissions of an etcd process, because that process chose the paths.
 # They need $pid, $uid, $gid, $groups (with commas) and $container (its cgroups in base64; empty in a service).
 
 # Sets $drop to the prefix that runs a program as the process's user.
@@ -14,7 +14,8 @@ member_read() (
   member_user
   [ -n "$container" ] || { $drop test -f "$1" && exec timeout 5 $drop head -c 262144 -- "$1"; exit 1; }
   [ -f "/proc/$pid/root$1" ] && [ -s "/proc/$pid/root$1" ] && exec <"/proc/$pid/root$1" || exit 1
-  # An absolute link would lead to the host's files, which are on none of the container's mounts.
+  # An absolute symlink could lead to a file of the host, so require the file to be on one of the container's
+  # mounts.
   mount=$(sed -n 's/^mnt_id:[[:space:]]*//p' /proc/self/fdinfo/0)
   grep -q "^$mount " "/proc/$pid/mountinfo" && exec timeout 5 $drop head -c 262144 /proc/self/fd/0
 )

@@ -1,18 +1,18 @@
-# Moves a member's folders as part of an unconfirmed change, and back. It needs lib/roll.sh, the lock,
+# Moves a member's directories as part of an unconfirmed change, and back. It needs lib/roll.sh, the lock,
 # `$service` and `$units`.
 #
-# These files in `previous/` are the record of a move. Each is on disk before the work that it stands for:
-# - `moves` has a line each for the service user and a timestamp.
-# - `move-1`, `move-2` have a line each for the old and the new path of a folder that may have left.
-# - `arrived` says that all folders and the new unit are in place.
+# These files in `previous/` record a move. Each is synced before the step that depends on it:
+# - `moves` has one line each for the service user and a timestamp.
+# - `move-1` and `move-2` have one line each for the old and new path of a directory that may have been moved.
+# - `arrived` exists once all directories and the new unit are in place.
 
 # shellcheck disable=SC2030,SC2031 # on_folder's parts run in its subshell
 
 . lib/as-user.sh
 . lib/sha256.sh
 
-# `on_folder ACT FROM TO` works on one folder as the service user, so that a link in it cannot lead to other
-# users' files. ACT is `check`, `there` or `back`. Each may be interrupted anywhere, and repeated.
+# `on_folder ACT FROM TO` works on one directory as the service user, so that a link in it cannot lead to
+# other users' files. ACT is `check`, `there` or `back`. Each may be interrupted anywhere, and repeated.
 # A copy to another disk is compared with its original, which is kept under a new name; that name is printed.
 on_folder() (
   exec 8<&-
@@ -27,7 +27,8 @@ on_folder() (
   case $act in
     there) move_folder "$from" "$to" ;;
     back)
-      # The original is used only if it equals the copy. Otherwise the member has written and voted since.
+      # Reuse the original only if it equals the copy. Otherwise the member has written and voted since the
+      # move.
       if [ -e "$to" ] && [ -e "$from.moved-$when" ] && [ "$(sums_of "$to")" = "$(sums_of "$from.moved-$when")" ]; then
         rename_folder "$to" "$to.moving"
         rename_folder "$from.moved-$when" "$from"
@@ -46,8 +47,8 @@ rename_folder() {
   [ ! -e "$2" ] || stop 1 "$2 already exists"
   durable_rename "$1" "$2" || exit 1
 }
-# A copy is complete if its original was renamed. That the original is missing proves nothing, because its
-# disk may not be mounted.
+# A copy is complete if its original was renamed. A missing original is not enough, because its disk may be
+# unmounted.
 finish_copy() {
   for original in "$1".moved-*; do :; done
   [ -e "$1" ] || [ -e "$2" ] || [ ! -e "$original" ] || [ ! -e "$2.moving" ] || rename_folder "$2.moving" "$2"
@@ -74,8 +75,8 @@ put_unit() {
   cat >"$temp" && chmod 0644 -- "$temp" && durable_install "$temp" "$units/$service.service" && systemctl daemon-reload
 }
 
-# Stops the member, and has its unit refuse every start, also after a reboot. etcd would take a folder that is
-# missing for a new one, and fill it.
+# Stops the member and blocks every start of its unit, even after a reboot. If etcd started while a directory
+# is missing, it would create a new, empty one.
 stop_for_move() {
   _unit=$units/$service.service _fence='AssertPathExists=!/'
   [ ! -f "$_unit" ] || grep -q -x -F -e "$_fence" -- "$_unit" ||
@@ -84,10 +85,10 @@ stop_for_move() {
   case $(property "$service" ActiveState) in inactive | failed) ;; *) systemctl stop -- "$service.service" ;; esac
 }
 
-# Succeeds if the member has joined the cluster from its new place. There is nothing to undo then.
+# Succeeds if the member has joined the cluster from its new directories, in which case the move is kept.
 has_arrived() { [ -f "$state/previous/arrived" ] && [ "$(property "$service" ActiveState)" = active ]; }
 
-# Brings back the folders that have left, the last one first. The caller then puts the unit back.
+# Moves the directories back in reverse order. The caller then restores the unit.
 move_back() {
   durable_remove "$state/previous/arrived" || return 1
   for _step in "$state/previous/move-2" "$state/previous/move-1"; do

@@ -1,5 +1,5 @@
-# `own_state FOLDER` creates a state folder that only root can read. It also closes an existing one and its
-# parent, which earlier versions left readable. Needs private-way.sh.
+# `own_state DIRECTORY` creates a state directory that only root can read. It also restricts an existing one
+# and its parent, which earlier versions left world-readable. Needs private-way.sh.
 
 . lib/durable.sh
 

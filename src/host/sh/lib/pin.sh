@@ -1,8 +1,8 @@
-# Access to folders that another tool gave to the user of etcd. Needs lib/private-way.sh.
+# Safe access to directories of an adopted member that the service user owns. Needs lib/private-way.sh.
 #
-# `pin PATH` enters the parent of PATH like `approach`. It also accepts a path that is not private, if the
-# kernel confirms that no link led elsewhere. The caller must not follow `./$last`, which may be a link then.
-# `$safe` is the nearest private folder.
+# `pin PATH` enters the parent of PATH like `approach`. It also accepts a path that non-root users can write
+# to, if the kernel confirms that no symlink was followed. The caller must not follow `./$last`, which may
+# then be a symlink. `$safe` is the nearest directory that only root can write to.
 
 # shellcheck disable=SC2034 # the caller reads $safe
 pin() {
@@ -15,8 +15,8 @@ pin() {
   [ "$(env pwd -P)" = "${1%/*}" ] || return 29
 }
 
-# `enter_folder_of PATH` enters the folder of the file that PATH leads to, and sets `$leaf` to its name. A link
-# that another user controls must lead to a folder of that user.
+# `enter_folder_of PATH` enters the directory of the file that PATH leads to, and sets `$leaf` to its name. A
+# link that another user controls must lead to a directory of that user.
 enter_folder_of() {
   if approach "$1"; then leaf=$last; return 0; elif [ $? -ne 29 ]; then return 1; fi
   _user=$(stat -c %u -- .) _plain=${PWD%/}/$_rest

@@ -2,15 +2,15 @@
 #
 # A path is private if root owns each directory on it, from / down, and nobody else can write there, with or
 # without the sticky bit. Then nobody else can replace a name or a link on it, so no script has to win a race.
-# Each directory is checked after it is entered, and before a name is looked up in it. Directories that belong
-# to etcd are handed over from the inside, and root goes no deeper. (The current user counts as root, because
-# tests do not always run as root.)
+# Each directory is checked after it is entered, and before a name is looked up in it. Root changes the owner
+# of etcd's own directories from inside them, and goes no deeper. (The current user is treated as root,
+# because tests do not always run as root.)
 #
 # `approach PATH` enters the parent of PATH, following links. `$last` is then its name there, which is not a
-# link, or `.`. With `making=yes`, missing folders are created, which needs lib/durable.sh.
+# link, or `.`. With `making=yes`, missing directories are created, which needs lib/durable.sh.
 # `enter PATH` enters PATH, which must be private too.
-# Both return 28 if a folder is missing, and 29 if the path is not private. `$exposed` is then the directory,
-# and `$openness` its mode and owner.
+# Both return 28 if a directory is missing, and 29 if the path is not private. `$exposed` is then the
+# directory, and `$openness` its mode and owner.
 #
 # `guard PATH...` exits with 29 unless the existing part of each path is private.
 # `ahead PATH...` checks all directories on these paths in advance, with one process. That is just as safe: a

@@ -1,5 +1,5 @@
-# The common part of the scripts of a restore. It consumes their first five arguments: the state folder, the
-# service, its user, the data directory, and the WAL directory ('' if it is inside the data directory).
+# The common part of the scripts of a restore. It consumes their first five arguments: the state directory,
+# the service, its user, the data directory, and the WAL directory ('' if it is inside the data directory).
 #
 # The new data is built beside the old, as $new and $new_log. The service user does all work on both, because
 # it controls their paths. While the drop-in $fence exists, systemd refuses to start the service.
@@ -19,7 +19,7 @@ turn=/run/etcd-deploy/$service.restore
 stop() { echo "$2" >&2; exit "$1"; }
 guard "$state" "${fence%/*}"
 [ "$user" != root ] || guard "$data" ${log:+"${log%/*}/"}
-# A blank host does not have the user yet, and nothing may run in its place.
+# On a new host the service user does not exist yet. Commands must then fail instead of running as root.
 as=false
 ! id -u -- "$user" >/dev/null 2>&1 || as_user "$user" || stop 23 'the host has neither setpriv nor runuser'
 # shellcheck disable=SC2086 # word splitting is intended
@@ -28,7 +28,7 @@ as_owner() { $with_environment $as "$@" 9>&-; }
 by_owner() { acting_as "$as" "$@" 9>&-; }
 # `trust PROGRAM` exits if root would run a program that another user can replace.
 trust() { [ "$user" != root ] || guard "$1"; }
-# Waits for a script that a dead run has left running. The lock's folder comes from lock.sh.
+# Waits for any script that an interrupted run left running. lock.sh creates the lock's directory.
 take_turn() { exec 9>>"$turn" && flock 9; }
 # `rename FROM TO` does nothing if FROM is missing, and never replaces anything.
 rename() {

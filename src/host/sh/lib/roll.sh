@@ -1,20 +1,20 @@
-# Functions for scripts that change a member under its revert timer. The script must set `$state`.
+# Functions for scripts that change a member while its rollback timer runs. The script must set `$state`.
 # The first line of `outcome` is `reverting`, `reverted` or `confirmed`. The second is the start time of the
-# process that a revert has restarted. `previous/` exists while a change is unconfirmed.
+# process that a rollback restarted. `previous/` exists while a change is unconfirmed.
 
 stop() { echo "$2" >&2; exit "$1"; }
 . lib/private-way.sh
 . lib/durable.sh
 . lib/own-state.sh
 
-# Locks the state folder until the script ends. Only root can open the lock file, so no other user can block
-# it.
+# Locks the state directory until the script ends. Only root can open the lock file, so no other user can
+# block it.
 take_lock() {
   command -v flock >/dev/null || stop 31 'flock'
   own_state "$state" && exec 9>>"${state%/*}/.${state##*/}.lock" || exit 33
   flock -w 60 9 || stop 32 'locked'
-  # Earlier versions lock the folder itself, which any user could open then. So that lock is awaited only
-  # while systemd shows a revert in progress, and briefly by a revert itself ($1 is `revert`).
+  # Earlier versions lock the directory itself, which any user could open at the time. So wait for that lock
+  # only while systemd shows a rollback in progress, or briefly if this is the rollback ($1 is `revert`).
   exec 8<"$state"
   tries=0
   until flock -n 8; do
@@ -29,7 +29,7 @@ take_lock() {
 }
 outcome() { head -n 1 -- "$state/outcome" 2>/dev/null || :; }
 set_outcome() { printf '%s\n' "$@" | durable_write "$state/outcome"; }
-# Records the outcome and ends the change: a timer that fires after this finds nothing to revert.
+# Records the outcome and ends the change: a timer that fires after this finds nothing to roll back.
 end_change() { printf '%s\n' "$@" | durable_write "$state/outcome" "$state/previous" "$state/.done"; }
 unconfirmed() { [ -d "$state/previous" ]; }
 # shellcheck disable=SC2034 # whoever calls it reads it
@@ -58,8 +58,8 @@ await_restart() {
     sleep 0.1
   done
 }
-# Removes the revert timer and its units. The lock is held, so a revert that just fired is stopped before it
-# begins. With `detached` as $3, systemd's reload is not awaited.
+# Removes the rollback timer and its units. The lock is held, so a rollback that just fired is stopped before
+# it begins. With `detached` as $3, systemd's reload is not awaited.
 end_timer() {
   systemctl stop -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
   systemctl reset-failed -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
@@ -69,5 +69,5 @@ end_timer() {
   [ "${3-}" = detached ] || { forget_unit "$1"; return; }
   (exec </dev/null >/dev/null 2>&1 8<&- 9>&-; forget_unit "$1") &
 }
-# Has systemd drop a deleted service. It keeps one that a target wanted at the last reload.
+# Makes systemd unload a deleted service. It keeps a service that a target wanted at the last reload.
 forget_unit() { [ "$(property "$1" LoadState)" = not-found ] || systemctl daemon-reload; }

@@ -5,7 +5,7 @@ for cgroup in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
   if read -r pid && ! read -r _; then break; else pid=; fi 2>/dev/null <"$cgroup/system.slice/$1.service/cgroup.procs"
 done
 case $1 in pid:*) pid=${1#pid:} ;; esac
-# The only process in the cgroup is the main one. Otherwise systemd is asked.
+# If the cgroup has exactly one process, that is the main process. Otherwise ask systemd.
 [ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$1.service" 2>/dev/null) || pid=
 pid=${pid#MainPID=} pid=${pid:-0}
 . lib/coded.sh
@@ -19,7 +19,7 @@ if [ -f "$5/$1/authentication/cluster" ]; then
   if systemctl is-active --quiet -- "etcd-deploy-authentication-$1.service" 2>/dev/null; then timer=runs; else timer=gone; fi
   printf 'switched\t%s\n' $timer
 fi
-# A sandbox of systemd gives the process mounts of its own.
+# A service with systemd sandboxing has its own mount namespace.
 [ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || echo unconfined
 {
 . lib/sockets-of-process.sh

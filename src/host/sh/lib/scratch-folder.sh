@@ -1,7 +1,8 @@
-# Functions for a folder that exists only while heartbeats arrive on stdin.
+# Functions for a directory that exists only while heartbeats arrive on stdin.
 #
 # `open_scratch FOLDER MODE` creates it, and deletes it when the script ends. The process group $scratch_group
-# is killed before that. A lock shows that the folder is in use, so those left by a power loss are deleted too.
+# is killed first. A lock marks the directory as in use, so unlocked leftovers of a power loss are deleted
+# too.
 # `hold_scratch SECONDS` prints `ready`, and returns when stdin ends or is silent for that long.
 
 . lib/private-way.sh
@@ -25,7 +26,7 @@ open_scratch() {
   trap close_scratch EXIT
   trap 'exit 143' HUP INT TERM
   trap '' PIPE
-  # Another run may delete the new folder before it is locked.
+  # Another run may delete the new directory before it is locked.
   for _try in 1 2 3; do
     mkdir -m "$2" -- "$1" || exit 23
     ! { command exec 9<"$1" && flock 9 && [ -d "$1" ]; } || return 0

@@ -1,5 +1,5 @@
-# `serving SERVICE STATE-FOLDER` prints the service that runs the member. While a service is being renamed,
-# that is the former one as long as the new one has no unit. `renamed` has that name, then the unit's path.
+# `serving SERVICE STATE-DIRECTORY` prints the service that runs the member. During a rename, that is the old
+# service until the new unit exists. The file `renamed` has the old name, then the path of the new unit.
 
 serving() {
   if [ -f "$2/renamed" ] && { IFS= read -r _former && IFS= read -r _unit; } <"$2/renamed" && [ ! -e "$_unit" ]

@@ -1,4 +1,5 @@
-# `show_service SERVICE` prints what src/host/service.ts reads. `pid:PID` stands for etcd in a container.
+# `show_service SERVICE` prints the properties that src/host/service.ts parses. Pass `pid:PID` for a
+# container.
 
 service_properties="LoadState,ActiveState,SubState,Result,MainPID,NRestarts,UnitFileState,NeedDaemonReload,DropInPaths,\
 FragmentPath,InvocationID,ExecMainStartTimestamp,ActiveExitTimestampMonotonic,ConditionResult,ConditionTimestampMonotonic,\

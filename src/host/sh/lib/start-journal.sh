@@ -2,7 +2,7 @@
 #
 # Each start has its own invocation ID, which systemd's lines carry. journald misses that ID for a process
 # that exits at once, so its lines are also matched by PID. Any sender can forge fields without a leading
-# underscore (systemd.journal-fields(7)), so those count only if the sender is systemd.
+# underscore (systemd.journal-fields(7)), so those are trusted only if the sender is systemd.
 
 start_journal() {
   _unit=$1.service _id=$2 _pid=$3

@@ -1,16 +1,16 @@
-# Access to snapshots, and to data that was set aside. The user of etcd controls the path to that data, so no
-# link is followed there.
+# Safe access to snapshots and old data directories. The service user controls the path to old data, so no
+# symlink is followed there.
 
 . lib/private-way.sh
 
-# `enter_plain DIRECTORY` enters a directory. It fails if a link leads there that others than root control.
+# `enter_plain DIRECTORY` enters a directory. Fails if the path has a symlink that a non-root user controls.
 enter_plain() {
   if approach "$1/."; then return 0; elif [ $? -ne 29 ]; then return 1; fi
   _plain=${PWD%/}/$_rest
   _plain=${_plain%/.}
   cd -P -- "$_plain" 2>/dev/null && [ "$(env pwd -P)" = "$_plain" ]
 }
-# `open_plain FILE` opens such a file as descriptor 7. The kernel then says which file that really is.
+# `open_plain FILE` opens a file as descriptor 7, and verifies through /proc that no symlink was followed.
 open_plain() {
   enter_plain "${1%/*}" && [ -f "./${1##*/}" ] && [ ! -L "./${1##*/}" ] && command exec 7<"./${1##*/}" &&
     [ "$(readlink /proc/self/fd/7)" = "$(env pwd -P)/${1##*/}" ]

@@ -1,5 +1,5 @@
 # `each_freezer PID COMMAND...` runs the command with the control file of each cgroup (v1 or v2) that freezes
-# the process. The process itself only looks asleep.
+# the process. In /proc, a frozen process only appears to be sleeping.
 each_freezer() {
   _groups=/proc/$1/cgroup
   shift

@@ -7,7 +7,7 @@ thaw_cgroups() {
   timeout 10 systemctl thaw -- "$1.service"
   printf '%s\n' "$2" | while IFS= read -r _file; do
     case $_file in
-      # A slice also holds other services.
+      # Never thaw a slice, because it also contains other services.
       *.slice/cgroup.freeze | *.slice/freezer.state) ;;
       *.state) echo THAWED >"$_file" ;;
       *) echo 0 >"$_file" ;;

@@ -1,15 +1,17 @@
-# Replaces keys and certificates at the paths that another tool chose. Needs lib/roll.sh and `$state`.
+# Replaces the keys and certificates of an adopted member at their existing paths. Needs lib/roll.sh and
+# `$state`.
 # A list has one line for each pair: NAME<TAB>PATH OF KEY<TAB>PATH OF CERTIFICATE. The files beside the list
 # are NAME.key and NAME.crt.
 #
-# The folder of a pair often belongs to etcd's user, who can replace any name in it. So root opens no file
-# there. It works in a subfolder of its own, and only links and renames, which follow no symbolic link.
+# The service user often owns the directory of a key pair, and can replace any entry in it. So root opens no
+# file there. It works in its own subdirectory (the workbench), and uses only hard links and renames, which
+# follow no symlinks.
 
 . lib/pair-rules.sh
 . lib/pin.sh
 pairs_tab=$(printf '\t')
 
-# `workbench PATH` enters a subfolder beside that file, which only root can use.
+# `workbench PATH` enters a subdirectory next to the file that only root can access.
 workbench() {
   enter_folder_of "$1" || return 1
   _bench=$bench_prefix${state##*/} _parent=$(env pwd -P)
@@ -18,7 +20,8 @@ workbench() {
 }
 clear_workbench() { workbench "$1" && rm -f -- old key crt && cd -P .. && durable_rmdir "$_bench"; }
 
-# `link_old PATH KIND` enters the workbench, where `old` is then the file. It must hold PEM of only that kind.
+# `link_old PATH KIND` enters the working subdirectory, and hard-links the file there as `old`. The file must
+# contain only PEM of that kind.
 link_old() {
   workbench "$1" && rm -f -- old && ln -T -- "../$leaf" old && [ ! -L old ] && [ -f old ] || return 1
   if holds_key <old; then [ "$2" = key ]
@@ -28,7 +31,7 @@ link_old() {
   }
 }
 
-# `each_pair LIST COMMAND...` runs the command with `$pair`, `$key` and `$crt`, and leaves no workbench behind.
+# `each_pair LIST COMMAND...` runs the command with `$pair`, `$key` and `$crt` set, and then cleans up.
 each_pair() (in_each_pair "$@")
 in_each_pair() {
   _list=$1
@@ -42,21 +45,21 @@ in_each_pair() {
   done <"$_list"
 }
 
-# Saves a file with its owner, mode, ACL and label. The copy from an earlier attempt stays.
+# Saves a file with its owner, mode, ACL and SELinux label. A copy from an earlier attempt is kept.
 save_file() { # PATH KIND
   _saved=$state/previous/$pair.$2
   [ -f "$_saved" ] ||
     { link_old "$1" "$2" && cp -a -- old "$_saved.part" && durable_install "$_saved.part" "$_saved"; }
 }
 save_pair() { save_file "$key" key && save_file "$crt" crt; }
-# Saves all pairs that are about to be replaced, and then lists them for the revert.
+# Saves all pairs that are about to be replaced, and then lists them for the rollback.
 save_pairs() {
   [ -f "$state/next/pairs" ] || return 0
   each_pair "$state/next/pairs" save_pair && cat -- "$state/next/pairs" >>"$state/previous/pairs" &&
     flush_new "$state/previous/pairs"
 }
 
-# Puts a file on the workbench, with the attributes of the saved one.
+# Copies a file into the working subdirectory, with the attributes of the file that it will replace.
 prepare_file() { # PATH KIND FOLDER
   workbench "$1" && rm -f -- "$2" && cp -a -- "$state/previous/$pair.$2" "$2" &&
     { [ "$3" = "$state/previous" ] || cat -- "$3/$pair.$2" >"$2"; } &&

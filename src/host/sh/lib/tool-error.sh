@@ -1,5 +1,5 @@
-# `tool_error PROGRAM STATUS` prints why a program of etcd has failed, from its output on stdin. etcdutl can
-# exit without a word, and its last line is then only a report of progress.
+# `tool_error PROGRAM STATUS` prints why an etcd binary failed, given its output on stdin. etcdutl can exit
+# without an error message, and its last line is then only a progress message.
 
 tool_error() {
   _output=$(cat)

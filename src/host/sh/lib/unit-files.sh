@@ -1,10 +1,11 @@
-# Reads units and environment files as systemd does. The files on disk count, and not what systemd has loaded,
-# because every start by this action follows a daemon-reload. SERVICE is a unit's name without `.service`.
+# Parses units and environment files as systemd does. It reads the files on disk, not what systemd has loaded,
+# because this action reloads systemd before every start. SERVICE is a unit's name without `.service`.
 
 . lib/property.sh
 
-# `drop_ins SERVICE [PATH...]` prints the drop-ins of a service in the order in which systemd applies them. Of
-# several with one name, the most specific counts (systemd.unit(5)). Further paths come last in that choice.
+# `drop_ins SERVICE [PATH...]` prints the drop-ins of a service in the order in which systemd applies them.
+# Among files with the same name, the most specific wins (systemd.unit(5)). The extra paths have the lowest
+# precedence.
 drop_ins() {
   drop_names=$1 drop_stem=${1%%@*} drop_files=
   drop_roots='/run/systemd/system /run/systemd/generator /usr/local/lib/systemd/system /usr/lib/systemd/system /lib/systemd/system'
@@ -20,7 +21,7 @@ drop_ins() {
   note_drop_ins "$@"
   [ -z "$drop_files" ] || printf %s "$drop_files" | LC_ALL=C sort -s -u -t '	' -k 1,1 |
     while IFS='	' read -r _ drop_file; do
-      # A link to /dev/null masks the others of its name.
+      # A symlink to /dev/null masks the other drop-ins with the same name.
       [ ! -f "$drop_file" ] || printf '%s\n' "$drop_file"
     done
 }
@@ -32,7 +33,7 @@ note_drop_ins() { # PATH...
 }
 
 # `specifier SERVICE LETTER` sets `$meaning` to what a specifier stands for in a system service
-# (systemd.unit(5), SPECIFIERS). Fails for a letter that is none.
+# (systemd.unit(5), SPECIFIERS). Fails for an unknown specifier.
 specifier() {
   meaning=${1%%@*}
   case $2 in
@@ -82,7 +83,7 @@ each_specifier() (
   spec_text=$1 spec_is_plain=yes IFS=%
   shift
   set -f
-  # The last sign keeps an empty piece at the end.
+  # Append a separator, so that field splitting keeps an empty last field.
   spec_text=$spec_text%
   for spec_piece in $spec_text; do
     if [ "$spec_is_plain" = yes ]; then "$@" '' "$spec_piece"; spec_is_plain=no
@@ -107,7 +108,8 @@ environment_path() {
 
 # `assignments PATH NAMES` prints `LINE:NAME=VALUE` for the variables of an environment file whose names match
 # the regular expression (systemd src/basic/env-file.c). Continued lines are joined; quotes and other escapes
-# stay. A value ends at a line end inside quotes: after a forgotten quote, the secrets of others may follow.
+# stay. A quoted value is cut at the first newline, because an unclosed quote could expose the secrets after
+# it.
 assignments() {
   head -c 65536 -- "$1" | LC_ALL=C awk -v wanted="^($2)\$" '
     function finish() {

@@ -1,5 +1,6 @@
-# Functions for the time between switching authentication on and the proof of the logins. The script must set
-# `$state`. The file `cluster` in `$note` exists for that time, and `undone` once the switch is to be undone.
+# Functions for the period between enabling authentication and verifying the logins. The script must set
+# `$state`. The file `cluster` in `$note` exists during that period, and `undone` once a rollback is
+# requested.
 
 . lib/roll.sh
 . lib/etcdctl-environment.sh
@@ -11,7 +12,7 @@ unproven() { [ -f "$note/cluster" ]; }
 ask() { printf '%s\n' "$password" | $with_environment timeout -k 1 20 "$@"; }
 remove_note() { durable_remove -r "$note"; }
 mark_undone() { : >"$note/undone" && flush_new "$note/undone"; }
-# Removes the note and ends the timer. The lock must be held, so that the timer is not at work.
+# Removes the marker files and stops the timer. The caller must hold the lock, so that the timer is idle.
 forget() {
   remove_note || return
   systemctl stop -- "$unit.service" 2>/dev/null

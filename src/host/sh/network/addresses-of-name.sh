@@ -1,4 +1,4 @@
-# Prints the addresses that a host name has on this host, as far as they are the host's own.
+# Resolves a host name on this host, and prints those addresses that are assigned to this host.
 # Argument: the name.
 
 found=$(timeout 20 getent ahosts -- "$1")

@@ -1,10 +1,10 @@
 # Listens on a port until stdin ends, for at most 20 s.
-# Arguments: address to listen on, its port, the word to send to each client.
+# Arguments: address to listen on, its port, the text to send to each client.
 
 command -v systemd-socket-activate >/dev/null || { echo 'no systemd-socket-activate'; exit 21; }
 timeout 20 systemd-socket-activate --inetd --accept --listen="$1" echo "$3" >/dev/null 2>&1 &
 child=$!
-# The whole process group of timeout(1) gets the signal, because that of uutils does not pass it on.
+# Signal the whole process group, because the timeout(1) of uutils does not forward signals.
 trap 'kill -s TERM -- "-$child" "$child" 2>/dev/null; wait "$child"; exit 0' EXIT HUP INT TERM
 . lib/listens.sh
 tries=0

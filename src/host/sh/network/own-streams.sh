@@ -1,8 +1,8 @@
-# Prints those of the given members from which the running etcd reads a stream, over a connection of its own.
+# Prints those of the given members to which the running etcd has opened a raft stream.
 # Arguments: service, then member IDs.
 #
 # etcd logs the start and the end of each stream (server/etcdserver/api/rafthttp/stream.go, run). Only the
-# newest such line counts, so nothing is printed if the journal is cut short or lacks these lines.
+# newest such line is used, so nothing is printed if the journal is truncated or lacks these lines.
 
 . lib/property.sh
 id=$(property "$1" InvocationID)

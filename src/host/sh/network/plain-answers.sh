@@ -1,5 +1,5 @@
 # Sends a request without TLS to each socket, and prints a line for each: `answers`, `closed` or `unknown`.
-# A port with TLS hangs up, or says 400. Exits with 21 without bash.
+# A TLS port closes the connection or responds with 400. Exits with 21 if bash is missing.
 # Arguments: ADDRESS PORT for each socket.
 
 command -v bash >/dev/null || exit 21

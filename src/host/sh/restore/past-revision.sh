@@ -1,6 +1,6 @@
-# Prints what shows how far a cluster's revision had got. The first line has the notes of the latest destroy
-# and the latest restore, in base64. The others are pages of its database. Writes nothing.
-# Arguments: the service's state folder, the data directory, the cluster's ID.
+# Prints the data from which a cluster's last revision is determined. The first line has the marker files of
+# the latest destroy and the latest restore, in base64. The other lines are database pages. Read-only.
+# Arguments: the service's state directory, the data directory, the cluster's ID.
 
 . lib/private-way.sh
 . lib/database-pages.sh

@@ -1,4 +1,5 @@
-# Runs etcdctl against the etcd of restore-closed.sh. Exits with 22 and the end of its log if that has exited.
+# Runs etcdctl against the temporary etcd of restore-closed.sh. If that etcd has exited, prints the end of its
+# log and exits with 22.
 # Arguments: those of lib/restore.sh, seconds, etcdctl, then its arguments.
 
 . lib/restore.sh

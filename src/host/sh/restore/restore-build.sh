@@ -1,7 +1,7 @@
 # Builds a member's new data from a snapshot, beside the old data, which may be in use.
-# Arguments: those of lib/restore.sh, the snapshot in a folder that only root can enter, the cluster token,
+# Arguments: those of lib/restore.sh, the snapshot in a directory that only root can enter, the cluster token,
 # the tool that restores it, then the flags of that tool.
-# stdin: CA, certificate and key for the closed start, each as one line of base64.
+# stdin: CA, certificate and key for the temporary etcd of restore-closed.sh, each as one line of base64.
 
 set -e
 . lib/restore.sh
@@ -18,7 +18,7 @@ must_not_be_committed
 discard_new
 by_owner durable_mkdir "$data"
 [ -z "$log" ] || by_owner durable_mkdir "${log%/*}/"
-# The service user cannot enter the snapshot's folder, so it gets the file as a descriptor.
+# The service user cannot enter the snapshot's directory, so it gets the file as a descriptor.
 chmod 0644 -- "$snapshot"
 said=$(as_owner "$tool" snapshot restore /proc/self/fd/6 --data-dir="$new" ${log:+"--wal-dir=$new_log"} "$@" 6<"$snapshot" 2>&1) ||
   { status=$? && stop 22 "$(printf '%s\n' "$said" | tool_error "$tool" $status)"; }

@@ -10,7 +10,7 @@ shift
 trust "$1"
 take_turn || exit
 
-# The kernel takes the ports of outgoing connections from above this range.
+# This range is below the kernel's ephemeral ports, so it cannot collide with outgoing connections.
 while port=$(($(od -An -N2 -tu2 /dev/urandom) % 9000 + 20000)) && listens $port; do :; done
 echo $port >"$state/restore-port" || exit
 for side in '' peer-; do
@@ -20,7 +20,8 @@ done
 setsid env -i PATH="$PATH" "$any_machine" $as "$@" --data-dir="$new" ${log:+"--wal-dir=$new_log"} --client-cert-auth --peer-client-cert-auth \
   --listen-client-urls="https://127.0.0.1:$port" </dev/null >"$state/restore-log" 2>&1 9>&- &
 etcd=$!
-# A leader that is asked to stop waits for a successor. etcd has synced all that it acknowledged.
+# Use SIGKILL, because on SIGTERM a leader waits to transfer leadership. etcd has synced all acknowledged
+# writes.
 trap 'kill -s KILL -- $etcd -$etcd 2>/dev/null; wait $etcd' EXIT
 trap 'exit 143' HUP INT TERM PIPE
 until listens $port; do

@@ -1,5 +1,5 @@
-# Records that a restore has begun, and keeps the service from starting, also after a reboot. A member that
-# runs goes on serving. Arguments: those of lib/restore.sh, the record.
+# Records that a restore has begun, and keeps the service from starting, even after a reboot. A running member
+# keeps serving. Arguments: those of lib/restore.sh, the record.
 
 set -e
 . lib/restore.sh

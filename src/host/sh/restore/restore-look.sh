@@ -1,9 +1,9 @@
-# Prints the record of the host's latest restore, and what could hinder a new one. Writes nothing.
+# Prints the record of the host's latest restore, and anything that could block a new one. Read-only.
 # Arguments: those of lib/restore.sh.
 
 . lib/restore.sh
 
-# A script of a dead run may be about to change the record.
+# A script from an interrupted run may be about to change the record.
 [ ! -e "$turn" ] || flock -s -w 10 "$turn" true
 for file in "$state/restore" "$state/restored"; do
   [ -f "$file" ] || continue

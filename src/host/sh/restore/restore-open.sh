@@ -15,7 +15,7 @@ if [ "$2" = disable ]; then
   forget_dependents "$service"
 else
   [ ! -e "$new/member" ] || [ -e "$new/$3" ] || exit 21
-  # The closed start may have defragmented the database (see sync-database.sh).
+  # The temporary etcd of restore-closed.sh may have defragmented the database (see sync-database.sh).
   [ ! -e "$new/member" ] || by_owner flush "$new/member/snap"
   [ -z "$log" ] || rename "$new_log" "$log"
   rename "$new/member" "$data/member"
@@ -27,10 +27,11 @@ else
   [ "$2" != enable ] || durable_enable "$service" --no-reload
 fi
 discard_new
-# These notes were about the old cluster.
+# These marker files belong to the old cluster.
 durable_remove "$state/bootstrap" "$state/downgrade" "$state/health-before" "$state/turn" "$state"/turn-*
 remove_fence
-# The fence only asserts that its own file is missing. So unless the unit is new, the reload can wait.
+# The drop-in that blocks starts has no effect once its file is deleted, so only a new unit needs a reload
+# first.
 if [ "$2" != disable ] && [ "$loaded" = 'LoadState=loaded NeedDaemonReload=no ' ]; then
   start
   systemctl daemon-reload

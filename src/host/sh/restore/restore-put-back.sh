@@ -1,4 +1,4 @@
-# Undoes a restore that is not committed: deletes the new data, and gives the old data its name again.
+# Rolls back an uncommitted restore: deletes the new data, and renames the old data back.
 # Arguments: those of lib/restore.sh, the suffix of the old data, `start` if the member was running, and
 # `keep` if the record stays for now.
 
@@ -13,6 +13,6 @@ discard_new
 rename "$data/member.$1" "$data/member"
 remove_fence
 systemctl daemon-reload
-# A member without its log could bootstrap an empty cluster.
+# A member without its WAL could bootstrap an empty cluster.
 if [ "$2" = start ] && as_owner test -d "${log:-$data/member/wal}"; then start; fi
 [ "$3" = keep ] || forget

@@ -4,6 +4,6 @@ set -e
 . lib/restore.sh
 take_turn
 
-# The restore may have been cancelled while this script waited for its turn.
+# The restore may have been cancelled while this script waited for the lock.
 [ "$1" != restore ] || [ -f "$fence" ] || is_committed || stop 23 "$fence is missing"
 write "$state/$1" "$2"

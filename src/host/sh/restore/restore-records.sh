@@ -1,4 +1,5 @@
-# Prints the records of all unfinished restores on the host, one a line. Argument: the action's state folder.
+# Prints the records of all unfinished restores on the host, one per line. Argument: the action's state
+# directory.
 
 . lib/private-way.sh
 

@@ -1,8 +1,8 @@
-# Stops the service after restore-fence.sh, and kills an etcd that has not ended a second after it was told to.
+# Stops the service after restore-fence.sh, and kills etcd if it is still running a second after SIGTERM.
 # Arguments: those of lib/restore.sh, then `kill`, or `wait` if it must not be killed.
 #
-# No client is served meanwhile, and etcd may wait for seconds on watches, and without end on a peer that is
-# gone. The kill loses nothing that a put-back needs: etcd syncs its WAL before it acknowledges a write, and
+# The cluster is unavailable during this step, and etcd may wait seconds for watches, or forever for a lost
+# peer. The kill loses nothing that a rollback needs: etcd syncs its WAL before it acknowledges a write, and
 # replays it at the next start, as after a power loss. The database has the last writes too, because etcd
 # commits it ten times a second by default.
 
@@ -11,12 +11,12 @@ set -e
 . lib/hang-up.sh
 take_turn
 
-# The restore may have been put back while this script waited for its turn.
+# The restore may have been rolled back while this script waited for the lock.
 [ -f "$fence" ] || stop 23 "$fence is missing"
 pid=$(property "$service" MainPID)
 [ "$pid" != 0 ] || has_unit || exit 0
 (exec 9>&-; hang_up_once_closed "$pid")
-# Units that depend on etcd stop first, and take the time that they need.
+# Units that depend on etcd stop first, with no time limit.
 rounds=0
 until timeout 0.5 systemctl stop -- "$service.service"; do
   [ $? -eq 124 ] || exit 1

@@ -1,5 +1,5 @@
-# Revokes leases in the etcd of restore-closed.sh. A lease may run out meanwhile, so failures are only printed,
-# and the caller must look at what is left.
+# Revokes leases in the temporary etcd of restore-closed.sh. A lease may expire meanwhile, so failures are
+# only printed, and the caller must check which leases remain.
 # Arguments: those of lib/restore.sh, etcdctl, then the IDs in hex.
 
 . lib/restore.sh

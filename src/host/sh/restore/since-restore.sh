@@ -1,5 +1,5 @@
 # Prints the seconds since the record of a restore was written, and a second line if a snapshot of the
-# restored cluster was taken after that. Writes nothing.
+# restored cluster was taken after that. Read-only.
 # Arguments: the record, snapshot-dir, the cluster's ID.
 
 [ -f "$1" ] || exit 0

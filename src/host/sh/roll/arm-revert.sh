@@ -1,9 +1,7 @@
-# Saves a member's files and starts the timer that reverts its change. Prints the PID that the service had
-# before.
-# Arguments: state folder, service, revert unit, seconds, bin-dir, store in it, unit folder, revert script,
-# then NAME PATH for each file.
-# The revert script is not sent on stdin: stdin ends early if the client dies, and half a script would revert
-# nothing.
+# Backs up a member's files and starts the timer that rolls its change back. Prints the service's current PID.
+# Arguments: state directory, service, rollback unit, seconds, bin-dir, store in it, unit directory, rollback
+# script, then NAME PATH for each file.
+# The rollback script is an argument because stdin ends early if the client dies, which would truncate it.
 
 state=$1 service=$2 revert=$3 seconds=$4 bin=$5 store=$6 units=$7 script=$8
 shift 8
@@ -24,7 +22,7 @@ undo() {
   exit "$1"
 }
 
-# Saves the links, the files and the revert script, and renames the finished copy to `previous/`.
+# Saves the links, the files and the rollback script, and renames the finished copy to `previous/`.
 keep() {
   durable_remove -r "$state/.previous" "$state/.done" "$state/outcome" && mkdir -m 0700 -- "$copy" || return 1
   for tool in etcd etcdctl etcdutl; do
@@ -41,8 +39,8 @@ keep() {
   printf '%s' "$script" >"$copy/revert" && printf '%s\n' "$service" "$bin" "$units" "$since" >"$copy/places" || return 1
   flush "$copy"/* "$copy" && made=yes && durable_rename "$copy" "$state/previous"
 }
-# Succeeds if systemd has certainly read the files of a service as they are now. It only compares times of
-# modification, so it would miss a file that was moved or copied in with an older one.
+# Succeeds if systemd has definitely loaded the current files of a service. systemd compares only modification
+# times, so it misses a file that was moved or copied in with an older time.
 is_loaded() (
   shown=$(systemctl show -p NeedDaemonReload,FragmentPath,DropInPaths -- "$1.service") || exit
   case $shown in *NeedDaemonReload=no*) ;; *) exit 1 ;; esac
@@ -62,18 +60,19 @@ if unconfirmed; then
 fi
 end_timer "$revert" "$units"
 
-# The restart must use the unit that is on disk. The reload comes before the revert unit is written, so that
-# no target holds on to that one, and systemd can forget it without another reload.
+# The restart must use the unit on disk. Reload before writing the rollback unit, so that no target references
+# that unit and systemd can unload it without another reload.
 is_loaded "$service" || systemctl daemon-reload &
 reloading=$!
-# Files that are already saved stay: a revert must restore the state before the first unconfirmed change.
+# Keep an existing backup: a rollback must restore the state before the first unconfirmed change.
 unconfirmed || keep "$@" || undo 24
 wait $reloading || undo 22
 
-# A second unit retries until the revert succeeds, so that etcd waits only for the first tries at boot.
+# A second unit retries until the rollback succeeds, so that at boot etcd waits only for the first attempts.
 again="systemd-run --quiet --unit=$revert-again --property=SyslogIdentifier=etcd-deploy"
 again="$again /bin/sh -c \"while [ -e $state/previous/revert ]; do sleep 5; /bin/sh $state/previous/revert; done\""
-# The unit also runs at boot. A reboot drops the timer, and would leave the change unconfirmed for good.
+# The unit also runs at boot, because a reboot cancels the timer and would leave the change unconfirmed
+# forever.
 umask 022
 durable_write "$units/$revert.service" <<UNIT || undo 24
 [Unit]
@@ -89,7 +88,7 @@ UNIT
 link=$units/multi-user.target.wants/$revert.service
 { durable_mkdir "${link%/*}" && ln -s -f -T -- "$units/$revert.service" "$link" && flush_names "$link"; } || undo 24
 start_timer() { systemd-run --quiet --on-active="$seconds" --timer-property=AccuracySec=100ms --unit="$revert"; }
-# systemd finds a new unit by the time of its folder, which a file system with coarse times may not change.
+# systemd detects a new unit by its directory's mtime, which may not change if timestamps are coarse.
 start_timer 2>/dev/null || {
   systemctl reset-failed -- "$revert.timer" 2>/dev/null
   systemctl daemon-reload && start_timer

@@ -1,7 +1,7 @@
-# Reads what decides whether a member may be restarted, or its host rebooted, and writes nothing. Prints rows
+# Gathers the facts that decide whether a member may be restarted or its host rebooted. Read-only. Prints rows
 # `KEY<TAB>VALUE...`.
-# Arguments: those of lib/boot.sh, the folder that stands for / (empty but in tests), the database, the
-# folder of the log, then the paths that etcd needs to start.
+# Arguments: those of lib/boot.sh, a prefix for system paths (empty except in tests), the database, the WAL
+# directory, then the paths that etcd needs to start.
 
 . lib/boot.sh
 root=$1 database=$2 log=$3
@@ -35,14 +35,14 @@ running_services | sed 's/^/service	/'
 
 for path; do [ ! -e "$path" ] || lasting "$path"; done
 for word in $(systemctl show -p FragmentPath,DropInPaths,EnvironmentFiles -- "$service.service"); do
-  # Generators write their files again at each boot, also those for all services.
+  # Skip generated files, which are recreated at each boot, and the drop-ins that apply to all services.
   case ${word#*=} in
     /run/systemd/generator* | */service.d/*) ;;
     /*) [ ! -e "${word#*=}" ] || lasting "${word#*=}" ;;
   esac
 done
 
-# Scripts get a clean environment, so only a process further up knows where this connection comes from.
+# Scripts get a clean environment, so read SSH_CONNECTION from an ancestor process.
 pid=$$
 while [ "${pid:-0}" -gt 1 ]; do
   ends=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/environ" | sed -n 's/^SSH_CONNECTION=//p')

@@ -1,5 +1,5 @@
-# Removes the staged files, unless they belong to an unconfirmed change, whose revert removes them.
-# Argument: state folder.
+# Removes the staged files, unless they belong to an unconfirmed change, whose rollback removes them.
+# Argument: state directory.
 
 state=$1
 . lib/roll.sh

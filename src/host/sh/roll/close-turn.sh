@@ -1,6 +1,6 @@
-# Waits for the services that ran before a reboot, and notes that the member's turn is over. Prints a row
-# `UNIT<TAB>STATE` for each that does not run. The state is `ended` if nothing is wrong with that. The turn stays
-# open while a service is down, so that the next run looks at it again.
+# Waits for the services that ran before a reboot, and marks the member as done. Prints `UNIT<TAB>STATE` for
+# each service that is not running; the state is `ended` if that is expected. While a service is down, the
+# member is not marked as done, so that the next run checks it again.
 # Arguments: those of lib/boot.sh, and the seconds to wait.
 
 . lib/boot.sh

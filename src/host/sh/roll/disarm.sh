@@ -1,16 +1,16 @@
-# Confirms a change and removes its revert timer. Prints `confirmed`, `reverted`, or nothing if no timer was
+# Confirms a change and removes its rollback timer. Prints `confirmed`, `reverted`, or nothing if no timer was
 # set.
-# Arguments: state folder, revert unit, unit folder, line for the journal or '', and the marker of the member's
-# unfinished turn or ''.
+# Arguments: state directory, rollback unit, unit directory, line for the journal or '', and the content of
+# the marker file for the member's unfinished step or ''.
 
 state=$1 revert=$2 units=$3 line=$4 turn=${5-}
 . lib/roll.sh
 . lib/journal.sh
 . lib/dependents.sh
 
-# A renamed service takes over the records that outlast a run: its latest restore, and the directories that its
-# data was in. A record that cannot be moved does not fail the confirmed change. Without the directories,
-# remove-old-data takes what was set aside there for another service's, and keeps it.
+# A renamed service inherits the persistent records of the old name: its latest restore and its former data
+# directories. Failing to move a record does not fail the confirmed change. Without the directory list,
+# remove-old-data assumes that old data there belongs to another service, and keeps it.
 inherit_records() {
   [ -f "$state/.done/hand-over" ] && IFS= read -r former <"$state/.done/hand-over" || return 0
   [ "$former" != "${state##*/}" ] && [ "$(property "$former" LoadState)" = not-found ] || return 0
@@ -25,7 +25,8 @@ inherit_records() {
 take_lock
 if unconfirmed; then
   [ "$(outcome)" != reverting ] || exit 21
-  # The marker comes first, because no timer reminds the next run of a confirmed change.
+  # Write the marker file first: once the change is confirmed, nothing else shows that work remains on this
+  # member.
   [ -z "$turn" ] || printf '%s\n' "$turn" | durable_write "$state/turn" || exit 23
   end_change confirmed || exit 23
   # A failure of the journal does not undo the confirmation.

@@ -1,4 +1,4 @@
-# Deletes the note of a member's turn. Arguments: see lib/boot.sh.
+# Deletes the marker file of a member's restart or reboot. Arguments: see lib/boot.sh.
 
 . lib/boot.sh
 guard "$state"

@@ -1,4 +1,4 @@
-# Creates an empty `next/` that only root can read. Argument: state folder.
+# Creates an empty `next/` that only root can read. Argument: state directory.
 
 state=$1
 . lib/roll.sh

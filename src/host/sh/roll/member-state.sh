@@ -1,4 +1,4 @@
-# Prints the state of the service, and whether a change is unconfirmed. Arguments: service, state folder.
+# Prints the state of the service, and whether a change is unconfirmed. Arguments: service, state directory.
 
 . lib/show-service.sh
 [ ! -d "$2/previous" ] || echo Unconfirmed=yes

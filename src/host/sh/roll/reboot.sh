@@ -1,5 +1,5 @@
-# Asks systemd to reboot the host, unless that has happened. Exits with 24 if no reboot is under way.
-# Arguments: those of lib/boot.sh, the ID of the boot that is to end, and a line for the journal.
+# Asks systemd to reboot the host, unless it has already rebooted. Exits with 24 if no reboot is under way.
+# Arguments: those of lib/boot.sh, the boot ID before the reboot, and a line for the journal.
 
 . lib/boot.sh
 . lib/dependents.sh
@@ -10,5 +10,5 @@ note_dependents "$service" || { echo "cannot write in $state" >&2; exit 24; }
 journal "$2"
 # If /run/nextroot is mounted, systemctl would restart only userspace, which keeps the kernel and the boot ID.
 export SYSTEMCTL_SKIP_AUTO_SOFT_REBOOT=1
-# The shutdown may end systemctl before that has its answer.
+# The shutdown may kill systemctl before it receives a reply.
 systemctl reboot || [ $? -gt 128 ] || [ "$(system_state)" = stopping ] || exit 24

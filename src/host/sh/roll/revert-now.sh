@@ -1,12 +1,12 @@
-# Reverts a change now, and prints the outcome, or nothing if no timer was set. systemd runs the revert, as
-# for the timer, so it survives a lost connection and never runs twice at once.
-# Arguments: state folder, revert unit, unit folder, service.
+# Rolls a change back now, and prints the outcome, or nothing if no timer was set. The rollback runs in the
+# same systemd unit that the timer starts, so it survives a lost connection and never runs twice at once.
+# Arguments: state directory, rollback unit, unit directory, service.
 
 state=$1 revert=$2 units=$3 service=$4
 . lib/roll.sh
 
 guard "$state" "$units"
-# A move of data holds the lock for as long as its copy takes, and may end well.
+# A data move holds the lock for as long as its copy takes, and may still succeed, so wait without a timeout.
 { [ ! -f "$state/next/moves" ] && [ ! -f "$state/previous/moves" ]; } || flock "${state%/*}/.${state##*/}.lock" true
 if unconfirmed; then
   # A power loss may have left the unit of an earlier release empty, which systemd treats as masked.

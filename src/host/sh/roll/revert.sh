@@ -16,7 +16,7 @@ state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/their-pairs.sh
 . lib/dependents.sh
 
-# Only a run of the action or another revert can hold this lock.
+# Only a run of the action or another rollback can hold this lock.
 take_lock revert
 previous=$state/previous
 unconfirmed || exit 0
@@ -25,7 +25,7 @@ tab=$(printf '\t') changed=$service
 guard "$bin" "$units"
 while IFS=$tab read -r name path; do guard "${path%/*}/"; done <"$previous/files"
 
-# Unchanged files are left alone: a rewritten CA would look like one that the process has not read yet.
+# Do not rewrite unchanged files: a new timestamp on the CA would suggest that the process has not loaded it.
 identity() { sha256sum <"$1" && stat -c '%a %u %g' -- "$1"; }
 same() { [ -f "$1" ] && [ -f "$2" ] && [ "$(identity "$1")" = "$(identity "$2")" ]; }
 put_back() {

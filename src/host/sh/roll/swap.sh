@@ -1,5 +1,5 @@
-# Installs the staged files and release of a member. The revert timer must be running.
-# Arguments: state folder, revert unit, bin-dir, store in it, then NAME PATH MODE OWNER for each file.
+# Installs the staged files and release of a member. The rollback timer must be running.
+# Arguments: state directory, rollback unit, bin-dir, store in it, then NAME PATH MODE OWNER for each file.
 
 state=$1 revert=$2 bin=$3 store=$4
 shift 4

@@ -1,4 +1,4 @@
-# Writes or deletes the marker file of an unfinished turn.
+# Writes or deletes the marker file of a member whose step in a rolling operation is unfinished.
 # Arguments: the text of the file, or '' to delete it, then its paths.
 
 . lib/private-way.sh

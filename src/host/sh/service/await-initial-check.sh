@@ -1,8 +1,8 @@
 # Waits until an etcd that was just started is past its initial check for corruption, or has ended.
 # Arguments: service, seconds.
 #
-# Only etcd's log shows that: its peer port accepts connections from the start. A member that logs elsewhere,
-# or only warnings, gets five seconds.
+# Only etcd's log shows this, because the peer port accepts connections from the start. If the member logs
+# elsewhere or logs only warnings, wait five seconds instead.
 
 . lib/property.sh
 

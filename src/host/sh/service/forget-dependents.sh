@@ -1,5 +1,5 @@
-# Deletes the notes of the units that depend on a service which stays stopped.
-# Arguments: state folder, service.
+# Deletes the marker files that list the dependent units of a service that stays stopped.
+# Arguments: state directory, service.
 
 state=$1
 . lib/dependents.sh

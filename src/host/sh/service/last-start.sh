@@ -6,7 +6,7 @@ set -e
 . lib/start-journal.sh
 . lib/systemd-version.sh
 id=$(property "$1" InvocationID)
-# Before systemd 232 a start has no ID, and only the PID matches.
+# Before systemd 232 there is no invocation ID, so only the PID matches.
 [ -n "$id" ] || { [ "$(systemd_version)" -lt 232 ] 2>/dev/null && id=none; } || exit 0
 # The last lines of the process may not have reached the journal yet.
 timeout 5 journalctl --sync 2>/dev/null || :

@@ -1,12 +1,12 @@
 # Holds the lock of a service while heartbeats arrive on stdin.
-# Arguments: folder, service, the holder (base64), seconds without a heartbeat until the lock is released.
+# Arguments: directory, service, the holder (base64), seconds without a heartbeat until the lock is released.
 #
-# The folder is not /run/lock, where any user could take the lock or plant a link. Read access is enough to
-# lock a file, so the real lock is in a folder that only root can enter.
+# The directory is not /run/lock, where any user could take the lock or plant a link. Read access is enough to
+# lock a file, so the real lock is in a directory that only root can enter.
 #
-# Earlier versions lock the world-readable `etcd-deploy-SERVICE.lock`, so that file is held too, to keep them
-# out. A holder that has it open for writing is a run of an earlier version. A holder that only reads it does
-# not count, and the file is replaced.
+# Earlier versions lock the world-readable `etcd-deploy-SERVICE.lock`, so that file is locked too, to exclude
+# them. A holder that has it open for writing is a run of an earlier version. A holder that only reads it is
+# ignored, and the file is replaced.
 
 file=$1/etcd-deploy-$2.lock own=$1/etcd-deploy
 lock=$own/$2.lock
@@ -35,7 +35,7 @@ written() {
   done
 }
 mkdir -p -- "$own" && chmod 0700 -- "$own" && exec 9<>"$lock" || exit 23
-# A run that has just ended may hold it for a moment more, on a busy host.
+# On a busy host, a run that has just ended may still hold the lock briefly.
 later() { sleep 1 && flock -n 9; }
 flock -n 9 || later || later || locked_by "$lock"
 [ ! -L "$file" ] && exec 8<>"$file" && exec 7<"$file" || exit 23

@@ -1,5 +1,5 @@
 # Restarts a service, and waits until systemd reports on the new process.
-# Arguments: service, state folder, and optionally the seconds after which the old process is killed.
+# Arguments: service, state directory, and optionally the seconds after which the old process is killed.
 
 state=$2
 . lib/roll.sh
@@ -32,7 +32,7 @@ systemctl reset-failed -- "$1.service" 2>/dev/null
 hang_up_once_closed "$pid"
 # etcd is usually ready within two seconds, which ends the job. An earlier health check would be wasted.
 said=$(timeout 2 systemctl restart -- "$1.service" 2>&1) && { start_dependents "$1"; exit; }
-# A job that failed shows in the next health check. "Failed to" means that the job never began.
+# The next health check detects a failed job. "Failed to" means that the job never started.
 case $said in *'Failed to '*) stop 1 "$said" ;; esac
 start_dependents "$1"
 await_restart "$1" "$last_start"

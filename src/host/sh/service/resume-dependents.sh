@@ -1,8 +1,8 @@
-# Starts the noted units that depend on a service, waits until they run, and deletes the note. Prints a row
-# `UNIT<TAB>STATE` for each of them. Leaves everything as it is if the service is not active.
-# Those that do not run go into the note `dependents-down`, and are started again whenever a run names them.
-# Arguments: state folder, service, seconds to wait, then the units that the run knows of. Another unit, one
-# that was deleted since, or one that somebody else had stopped, is not waited for.
+# Starts the recorded units that depend on a service, waits until they run, and deletes the record. Prints
+# `UNIT<TAB>STATE` for each. Does nothing if the service is not active. Units that fail to start are listed in
+# the marker file `dependents-down`, and are retried whenever a run passes them as arguments.
+# Arguments: state directory, service, seconds to wait, then the units to wait for. Units that have been
+# deleted, or that somebody else stopped, are skipped.
 
 state=$1 service=$2 end=$(($(date +%s) + $3))
 shift 3
@@ -13,18 +13,18 @@ guard "$state"
 [ "$(property "$service" ActiveState)" = active ] || exit 0
 start_dependents "$service"
 find_note "$service"
-# The note may be renamed at any moment, so it is read before its new name.
+# The marker file may be renamed at any moment, so read the old name before the new one.
 noted=$(cat -- "$_note" "$_note-started" 2>/dev/null)
 down=$(down_dependents "$service")
 is_among() { printf '%s\n' "$2" | cut -d' ' -f1 | grep -q -x -F -e "$1"; }
-# All are started before the first is waited for, because they share the time.
+# Start all units before waiting for any, because they share one timeout.
 for unit; do
   if is_among "$unit" "$down" && ! is_among "$unit" "$noted"; then start_dependent "$unit"; fi
 done
 for unit; do
   is_among "$unit" "$noted" || is_among "$unit" "$down" || continue
   [ "$(systemctl show -p LoadState -- "$unit")" != LoadState=not-found ] || continue
-  # A unit that exits at once is active for a moment, so it has to be active at two looks in a row.
+  # A unit that exits at once is briefly active, so require the same state in two consecutive polls.
   before=
   while :; do
     now=$(systemctl show -p ActiveState -- "$unit") job=$(systemctl show -p Job -- "$unit")

@@ -1,5 +1,5 @@
-# Prints the number of recent automatic restarts, and the journal of the last start that has ended. The journal
-# is not read for a member that runs steadily.
+# Prints the number of recent automatic restarts, and the journal of the last process that exited. The journal
+# is not read for a member that has been running without restarts.
 
 . lib/start-journal.sh
 exited=''
@@ -11,7 +11,7 @@ if [ "$restarts" -gt 0 ] && [ $((now - ${born:-$now})) -lt "$recent" ]; then
     "UNIT=$service.service" MESSAGE_ID=5eb03494b6584870a536b337290809b3 | sed -n 's/^INVOCATION_ID=//p'); do
     count=$((count + 1)) exited=$id
   done
-  # A young process proves one restart, even if the journal has lost it.
+  # A recently started process implies at least one restart, even if the journal has no record of it.
   [ "$count" -gt 0 ] || [ "$pid" -eq 0 ] || count=1
   say restarts $((count < restarts ? count : restarts))
 fi

@@ -1,4 +1,5 @@
-# Prints everything that needs a disk to answer. Each part ends with a row `read`, so that silence is no pass.
+# Prints the health signals that need disk access. Each part ends with a `read` row, so that a hung disk is
+# not mistaken for a passed check.
 # host-signals.sh puts this text between single quotes, so the code must contain none.
 # Arguments: PID or 0, `container` or nothing, data directory, WAL directory, then the files that a start needs.
 
@@ -6,13 +7,13 @@ pid=$1 container=$2 data=$3 wal=$4
 shift 4
 row() { printf "%s\t%s\t%s\t%s\n" "$1" "${2-}" "${3-}" "${4-}"; }
 
-# Sets `$seen` to the path as etcd sees it, whose sandbox or container has its own mounts.
+# Sets `$seen` to the path in the mount namespace of etcd, which differs in a sandbox or container.
 see() {
   case $pid,$1 in 0,*) seen=$1 ;; *,/*) seen=/proc/$pid/root$1 ;; *) seen=/proc/$pid/cwd/$1 ;; esac
 }
 
-# Like `see`, but fails if the path would mislead: a link in a container may resolve on the host, and NFS may
-# deny root the access.
+# Like `see`, but fails if the result would be unreliable: a symlink in a container may resolve on the host,
+# and NFS may deny access to root.
 reach() {
   part=$1
   while [ -n "$part" ]; do
@@ -27,7 +28,7 @@ reach() {
 for file; do
   case $file in /*) [ -e "$file" ] || ! reach "$file" || [ -e "$seen" ] || row missing "$file" ;; esac
 done
-# Only the certain case: a process without capabilities, and a directory that only another user can write to.
+# Report only definite failures: etcd has no capabilities, and only another user can write to the directory.
 # NFS shows an owner that it cannot map as 65534.
 uid=0
 while read -r key value _; do

@@ -1,5 +1,6 @@
-# Sets `$data` and `$wal`, and replaces the settings in `"$@"` with the member's TLS and config files. A health
-# check need not be given the directories, so those of the process, or else of its unit, take precedence.
+# Sets `$data` and `$wal`, and replaces the settings in `"$@"` with the member's TLS and config files. The
+# directory inputs are optional in a health check, so the paths of the process, or else of its unit, take
+# precedence.
 
 data='' wal='' files='' config=''
 newline='
@@ -27,7 +28,8 @@ set -f
 take_settings "$@"
 # shellcheck disable=SC2046,SC2086 # one word for each argument
 if [ "$pid" -eq 0 ]; then
-  # systemd shows the arguments unquoted and unexpanded, so a path that is not found proves nothing.
+  # systemd shows the arguments unquoted and unexpanded, so these paths are too unreliable to report as
+  # missing.
   case $command in *\$*) ;; *) take_settings $command ;; esac
   files=''
 else

@@ -1,4 +1,4 @@
-# Deletes an unfinished snapshot. Argument: the folder that prepare-snapshot.sh created.
+# Deletes an unfinished snapshot. Argument: the directory that prepare-snapshot.sh created.
 
 . lib/private-way.sh
 . lib/durable.sh

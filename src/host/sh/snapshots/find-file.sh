@@ -1,6 +1,6 @@
-# Prints what is at a path, and writes nothing: `file SIZE PATH` with the path that links lead to, `other` for
-# anything else, or `exposed DIRECTORY PATH` if others than root could exchange it. A missing path gets no
-# line. A copy of a data directory, or of its folder `member`, stands for the database in it.
+# Describes a path. Read-only. Prints `file SIZE PATH` with symlinks resolved, `exposed DIRECTORY PATH` if a
+# non-root user could replace it, `other` for anything else, and nothing for a missing path. For a copy of a
+# data directory or of its `member` subdirectory, describes the database in it.
 # Argument: the path.
 
 . lib/private-way.sh

@@ -1,4 +1,4 @@
-# Reads a stored snapshot, and writes nothing. Prints one line each: its size, its first 512 bytes in base64,
+# Reads a stored snapshot. Read-only. Prints one line each: its size, its first 512 bytes in base64,
 # its last 32 bytes in hex, the SHA-256 without them, and that of the whole file. Its bucket pages follow.
 # Argument: the file.
 
@@ -15,6 +15,6 @@ tail -c 32 -- "$file" | od -An -v -tx1 | tr -d ' \n'
 echo
 head -c -32 -- "$file" | sha256
 sha256 <"$file" || exit 23
-# The numbers in a damaged file may end the subshell. The digest shows that damage.
+# Invalid numbers in a corrupt file may abort the shell, so use a subshell. The digest detects the corruption.
 (database_pages "$file") 2>/dev/null
 exit 0

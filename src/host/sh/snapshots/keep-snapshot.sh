@@ -1,6 +1,8 @@
-# Gives a verified snapshot the first free name and prints it, then deletes older snapshots and prints their paths.
-# Arguments: directory, folder with the snapshot, its possible names separated by spaces, the record to store
-# beside it, then the names to delete. The record is hidden, so that people's scripts see only snapshots.
+# Renames a verified snapshot to the first free name and prints it, then deletes older snapshots and prints
+# their paths.
+# Arguments: snapshot directory, temporary directory with the snapshot, candidate names separated by spaces,
+# the metadata to store beside it, then the names to delete. The metadata file is hidden, so that users'
+# scripts see only snapshots.
 
 . lib/private-way.sh
 . lib/durable.sh
@@ -15,7 +17,7 @@ printf '%s\n' "$record" >"$folder/info" || exit 23
 durable_install "$folder/info" "$dir/.$name.info" "$folder/snapshot.db" "$dir/$name" || exit 23
 durable_remove -r "$folder"
 printf '%s\n' "$name"
-# A snapshot that an unfinished restore uses always stays.
+# Never delete a snapshot that an unfinished restore uses.
 in_use=$(cat -- "$dir/.in-use" 2>/dev/null)
 for old; do
   case $old in "$name" | "$in_use") continue ;; esac

@@ -1,4 +1,4 @@
-# Prints a directory if it exists, or else its nearest parent that does. The root is an empty line.
+# Prints a directory if it exists, or else its nearest existing parent. Prints an empty line for /.
 
 folder=$1
 while [ -n "$folder" ] && [ ! -d "$folder" ]; do folder=${folder%/*}; done

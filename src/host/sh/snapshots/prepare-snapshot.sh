@@ -1,4 +1,4 @@
-# Checks the free space, creates a private folder for a snapshot, and prints its path.
+# Checks the free space, creates a private directory for a snapshot, and prints its path.
 # Arguments: directory, bytes needed.
 
 . lib/private-way.sh

@@ -1,4 +1,5 @@
-# Stores a snapshot for root only, unless it is there already. The file gets its name once its digest is right.
+# Stores a snapshot that only root can read, unless it exists. It is renamed into place once its digest
+# matches.
 # Exits with 21 if space is short, and with 22 if the digest differs.
 # Arguments: path, size, SHA-256, and the file on this host to copy. Without that file, stdin is read.
 

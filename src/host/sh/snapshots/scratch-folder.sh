@@ -1,5 +1,5 @@
-# Keeps a temporary folder while heartbeats arrive on stdin.
-# Arguments: seconds without a heartbeat until it is deleted, the folder, its mode.
+# Keeps a temporary directory while heartbeats arrive on stdin.
+# Arguments: seconds without a heartbeat until it is deleted, the directory, its mode.
 
 . lib/scratch-folder.sh
 

@@ -1,11 +1,11 @@
 # Runs etcd on a copy of a snapshot while heartbeats arrive on stdin. It listens only on Unix sockets in a
-# folder that nobody else can enter. The first line of stdin is its certificate and key, in base64.
-# Arguments: seconds without a heartbeat until all is deleted, the folder, the snapshot, etcd, etcdctl, etcdutl
-# or '', seconds for each step, flags for the restore, `stored` or `new`, then the words that run a program in
-# that folder (as-member.sh).
+# directory that nobody else can enter. The first line of stdin is its certificate and key, in base64.
+# Arguments: heartbeat timeout in seconds (after which everything is deleted), the directory, the snapshot,
+# etcd, etcdctl, etcdutl or '', timeout per step in seconds, restore flags, `stored` or `new`, then the
+# command prefix that runs a program in that directory (as-member.sh).
 #
-# A stored snapshot is copied, and described in the file `facts`. A new one has just been read through by its
-# backup, and lies in a private folder beside this one, so a link does for a copy.
+# A stored snapshot is copied, and described in the file `facts`. A new snapshot was just verified by the
+# backup and is in a private sibling directory, so a hard link is enough.
 
 . lib/scratch-folder.sh
 . lib/scratch-etcd.sh
@@ -17,8 +17,8 @@ silence=$1 folder=$2 snapshot=$3 etcd=$4 etcdctl=$5 tool=$6 seconds=$7 flags=$8 
 shift 9
 here=/proc/self/cwd said=$folder/said
 stop() { echo "$1"; exit 21; }
-# `begin SECONDS COMMAND...` starts a command in the background. timeout(1) gives it a process group, and
-# comes first so that $! names that group: env of uutils forks.
+# `begin SECONDS COMMAND...` starts a command in the background. timeout(1) creates a process group, and must
+# run first so that $! is that group's ID, because the env of uutils forks.
 begin() {
   _most=$1
   shift
@@ -41,14 +41,14 @@ guard "${snapshot%/*}/"
 [ -f "$snapshot" ] || stop "$snapshot is not there"
 [ -s "$snapshot" ] || stop 'rejected: the file is empty'
 open_scratch "$folder" 0700
-# etcd reserves 128 MiB for its WAL. A member that shares the disk needs as much for its own, which a backup
-# has left free already (cluster/sizes.ts).
+# etcd reserves 128 MiB for its WAL. A member on the same disk needs as much for its own WAL, which a backup
+# has already allowed for (cluster/sizes.ts).
 size=$(($(stat -L -c %s -- "$snapshot") / 1048576))
 if [ "$kind" = new ]; then need=$((size + 160)); else need=$((size * 2 + 256)); fi
 free=$(free_bytes "$folder") || exit 23
 free=$((free / 1048576))
 [ "$free" -ge "$need" ] || stop "${folder%/*} has $free MiB free, and $need MiB are needed"
-# The programs run as another user. The folder keeps everybody else away from these files.
+# The programs run as another user, so these files are world-readable. The parent directory keeps others out.
 (
   umask 022
   mkdir -m 0700 -- "$folder/scratch" && printf %s "$pair" | base64 -d >"$folder/scratch/pair.pem" &&
@@ -58,7 +58,7 @@ free=$((free / 1048576))
 ) || exit 23
 
 gentle root
-# etcdctl did this job before 3.6, and 3.4 has no etcdutl.
+# Before 3.6, etcdctl can restore snapshots too, and 3.4 has no etcdutl.
 { [ -n "$tool" ] && step "$@" "$tool" version >/dev/null; } || tool=$etcdctl
 # shellcheck disable=SC2086 # word splitting is intended
 step "$@" "$tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$here/data >/dev/null || case $? in
