@@ -1,5 +1,5 @@
 paths:
   .github/workflows/fleet.yml:
     ignore:
-      # GitHub has these two, and actionlint does not know them yet.
+      # GitHub provides these two properties, but actionlint does not know them yet.
       - 'property "workflow_(repository|sha)" is not defined in object type \{check_run_id'

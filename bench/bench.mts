@@ -21,13 +21,13 @@ import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
 import { readWish, type Wish } from './wish.js'
 
-/** Rolled to and back: patch releases of one minor may follow each other both ways. */
+/** Patch releases of one minor version, so that the benchmark can upgrade and downgrade between them. */
 const VERSIONS = ['3.5.30', '3.5.16'] as const
 const KEPT = join(import.meta.dirname, '../docs/performance.json')
 const LAB = process.env['BENCH_LAB'] ?? 'bench'
 const CHECKPOINT = join(import.meta.dirname, `../.cache/bench/${LAB}.json`)
 
-/** The bundle to compare with. It has no `dist` if there is none. */
+/** The baseline bundle. `dist` is absent if there is no baseline. */
 interface OtherBundle {
   readonly name: string
   readonly dist?: string
@@ -58,7 +58,7 @@ const main = async (): Promise<void> => {
   }
 }
 
-/** Measures and prints the operations. A regression against the other bundle fails the run. */
+/** Measures and prints the operations. A regression against the baseline bundle fails the run. */
 const compareOperations = async (
   wish: Wish,
   { name: against, dist: otherDist }: OtherBundle,
@@ -91,7 +91,7 @@ const compareOperations = async (
   return result
 }
 
-/** Measures and prints the cases that have limits. One that is over its limit fails the run. */
+/** Measures and prints the cases that have limits. A case over its limit fails the run. */
 const checkLimits = async (wish: Wish, checkpoint: Checkpoint): Promise<void> => {
   const { fleet, diagnoseMb: sizesMb, latency, rounds } = wish
   const [version] = VERSIONS

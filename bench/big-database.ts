@@ -14,7 +14,7 @@ const WRITE_EVERY_MS = 10
 
 export interface BigDatabase {
   readonly lab: Lab
-  /** To three hosts. */
+  /** SSH access to three hosts. */
   readonly doors: Doors
   readonly bundles: Bundles
   readonly versions: readonly [string, string]
@@ -22,7 +22,10 @@ export interface BigDatabase {
   readonly databaseMb: number
 }
 
-/** Rolls three members with a database of that size, a snapshot first, while a client that shares no code with the action writes. */
+/**
+ * Measures a snapshot and rolling upgrade of three members with a large database, under an independent
+ * writer.
+ */
 export const rollBigDatabase = async (setting: BigDatabase, say: () => void): Promise<readonly BigRoll[]> => {
   const { lab, doors, bundles, versions, rounds, databaseMb } = setting
   const [version, other] = versions
@@ -63,7 +66,9 @@ export const rollBigDatabase = async (setting: BigDatabase, say: () => void): Pr
 
 type Timeline = Pick<Outcome, 'phases' | 'timings'>
 
-/** Reads from a roll's report where its time went. The release is staged while the snapshot is taken. */
+/**
+ * Extracts the phase durations from a rolling upgrade's report. The release is staged during the snapshot.
+ */
 const partsOf = ({ phases = [], timings }: Timeline): Pick<BigRoll, 'unavoidableMs' | 'comparingMs'> => {
   const spentIn = (...names: readonly RollPhase[]): number =>
     phases.reduce((sum, { phase, from, to }) => sum + (names.includes(phase) ? to - from : 0), 0)
@@ -75,7 +80,7 @@ const partsOf = ({ phases = [], timings }: Timeline): Pick<BigRoll, 'unavoidable
   }
 }
 
-/** How many acknowledged writes at least one member does not have. */
+/** Counts the acknowledged writes that are missing on at least one member. */
 const lostOf = async (
   { acknowledged }: Written,
   addresses: readonly string[],

@@ -3,23 +3,23 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { type RunResult, start } from '../lab/runner.js'
 
-/** `ours`: the bundle of this checkout; `against`: another one, an earlier one. */
+/** `ours` is the bundle of this checkout, and `against` is the baseline bundle. */
 export type Bundle = 'ours' | 'against'
 
 export interface MeasuredRun extends RunResult {
-  /** The largest resident size of the action's process. */
+  /** The peak resident set size of the action's process. */
   readonly peakMib: number
 }
 
 export interface Bundles {
   readonly measured: readonly Bundle[]
-  /** Runs the action and throws its log where it fails. Its time ends with the verdict; the post step after it is counted apart. */
+  /** Runs the action, and throws with its log if it fails. The duration excludes the post step. */
   act(inputs: Readonly<Record<string, string>>, bundle: Bundle): Promise<MeasuredRun>
-  /** How long each post step of ours took. */
+  /** The duration of each post step of our bundle. */
   readonly posts: readonly number[]
 }
 
-/** `against`: the `dist` folder of another checkout, if any. It runs with the defaults of its own action.yml. */
+/** `against` is the baseline's `dist` directory, if any. It runs with the defaults of its own action.yml. */
 export const bundlesOf = (against: string | undefined): Bundles => {
   const posts: number[] = []
   const other = against === undefined ? {} : { dist: against, action: resolve(against, '../action.yml') }
@@ -57,17 +57,19 @@ const peakMibOf = (pid: number): number => {
   }
 }
 
-/** The order of a round: who comes first changes, as the first finds the world that the floor left. */
+/**
+ * Alternates the order of the bundles by round, because the first runs on the state that the bare tools left.
+ */
 export const inTurn = (bundles: readonly Bundle[], round: number): readonly Bundle[] =>
   round % 2 === 0 ? bundles : [...bundles].reverse()
 
-/** Throws where a roll left a member out: a round in which nothing had to be done would look like a fast one. */
+/** Throws if a rolling upgrade skipped a member, because a round with less work would look fast. */
 export const expectRolled = (result: RunResult, members: number): void => {
   const rolled = (result.report as { roll: { rolled: readonly string[] } | null }).roll?.rolled ?? []
   if (result.outputs['changed'] !== 'true' || rolled.length !== members) throw new Error(result.log)
 }
 
-/** Throws where a run changed something: it would look like a slow one that did not. */
+/** Throws if a run changed something, because it would be measured as a slow no-op run. */
 export const expectUnchanged = (result: RunResult): void => {
   if (result.outputs['changed'] !== 'false') throw new Error(result.log)
 }

@@ -13,13 +13,13 @@ import type { Doors } from './doors.js'
 import type { Floor } from './floor.js'
 import type { Case, Measured } from './result.js'
 
-/** Where the cases are measured: so many members behind such doors. */
+/** The cluster size and the SSH route with which the cases are measured. */
 export interface Setting {
   readonly lab: Lab
   readonly members: number
   readonly doors: Doors
   readonly bundles: Bundles
-  /** Absent behind a delay: the bare tools go straight to the hosts. */
+  /** Absent when latency is simulated, because the bare tools bypass the delay proxy. */
   readonly floor?: Floor
   readonly versions: readonly [string, string]
   readonly rounds: number
@@ -29,11 +29,11 @@ export interface Setting {
 interface Script {
   readonly ours: (bundle: Bundle) => Promise<MeasuredRun>
   readonly floor: (floor: Floor) => Promise<unknown>
-  /** What must be so before each measurement. */
+  /** Sets up the state before each measurement. */
   readonly before?: (bundle: Bundle) => Promise<unknown>
 }
 
-/** Measures the cases, one after the other; the cluster is made anew first. `say` hears of each round. */
+/** Deploys a new cluster and measures the cases in order. Calls `say` for each round. */
 export const measureCases = async (setting: Setting, say: () => void): Promise<readonly Measured[]> => {
   const { lab, members, doors, bundles, floor, rounds, versions, cases } = setting
   const [version, other] = versions
@@ -58,7 +58,7 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
       },
     },
     nothing: {
-      // What one bundle leaves, another one may wish to change.
+      // Converge first, because one bundle may want to change what the other deployed.
       before: (bundle) => (bundles.measured.length === 1 ? Promise.resolve() : deploy(bundle)),
       ours: async (bundle) => {
         const result = await bundles.act(await inputs(), bundle)
@@ -95,7 +95,7 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
     },
   }
 
-  // The first deploy fills the runner's archive cache and gives the floor its files; it is not counted.
+  // The first deploy is not measured. It fills the archive cache and provides the files for the bare tools.
   await lab.command('reset', 'all')
   await deploy('ours')
   await floor?.keep()
@@ -124,7 +124,9 @@ export const measureCases = async (setting: Setting, say: () => void): Promise<r
   return found
 }
 
-/** Every tool starts; the floor starts a Node that does nothing, as the action cannot be without one. Whole milliseconds. */
+/**
+ * Times `work` in whole milliseconds. Includes an empty Node.js start, which the action cannot avoid either.
+ */
 export const timed = async (work: () => Promise<unknown>): Promise<number> => {
   const start = performance.now()
   // The action gets none of our variables either. NODE_EXTRA_CA_CERTS, for one, slows every start.

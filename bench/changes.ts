@@ -8,10 +8,13 @@ import { timed } from './cases.js'
 import { etcdctlFor, type Floor, floorOf } from './floor.js'
 import type { Change, Changed } from './result.js'
 
-/** etcd takes no new member, nor lets one go, until all have been connected for 5 s (HealthInterval of its api/membership/cluster_opts.go). */
+/**
+ * etcd refuses membership changes until all members have been connected for 5 s (HealthInterval in
+ * api/membership/cluster_opts.go).
+ */
 const SETTLED_MS = 5500
 
-/** What is measured, and where. */
+/** The membership changes to measure, and the lab to measure them in. */
 export interface ChangesWish {
   readonly lab: Lab
   readonly bundles: Bundles
@@ -20,7 +23,7 @@ export interface ChangesWish {
   readonly changes: readonly Change[]
 }
 
-/** Three members, and a fourth host: it comes, it goes again, and then the third one loses its disk. */
+/** Starting with three members, host 4 is added and removed again, and then host 3 loses its disk. */
 const MEMBERS = [1, 2, 3]
 const FOURTH = 4
 const WIPED = 3
@@ -28,7 +31,7 @@ const WIPED = 3
 /** The fourth host's line in `hosts` for each change. */
 const FOURTH_IS = { add: 'in', remove: 'out', repair: 'absent' } as const
 
-/** The host whose unit the hand changes. */
+/** The host whose unit the manual procedure edits. */
 const CHANGED: Readonly<Record<Change, number>> = { add: FOURTH, remove: FOURTH, repair: WIPED }
 
 const UNIT = '/etc/systemd/system/etcd.service'
@@ -37,7 +40,10 @@ const PUT_BACK = `[ ! -e ${KEPT_UNIT} ] || { mv ${KEPT_UNIT} ${UNIT}; systemctl 
 
 const WIPE = 'systemctl stop etcd; rm -rf /var/lib/etcd/member'
 
-/** Measures each change by ours and by hand, in turn, on the same hosts. `say` hears of each round. */
+/**
+ * Measures each change with the action and manually, alternating on the same hosts. Calls `say` for each
+ * round.
+ */
 export const measureChanges = async (
   { lab, bundles, version, rounds, changes }: ChangesWish,
   say: () => void,
@@ -53,14 +59,14 @@ export const measureChanges = async (
   const floor = floorOf(lab, FOURTH)
   const byHand = handsOn(floor, address)
 
-  // Not counted: it fills the runner's cache, and gives the hand the files and units that a member joins with.
+  // Not measured: this fills the runner's cache, and installs the files and units that a manual join needs.
   await lab.command('reset', 'all')
   await deploy('absent')
   await deploy('in')
   await deploy('out')
   const { 'client-cert': cert = '', 'client-key': key = '' } = await clientCertificate(lab)
   const tls = { ca: await readFile(lab.ca.certFile, 'utf8'), cert, key }
-  /** Writes to those that stay, as a client of the cluster does, until `work` has ended; its longest gap. */
+  /** Writes to the two unaffected members during `work`, and returns the longest write gap. */
   const gapDuring = async (work: () => Promise<void>): Promise<number> => {
     const writer = startWriter({ prefix: 'bench/', addresses: [1, 2].map(address), tls, everyMs: 10 })
     await work()
@@ -79,19 +85,19 @@ export const measureChanges = async (
   }))
   for (let round = 0; round < rounds; round++) {
     for (const hands of ['floor', ...inTurn(bundles.measured, round)] as const) {
-      // All three are done in their order, as each finds what the one before has left.
+      // Always run all three changes in order, because each starts from the result of the previous one.
       for (const change of ['add', 'remove', 'repair'] as const) {
         const to = found.find((one) => one.change === change)
         if (change === 'repair') await floor.on(WIPED, WIPE)
         await sleep(SETTLED_MS)
         if (hands === 'floor') {
           const gap = await gapDuring(async () => {
-            // Done whether it is measured or not.
+            // Runs even if this change is not being measured.
             const tookMs = await timed(byHand[change])
             to?.floor.push(tookMs)
           })
           to?.floorGaps.push(gap)
-          // Ours is not to find what the hand has typed into it.
+          // Restore the unit, so that the action does not see the manual edits as drift.
           await floor.on(CHANGED[change], PUT_BACK)
           continue
         }
@@ -109,7 +115,7 @@ export const measureChanges = async (
   return found
 }
 
-/** What a person types who knows it by heart and looks at nothing: etcdctl on the first host, systemctl on the other one. */
+/** The manual procedures, without any checks: etcdctl on the first host, systemctl on the changed host. */
 const handsOn = (
   floor: Floor,
   address: (host: number) => string,
@@ -118,12 +124,12 @@ const handsOn = (
   const toolFor = (host: number): string => etcdctlFor([address(host)])
   const idOf = (host: number): string =>
     `$(${toolFor(1)} member list | grep -F ${urlOf(host)}, | cut -d, -f1)`
-  /** Again until etcd agrees; where it never does, the benchmark fails rather than hangs. */
+  /** Retries until etcd accepts the command. The timeout makes the benchmark fail instead of hanging. */
   const untilDone = (args: string, by = 1): Promise<string> =>
     floor.on(1, `timeout 60 bash -c 'until ${toolFor(by)} ${args}; do sleep 0.2; done'`)
   const join = async (host: number): Promise<void> => {
     await untilDone(`member add new --learner --peer-urls=${urlOf(host)}`)
-    // A unit that bootstrapped the cluster would do so again.
+    // Unedited, a unit that bootstrapped the cluster would bootstrap a new one instead of joining.
     await floor.on(
       host,
       `cp -p ${UNIT} ${KEPT_UNIT}; sed -i -e /^AssertPathExists=/d -e s/cluster-state=new/cluster-state=existing/ ${UNIT}; ` +

@@ -7,8 +7,9 @@ export interface DelayProxy {
 }
 
 /**
- * The longest chain of question and answer that a client has had through the proxies that share this. Each piece counts as a reply to all that its
- * sender has got, so the count is never too low. It is exact if the delay is longer than the work that goes on side by side.
+ * The number of sequential round trips through the proxies that share this counter. Each chunk counts as a
+ * reply to everything that its sender has received, so the count is never too low. It is exact if the delay
+ * is longer than any concurrent work.
  */
 export interface Trips {
   count: number
@@ -21,10 +22,9 @@ export interface Trips {
 export const COUNTING_DELAYS_MS = [400, 1000, 1500]
 
 /**
- * A TCP proxy to `host`:`port` with a round trip of `rttMs`, as a long line with all the bandwidth there is: each piece arrives half of it
- * later in either direction, in order, however many are under way. Opening a connection takes a round trip, as the answer to
- * a SYN would. An end of one direction arrives like a piece and leaves the other one open. What is under way is held in memory, and no side is slowed
- * down for it.
+ * A TCP proxy that simulates a link with a round-trip time of `rttMs` and unlimited bandwidth. Each chunk
+ * arrives in order after half of that time, and opening a connection takes one round trip. A half-close is
+ * delayed like data, and leaves the other direction open. Data in flight is buffered without backpressure.
  */
 export const delayProxy = async (
   target: { readonly host: string; readonly port: number },
@@ -43,11 +43,11 @@ export const delayProxy = async (
       const dial = (): void => reached(keep(createConnection({ ...target, allowHalfOpen: true })))
       at(connectedAt + rttMs / 2, dial)
     })
-    // What is sent before the connection would have been open leaves once it is.
+    // Data sent during the simulated handshake is held until the handshake ends.
     const there = line(rttMs / 2, connectedAt)
     const back = line(rttMs / 2, 0)
     const toFar = (act: (socket: Socket) => void) => there(() => void far.then(act))
-    // The trip that the far side is answering. The first one has opened the connection.
+    // The round trip that the server is answering. The first one opened the connection.
     let answering = trips.count + 2
     near.on('data', (piece) => {
       const trip = trips.count + 1
@@ -57,7 +57,7 @@ export const delayProxy = async (
       })
     })
     near.on('end', () => toFar((socket) => socket.end()))
-    // A connection that breaks is broken on the other side too.
+    // Forward a connection error to the other side as a reset.
     near.on('error', () => toFar((socket) => socket.resetAndDestroy()))
     void far.then((socket) => {
       socket.on('data', (piece) => {
@@ -82,7 +82,7 @@ export const delayProxy = async (
   }
 }
 
-/** One direction: what goes in comes out `delayMs` later, never before what went in earlier, and as if nothing was sent before `from`. */
+/** Delays one direction by `delayMs`, in order. Anything sent before `from` is treated as sent at `from`. */
 const line = (delayMs: number, from: number): ((act: () => void) => void) => {
   const underWay: { readonly due: number; readonly act: () => void }[] = []
   const deliver = (): void => {
@@ -95,7 +95,7 @@ const line = (delayMs: number, from: number): ((act: () => void) => void) => {
   }
 }
 
-/** Never too early; a timer of Node may be by a millisecond. */
+/** Checks the time again, because a Node.js timer can fire a millisecond early. */
 const at = (due: number, act: () => void): void => {
   const left = due - performance.now()
   if (left <= 0) act()

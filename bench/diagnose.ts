@@ -1,4 +1,6 @@
-/** `diagnose` on a large database: the runner's memory, the growth of its time, and what a writer notices. */
+/**
+ * Measures `diagnose` on a large database: runner memory, how its duration scales, and its effect on writes.
+ */
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { peakMemoryOf } from '../__tests__/e2e/support/memory.js'
@@ -16,7 +18,7 @@ const VALUE = 'x'.repeat(1900)
 const KEYS_IN_MB = 500
 const MAX_MIB = 200
 const MAX_P99_RATIO = 1.5
-/** Time for each megabyte, over that of the smallest database. It allows for noise. */
+/** The limit for the time per megabyte, relative to that of the smallest database. It allows for noise. */
 const MAX_GROWTH = 1.25
 const WRITE_EVERY_MS = 5
 
@@ -38,7 +40,9 @@ const timedWriter = (ask: Ask) => {
   return { p99, stop: () => (ended.abort(), writing) }
 }
 
-/** Diagnoses once under a writer, which then goes on alone for as long as the database was read. */
+/**
+ * Runs `diagnose` under write load, then keeps writing for as long as the database scan took, as a baseline.
+ */
 const diagnoseOnce = async (inputs: Readonly<Record<string, string>>, ask: Ask, keys: number) => {
   const writer = timedWriter(ask)
   const node = join(import.meta.dirname, 'yielding-node.sh')
@@ -46,14 +50,17 @@ const diagnoseOnce = async (inputs: Readonly<Record<string, string>>, ask: Ask, 
   const { diagnosis, timings } = result.report as ReportDocument
   const readMs = timings.at(-1)!.ms
   await sleep(readMs).finally(writer.stop)
-  // A reading that missed keys would look fast.
+  // A scan that missed keys would look fast.
   if ((diagnosis?.database?.keys ?? 0) < keys) throw new Error(result.log)
   const { endedAt, tookMs } = result
   const [during, alone] = [writer.p99(endedAt - readMs, endedAt), writer.p99(endedAt, Infinity)]
   return { peakMib, tookMs, readMs, during, alone }
 }
 
-/** Measures three members at each size, in rising order. Prints the figures, and returns whether they hold. */
+/**
+ * Measures three members at each size, smallest first. Prints the results, and returns whether all are in
+ * limits.
+ */
 export const measureDiagnose = async (
   lab: Lab,
   version: string,

@@ -1,20 +1,20 @@
 import type { Lab } from '../lab/lab.js'
 import { delayProxy, type Trips } from './delay-proxy.js'
 
-/** A way to the hosts of a lab. */
+/** An SSH route to the lab's hosts: direct, or through delay proxies. */
 export interface Doors {
-  /** Inputs of a deploy of `version` that goes this way. */
+  /** Returns the inputs for deploying `version` over this route. */
   inputs(version: string): Promise<Record<string, string>>
   close(): Promise<void>
 }
 
-/** Straight to the first `members` hosts. */
+/** Connects directly to the first `members` hosts. */
 export const straight = (lab: Lab, members: number): Doors => ({
   inputs: (version) => lab.inputs(hostNumbers(members), version),
   close: () => Promise.resolve(),
 })
 
-/** To the same hosts, SSH with a round trip of `rttMs`. `trips` counts them. */
+/** Connects through proxies with a round-trip time of `rttMs`. `trips` counts the round trips. */
 export const delayed = async (lab: Lab, members: number, rttMs: number, trips?: Trips): Promise<Doors> => {
   const hosts = lab.hosts.slice(0, members)
   const proxies = await Promise.all(
@@ -37,7 +37,7 @@ export const delayed = async (lab: Lab, members: number, rttMs: number, trips?: 
   }
 }
 
-/** The lines of known_hosts that name `address`, under the name that its door has. Throws where there is none. */
+/** Returns the known_hosts lines of `address`, rewritten for its proxy's port. Throws if there are none. */
 const keysBehind = (knownHosts: string, address: string, port: number): string => {
   const lines = knownHosts.split('\n').filter((line) => line.split(' ')[0]?.split(',').includes(address))
   if (lines.length === 0) throw new Error(`known_hosts names no key of ${address}`)

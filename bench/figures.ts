@@ -1,18 +1,20 @@
-/** The middle one, the mean of the two in the middle where there are two; NaN of none. */
+/** Returns NaN for an empty list. */
 export const median = (values: readonly number[]): number => {
   const sorted = [...values].sort((a, b) => a - b)
   const middle = sorted.slice(Math.ceil(sorted.length / 2) - 1, Math.floor(sorted.length / 2) + 1)
   return middle.reduce((sum, value) => sum + value, 0) / middle.length
 }
 
-/** `median (least-most)`, one value alone, a dash where there is none. */
+/** Formats values as `median (min-max)`, a single value as itself, and an empty list as a dash. */
 export const spread = (values: readonly number[], digits = 0): string => {
   const show = (value: number): string => value.toFixed(digits)
   if (values.length <= 1) return values[0] === undefined ? '–' : show(values[0])
   return `${show(median(values))} (${show(Math.min(...values))}-${show(Math.max(...values))})`
 }
 
-/** What each value is to the one of the same round: drift of the machine over the rounds is in both. */
+/**
+ * Divides each value by the other value of the same round, which cancels out drift in the machine's speed.
+ */
 export const ratios = (values: readonly number[], others: readonly number[]): readonly number[] =>
   values.flatMap((value, round) => {
     const other = others[round]
@@ -40,7 +42,7 @@ export interface Point {
   readonly y: number
 }
 
-/** Slope of the straight line that is nearest to the points (least squares); NaN where they have one x alone. */
+/** Returns the slope of the least-squares line, or NaN if all points have the same x. */
 export const slope = (points: readonly Point[]): number => {
   const mean = (pick: (point: Point) => number): number =>
     points.reduce((sum, point) => sum + pick(point), 0) / points.length

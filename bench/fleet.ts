@@ -11,7 +11,7 @@ import { renderReportJson } from '../src/report/json.js'
 import { delayed } from './doors.js'
 import { median, ratios, spread } from './figures.js'
 
-/** The cases about many clusters: what is compared, and the most that the ratio may be. */
+/** The fleet benchmarks: what each compares, and the highest allowed ratio. */
 export const FLEET_CASES = {
   clusters: { title: 'clusters: 1,000 clusters to 100', most: 12 },
   overview: { title: 'overview: 1,000 reports to 100', most: 12 },
@@ -20,7 +20,7 @@ export const FLEET_CASES = {
 
 export type FleetCase = keyof typeof FLEET_CASES
 
-/** Milliseconds of the two sides of a ratio, a value a round. */
+/** The durations of both sides of a ratio in milliseconds, one per round. */
 export interface Compared {
   readonly case: FleetCase
   readonly times: readonly number[]
@@ -37,7 +37,9 @@ export const judgeCompared = ({ case: name, times, others }: Compared) => {
   }
 }
 
-/** Runs the command in a folder, and returns its milliseconds. Throws unless it passes and prints `proof`. */
+/**
+ * Runs the CLI in a directory, and returns its duration in ms. Throws unless it succeeds and prints `proof`.
+ */
 const command = async (cwd: string, words: readonly string[], proof: string): Promise<number> => {
   const options = { cwd, env: { HOME: cwd, PATH: process.env['PATH'] }, maxBuffer: 2 ** 26 }
   const start = performance.now()
@@ -51,7 +53,7 @@ const inFolder = async <T>(work: (folder: string) => Promise<T>): Promise<T> => 
   return work(folder).finally(() => rm(folder, { recursive: true, force: true }))
 }
 
-/** Measures two things in each round. Which comes first changes. */
+/** Measures both sides in each round, alternating their order. */
 const compare = async (name: FleetCase, rounds: number, ...sides: (() => Promise<number>)[]) => {
   const found: [number[], number[]] = [[], []]
   for (let round = 0; round < rounds; round++)
@@ -59,7 +61,7 @@ const compare = async (name: FleetCase, rounds: number, ...sides: (() => Promise
   return { case: name, times: found[0], others: found[1] }
 }
 
-/** Writes a file of clusters of three members, one file with all their host keys, and a report of each. */
+/** Writes a cluster file with three-member clusters, one known_hosts file, and a report for each cluster. */
 const writeFleet = async (folder: string, size: number): Promise<void> => {
   const lines = ['defaults:', '  version: 3.6.15', "  ssh-known-hosts: '@known_hosts'", 'clusters:']
   const keys: string[] = []

@@ -3,25 +3,27 @@ import { createReadStream } from 'node:fs'
 import type { Lab } from '../lab/lab.js'
 
 /**
- * The floor: the same bytes and the same service start with the bare tools (OpenSSH, tar, systemctl, etcdctl), no check
- * of any kind. Nothing that is safe can be faster; what our checks cost is the ratio to it.
+ * The lower bound for our timings: the same uploads and service starts with bare tools (OpenSSH, tar,
+ * systemctl, etcdctl) and no checks. The ratio to it is the cost of our checks.
  */
 export interface Floor {
-  /** Uploads and unpacks the archive on all hosts at once; into the folder of the service's binaries where no other is given. */
+  /**
+   * Uploads and unpacks the archive on all hosts in parallel, by default into the service's binary directory.
+   */
   upload(archive: string, to?: string): Promise<void>
   /** Runs a shell line on all hosts at once, with a file as its stdin. */
   send(file: string, line: string): Promise<void>
-  /** Puts back the files that a deploy wrote (`keep` took them along) and starts all members at once. */
+  /** Restores the files that `keep` saved, and starts all members at once. */
   start(): Promise<void>
-  /** Takes along the files that a deploy wrote. */
+  /** Saves the files that a deploy wrote. */
   keep(): Promise<void>
-  /** A login on every host at once: the least that any tool has to do. */
+  /** Logs in to all hosts in parallel, which is the minimum for any tool. */
   login(): Promise<void>
-  /** `systemctl restart` of one member after the other, each until it is ready; no look at the others in between. */
+  /** Restarts one member at a time and waits until it is ready, without checking the others. */
   restartInTurn(): Promise<void>
   /** Plain `etcdctl endpoint health` from host 1 to all endpoints, until it succeeds. */
   health(): Promise<void>
-  /** What a shell line prints on a host, by its number from 1. */
+  /** Runs a shell command on a host (numbered from 1), and returns its output. */
   on(host: number, line: string): Promise<string>
 }
 
@@ -34,7 +36,7 @@ const TLS = ['cacert=ca', 'cert=etcd', 'key=etcd-key'].map((pair) => {
 export const etcdctlFor = (addresses: readonly string[]): string =>
   `/opt/kube/bin/etcdctl --endpoints=${addresses.map((address) => `https://${address}:2379`).join(',')} ${TLS.join(' ')}`
 
-/** Of the first `members` hosts. */
+/** Returns the bare tools for the first `members` hosts. */
 export const floorOf = (lab: Lab, members: number): Floor => {
   const ssh = (address: string, line: string, stdin: Stdin = { text: '' }): Promise<Buffer> =>
     command(
@@ -66,7 +68,8 @@ export const floorOf = (lab: Lab, members: number): Floor => {
     send: (file, line) => everywhere(line, { file }),
     keep: async () => {
       for (const address of addresses) {
-        // A unit of a member that has its log refuses to found one. The host keeps its own: ours would find what the hand has changed.
+        // The unit of a bootstrapped member refuses to start without its WAL. Remove that guard in a copy,
+        // because the action would see an edit of the host's own unit as drift.
         const copy = '/tmp/floor-kept'
         const tar = await ssh(
           address,

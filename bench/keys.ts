@@ -12,7 +12,7 @@ interface Setting {
   readonly rounds: number
 }
 
-/** Brings the same 1,000 keys back into one member: by one prefix and by a prefix for each, in turn. */
+/** Restores the same 1,000 keys into one member, alternating between one prefix and one prefix per key. */
 export const measureKeys = async (
   { lab, bundles, version, rounds }: Setting,
   say: () => void,

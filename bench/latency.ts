@@ -27,7 +27,7 @@ interface LatencyCase {
   readonly rounds: number
 }
 
-/** The lower limits catch a figure that has timed something other than a request through raft. */
+/** The lower limits catch a value that measured something other than a request through raft. */
 const isAccurate = (ms: number, warmMs: number, peerRttMs: number): boolean =>
   ms <= 2 * warmMs + 1 && ms >= Math.max(warmMs / 5, 0.9 * peerRttMs)
 

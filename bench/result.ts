@@ -1,6 +1,6 @@
-/** What a run of the benchmark found, as it is kept in docs/performance.json. Milliseconds unless said. */
+/** The benchmark results, as stored in docs/performance.json. Times are in milliseconds unless noted. */
 export interface Result {
-  /** ISO 8601, the day alone. */
+  /** ISO 8601, without the time. */
   readonly date: string
   readonly machine: {
     readonly processor?: string
@@ -8,30 +8,30 @@ export interface Result {
     readonly disk?: string
     readonly cores: number
     readonly memoryGib: number
-    /** Load average of the minute before: what else the machine was busy with. */
+    /** The load average of the minute before the run. */
     readonly load: number
     /** Percent of the wanted processor time that the hypervisor gave to other machines during the run. */
     readonly stolen?: number
     readonly node: string
   }
-  /** Rolled from one to the other and back. */
+  /** The etcd versions between which the cluster was upgraded and downgraded. */
   readonly versions: readonly [string, string]
   readonly rounds: number
-  /** The revision or folder of the other bundle; absent if only ours ran. */
+  /** The revision or directory of the baseline bundle; absent if there was none. */
   readonly against?: string
   readonly measured: readonly Measured[]
   readonly database: readonly BigRoll[]
-  /** Absent where that was not measured. */
+  /** Absent if membership changes were not measured. */
   readonly changes?: readonly Changed[]
   /** A restore over three members; absent if it was not measured. */
   readonly restore?: Pick<Measured, 'ours' | 'floor'> & { readonly downtime?: Downtime }
   /** 1,000 keys restored by one prefix, and by a prefix for each; absent if that was not measured. */
   readonly keys?: { readonly onePrefix: readonly number[]; readonly manyPrefixes: readonly number[] }
-  /** The post step, after the verdict. */
+  /** The durations of the post step, which runs after the result is reported. */
   readonly posts: readonly number[]
 }
 
-/** The longest time in which an outside client could not write; a value a round. */
+/** The longest time in which an external client could not write, one value per round. */
 export interface Downtime {
   /** `systemctl restart` of all three members at once. */
   readonly restart: readonly number[]
@@ -49,7 +49,7 @@ export const CASES = {
 
 export type Case = keyof typeof CASES
 
-/** Changes of members, of three. */
+/** Membership changes to a cluster of three. */
 export const CHANGES = {
   add: 'add a member',
   remove: 'remove a member',
@@ -58,48 +58,54 @@ export const CHANGES = {
 
 export type Change = keyof typeof CHANGES
 
-/** Figures that serve only to compare two bundles; a value a round. */
+/** Measurements that are used only to compare two bundles, one value per round. */
 export interface Compared {
-  /** The largest resident size of the action's process. */
+  /** The peak resident set size of the action's process. */
   readonly peakMib?: Readonly<Record<'ours' | 'against', readonly number[]>>
   /** Like `gaps`, for the other bundle. */
   readonly againstGaps?: readonly number[]
 }
 
-/** A change of members; a value a round, as in `Measured`. */
+/** The measurements of a membership change, one value per round. */
 export interface Changed extends Pick<Measured, 'ours' | 'floor'>, Compared {
   readonly change: Change
-  /** The times of another bundle, if there was one. */
+  /** The durations of the baseline bundle, if there was one. */
   readonly against?: readonly number[]
-  /** Longest write gap of each of ours, as a client that shares no code with the action saw it. */
+  /** The longest write gap in each run of our bundle, as seen by an independent client. */
   readonly gaps: readonly number[]
-  /** The same by hand. */
+  /** The longest write gap in each run of the manual procedure. */
   readonly floorGaps: readonly number[]
 }
 
-/** One case with so many members; a value a round, those of one round measured one right after the other. */
+/**
+ * One case at one cluster size. Each list has one value per round, and a round's values are measured back to
+ * back.
+ */
 export interface Measured extends Compared {
   readonly case: Case
   readonly members: number
   /** Round trip between the action and each host; absent where it was connected directly. */
   readonly rttMs?: number
   readonly ours: readonly number[]
-  /** Of another bundle; empty where there was none. */
+  /** The durations of the baseline bundle; empty if there was none. */
   readonly against: readonly number[]
-  /** Of the bare tools; empty behind a delay. */
+  /** The durations of the bare tools; empty when latency is simulated. */
   readonly floor: readonly number[]
-  /** Longest write gap of each of our rolls, as its canary saw it; empty elsewhere. */
+  /**
+   * The longest write gap in each rolling upgrade, as seen by the action's write probe; empty for other
+   * cases.
+   */
   readonly gaps: readonly number[]
 }
 
-/** A roll of three members with a big database, while a client of its own writes and goes to the next member where one fails. */
+/** A rolling upgrade of three members with a large database, under an independent writer that fails over. */
 export interface BigRoll {
   readonly bundle: 'ours' | 'against'
   readonly databaseMb: number
   readonly tookMs: number
   /** The part that no tool can avoid: the snapshot, and each restart until the member serves again. */
   readonly unavoidableMs?: number
-  /** The part that went into comparing the members' data. */
+  /** The time spent comparing the members' data. */
   readonly comparingMs?: number
   /** Longest time without an acknowledged write, as that client saw it. */
   readonly gapMs: number

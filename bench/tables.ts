@@ -13,7 +13,7 @@ import {
   type Result,
 } from './result.js'
 
-/** Tables of what was found, by name; empty text where nothing was measured for it. Times are medians in seconds (least-most). */
+/** Returns the result tables by name, empty if not measured. Times are in seconds, as `median (min-max)`. */
 export const tablesOf = (result: Result): Readonly<Record<TableName, string>> => {
   const direct = result.measured.filter(({ rttMs }) => rttMs === undefined)
   const behind = result.measured.filter(({ rttMs }) => rttMs !== undefined)
@@ -74,7 +74,7 @@ const membersTable = (measured: readonly Measured[]): string => {
       return [
         String(size),
         ...(Object.keys(CASES) as Case[]).map((name) => seconds(of(name)?.ours ?? [])),
-        // One member is down while it restarts, which is no gap but a downtime that was allowed.
+        // With fewer than three members, a restart costs the quorum, so the gap is expected downtime.
         size < 3 ? 'downtime' : spread(of('roll')?.gaps ?? []),
       ]
     }),

@@ -1,27 +1,25 @@
 import { FLEET_CASES, type FleetCase } from './fleet.js'
 import { type Case, CASES, type Change, CHANGES } from './result.js'
 
-/** What a run of the benchmark is to measure. */
+/** The options of a benchmark run. */
 export interface Wish {
-  /** In rising order. */
+  /** The cluster sizes, in ascending order. */
   readonly members: readonly number[]
   readonly cases: readonly Case[]
   readonly changes: readonly Change[]
   readonly restore: boolean
   readonly latency: boolean
   readonly fleet: readonly FleetCase[]
-  /** Round trips in milliseconds, three members each; none: nothing is delayed. */
+  /** The simulated round-trip times in milliseconds, each measured with three members. Empty for no delay. */
   readonly rtts: readonly number[]
-  /** Size of the database for the roll that snapshots it; 0: none. */
+  /** The database size for the rolling upgrade with a snapshot; 0 skips that case. */
   readonly databaseMb: number
-  /** Sizes of the database for `diagnose`, in rising order. */
+  /** The database sizes for `diagnose`, in ascending order. */
   readonly diagnoseMb: readonly number[]
   readonly rounds: number
-  /**
-   * The bundle to measure in turn with ours: a folder, a git revision or `none`. Undefined: the last release.
-   */
+  /** The baseline bundle: a directory, a git revision or `none`. Defaults to the last release. */
   readonly against: string | undefined
-  /** What was found goes into docs/. */
+  /** Whether to write the results to docs/. */
   readonly write: boolean
   /** Reuses the parts that the previous run finished. */
   readonly resume: boolean

@@ -1,4 +1,4 @@
-/** The program of script/campaign, which explains its options. */
+/** Implements script/campaign, whose header documents the options. */
 import '../script/lib/uncaught-errors.js'
 import { execFileSync } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
@@ -21,7 +21,7 @@ const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] 
 const ROOT = resolve(import.meta.dirname, '..')
 const CACHE = join(ROOT, '.cache/campaign')
 
-/** Reads the command line. Throws if it is none of those in the usage. */
+/** Parses the command line. Throws if it does not match the usage. */
 const readOptions = () => {
   const text = { type: 'string' } as const
   const { values, positionals } = parseArgs({
@@ -66,7 +66,7 @@ const readJson = async <T,>(file: string): Promise<T> => JSON.parse(await readFi
 const writeJson = (file: string, value: unknown) =>
   writeFile(file, `${JSON.stringify(value, undefined, 1)}\n`)
 
-/** Returns a check that holds once so many minutes have passed. */
+/** Returns a function that is true once that many minutes have passed. */
 const after = (minutes: number): (() => boolean) => {
   const end = performance.now() + minutes * 60_000
   return () => performance.now() >= end
@@ -76,7 +76,7 @@ const describeChain = ({ name, form, members, minor, hasAuthentication, ballastM
   `chain ${name}: ${form}${minor ? ` ${minor}` : ''}, ${members} of ${HOSTS.length} hosts` +
   `${hasAuthentication ? ', authentication' : ''}${ballastMb > 0 ? `, ${ballastMb} MB` : ''}`
 
-/** Writes the smallest chain that it finds for a harm beside the logs of that harm. */
+/** Shrinks a failing chain, and writes the smallest one found next to the failure's logs. */
 const keepShortened = async (
   ground: Ground,
   chain: Chain,
@@ -113,7 +113,7 @@ const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result
   const ground: Ground = {
     lab: await labUp(process.env['CAMPAIGN_LAB'] ?? 'campaign', HOSTS.length, [], 'power'),
     options: {
-      // An older bundle does not advise `allow-downtime` as data.
+      // Older bundles do not list `allow-downtime` in their machine-readable advice, so set it always.
       env: { RUNNER_TOOL_CACHE: join(CACHE, 'releases'), ...(action && { 'INPUT_ALLOW-DOWNTIME': 'true' }) },
       ...(action && { action: resolve(action, 'action.yml') }),
       ...(without && { dist: await bundleWithout(without, join(CACHE, `without-${without}`)) }),

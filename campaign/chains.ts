@@ -1,4 +1,7 @@
-/** Makes the chains of a seed. They are plain data, and any part of one can be played by itself. */
+/**
+ * Generates chains (sequences of operations and faults) from a seed. They are plain data, and any part of a
+ * chain can run on its own.
+ */
 import type { FormName } from '../lab/layouts/lay-out.js'
 import { type FaultName, FAULTS } from './faults.js'
 import { OPERATION_NAMES, type OperationName } from './operations.js'
@@ -7,47 +10,49 @@ import { WISHES, type WishName } from './wishes.js'
 
 export interface Step {
   readonly operation: OperationName
-  /** A second wish in the same deploy. */
+  /** A second change in the same deploy. */
   readonly also?: WishName
   readonly fault?: FaultName
-  /** The command of the fault, with its turn. It is written down after a harm, so that a replay hits it again. */
+  /** The command and occurrence at which the fault is injected. Recorded after a failure, for replays. */
   readonly point?: string
   /** What follows an interruption: the same job, the earlier inputs, or another operation. */
   readonly next: 'same' | 'back' | OperationName
-  /** Decides all else: values, hosts, and the command of the fault. */
+  /** Determines everything else: values, hosts, and the command at which the fault is injected. */
   readonly seed: string
 }
 
 export interface Chain {
   readonly name: string
-  /** Who has set the cluster up. */
+  /** The tool that created the cluster. */
   readonly form: 'own' | FormName
   readonly members: number
   readonly hasAuthentication: boolean
-  /** The size of the values that it holds from the start. */
+  /** The size of the cluster's initial data. */
   readonly ballastMb: number
-  /** The minor release of etcd that it begins with. Absent: that of the other tools' forms. */
+  /** The initial minor version of etcd. Defaults to the version of the lab's adopted layouts. */
   readonly minor?: string
-  /** What is done to its bootstrap. */
+  /** The fault to inject during the bootstrap. */
   readonly atBootstrap?: Pick<Step, 'fault' | 'point'>
   readonly steps: readonly Step[]
 }
 
 export const CHAIN_LENGTH = 12
-/** One run in four ends before the command of its fault comes, so two operations in three get one. */
+/**
+ * One run in four ends before it reaches the fault's command, so about two operations in three get a fault.
+ */
 const FAULT_SHARE = 0.88
 
 const WISH_NAMES = Object.keys(WISHES) as readonly WishName[]
-/** These need no cluster that serves, or else may be refused. */
+/** Operations that can follow an interruption: they need no healthy cluster, or are allowed to be refused. */
 const NEXT_OPERATIONS = [...WISH_NAMES, 'health', 'backup', 'defrag', 'restore', 'lost-disk'] as const
 
-/** What follows an interruption, each as often as it stands here. */
+/** What follows an interruption. Repeated entries are proportionally more likely. */
 const SEQUELS = ['same', 'same', 'same', 'same', 'back', 'other'] as const
 const MINORS = ['3.5', '3.6', '3.7']
 const FAULT_NAMES = Object.keys(FAULTS) as readonly FaultName[]
 const OTHER_FORMS = ['kubeasz', 'kubespray', 'etcdadm', 'debian', 'plain-http'] as const
 
-/** The names by which a campaign can be narrowed. */
+/** The names that `--only` accepts. */
 export const NAMES: readonly string[] = [
   ...OPERATION_NAMES,
   ...FAULT_NAMES,
@@ -57,7 +62,7 @@ export const NAMES: readonly string[] = [
   ...new Set(SEQUELS),
 ]
 
-/** Returns those of a kind that are named, or all if none is. */
+/** Returns the entries of `all` that `only` lists, or all of them if it lists none. */
 const among = <T extends string>(all: readonly T[], only: readonly string[]): readonly T[] =>
   all.some((name) => only.includes(name)) ? all.filter((name) => only.includes(name)) : all
 
@@ -94,9 +99,9 @@ const setUpOf = (random: Random, only: readonly string[]): Omit<Chain, 'name' | 
 }
 
 /**
- * Yields chains without end. Each operation is followed by all operations in turn, so every ordered pair comes
- * about equally often. A chain begins with the operation that has ended the one before. `only` narrows the
- * operations, faults, forms, releases and sequels to those that it names.
+ * Yields chains forever. Every ordered pair of operations occurs about equally often, and each chain begins
+ * with the last operation of the previous one. `only` restricts the operations, faults, layouts, releases and
+ * follow-up runs.
  */
 export function* chainsOf(seed: string, only: readonly string[] = []): Generator<Chain, never> {
   const random = randomOf(seed)

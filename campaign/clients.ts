@@ -1,14 +1,16 @@
-/** The clients that use the cluster throughout a chain, and what they have seen. They judge nothing. */
+/**
+ * The clients that use the cluster throughout a chain. They only record what they see; judges.ts checks it.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { below, type Connection, connectionTo, headerOf, isTimeout, type Way } from './etcd.js'
 
-/** The pace of each client. A restart takes longer than two probes. */
+/** The request intervals of the clients and probes. A restart takes longer than two probes. */
 const [EVERY_MS, PROBE_MS] = [200, 100]
-/** A watch is resumed at the next member this often. */
+/** The watch moves to the next member at this interval. */
 const WATCH_MS = 5000
 export const LEDGER = 'ledger/'
 
-/** A write of a key of its own below `LEDGER`, whose value is the key. */
+/** An acknowledged write of a unique key below `LEDGER`, whose value is the key. */
 export interface Acknowledged {
   readonly key: string
   readonly clusterId: string
@@ -27,7 +29,7 @@ export interface Call {
 /** What happened since the last `takeSeen`. */
 export interface Seen {
   readonly calls: Call[]
-  /** Each set of hosts whose members did not serve at the same moment. */
+  /** Each set of hosts whose members were down at the same time. */
   readonly downTogether: Set<string>
   longestGapMs: number
 }
@@ -38,7 +40,7 @@ export interface Clients {
   /** The events of the watch on `LEDGER`, in the order of their arrival. */
   readonly watched: readonly Pick<Acknowledged, 'key' | 'revision'>[]
   takeSeen(): Seen
-  /** Does `work` while nobody writes. */
+  /** Runs `work` while all writers are paused. */
   paused(work: () => Promise<void>): Promise<void>
   stop(): Promise<void>
 }
@@ -65,7 +67,7 @@ export const startClients = (
     for (let turn = 0; isOn; turn++) await Promise.all([work(turn).catch(() => undefined), sleep(ms)])
   }
   const anyMember = (client: string, turn: number) => connectionOf(client, hosts()[turn % hosts().length]!)
-  /** Repeats `work` at one member until it fails there, except in a pause. */
+  /** Repeats `work` against one member, and moves to the next after a failure. Does nothing while paused. */
   const client = (name: string, first: number, work: (member: Connection) => Promise<void>) => {
     let at = first
     return repeat(async () => {

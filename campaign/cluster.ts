@@ -1,4 +1,4 @@
-/** The one cluster of a chain: its workflow, its clients, and what must be in it. */
+/** The cluster of a chain: its workflow inputs, its clients, and its expected data. */
 import { execFile } from 'node:child_process'
 import { mkdtemp } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -18,7 +18,7 @@ export interface Ground {
   readonly options: StartOptions
   /** The program in linearizable/. */
   readonly checker: string
-  /** Those of `IGNORABLE` whose harms are known, and end no chain. */
+  /** The checks of `IGNORABLE` whose failures are known and do not end a chain. */
   readonly ignored: readonly string[]
   readonly say: (line: string) => void
 }
@@ -27,7 +27,7 @@ export interface Ground {
 export interface Backup {
   readonly file: string
   readonly version: string
-  /** The keys that were acknowledged before it was asked for. */
+  /** The keys that were acknowledged before the backup started. */
   readonly keys: ReadonlySet<string>
 }
 
@@ -35,25 +35,25 @@ const CLIENT_PORTS = ['2379', '2479']
 
 export class Cluster {
   readonly ground: Ground
-  /** Takes the logs of its runs, and its snapshots. */
+  /** The directory for its run logs and snapshots. */
   readonly folder: string
   readonly clients: Clients
   wanted: Wanted
   /** True once a refusal of this step has advised a `certificate-sans` that the workflow lacks. */
   hasAdvisedSans = false
-  /** True until the first step has ended on a cluster that another tool has set up. */
+  /** True until the first step on an adopted cluster has ended. */
   isNewlyAdopted = false
-  /** In hexadecimal, as the judges saw it last. */
+  /** The cluster ID in hexadecimal, as of the last check. */
   id = ''
-  /** The newest backup that has passed. */
+  /** The newest successful backup. */
   backup: Backup | undefined
-  /** The backup that a restore of this step may put in the cluster's place. */
+  /** The backup that this step may restore. */
   restoring: Backup | undefined
-  /** The keys that every member must have, as of the last verdict. */
+  /** The keys that every member must have, as of the last check. */
   required: ReadonlySet<string> = new Set()
-  /** The number of acknowledged writes at the last verdict. */
+  /** The number of acknowledged writes at the last check. */
   judged = 0
-  /** The ID of each host's member, as of the last verdict. */
+  /** The ID of each host's member, as of the last check. */
   memberIds: ReadonlyMap<number, bigint> = new Map()
   /** The number of runs of the action. */
   runs = 0
@@ -78,7 +78,7 @@ export class Cluster {
     return this.wanted.inputs['service-name'] ?? 'etcd'
   }
 
-  /** Returns the address of a host, and a second one if it has been given that. */
+  /** Returns the address of a host, and its second address if it has one. */
   private addressesOf(host: number): readonly string[] {
     const { address } = this.lab.hosts[host - 1]!
     return this.names.has(host) ? [address, `${address}0`] : [address]
@@ -107,7 +107,9 @@ export class Cluster {
     return this.wanted.atIpv6?.peer ? `[${this.lab.hosts[host - 1]!.address6}]` : this.address(host)
   }
 
-  /** Gives the hosts the second addresses that the workflow lists, and notes the names that they must keep. */
+  /**
+   * Adds the second addresses that the workflow lists, and records the member names, which must not change.
+   */
   async addAddresses(): Promise<void> {
     for (const host of this.wanted.moved ?? []) {
       const [first] = this.addressesOf(host)
@@ -127,7 +129,7 @@ export class Cluster {
     })
   }
 
-  /** Returns the keys that a cluster has acknowledged since the last verdict. */
+  /** Returns the keys that a cluster has acknowledged since the last check. */
   acknowledged(id = this.id): readonly string[] {
     const since = this.clients.written.slice(this.judged).filter(({ clusterId }) => clusterId === id)
     return since.map(({ key }) => key)
@@ -152,7 +154,7 @@ export class Cluster {
     }
   }
 
-  /** Has the clients trust a CA, and gives them a certificate of it. Returns the inputs that name it. */
+  /** Makes the clients trust a CA, and issues them a certificate from it. Returns the inputs for that CA. */
   async addAuthority(files: Pick<Lab['ca'], 'certFile' | 'keyFile'>): Promise<Texts> {
     const lab = { ...this.lab, ca: { ...this.lab.ca, ...files, pkcs1KeyFile: files.keyFile } }
     const ca = await labAuthority(lab, await mkdtemp(join(this.folder, 'ca-')))
@@ -184,9 +186,9 @@ export class Cluster {
     return [...withTls, ...this.plainWaysTo(host)]
   }
 
-  /** Returns the way without TLS to the member on a host; none unless the cluster was made with one. */
+  /** Returns the plain HTTP endpoint of a host's member, if the cluster was created without TLS. */
   plainWaysTo(host: number): readonly Way[] {
-    // Until there is a CA, the hosts may still have the cluster of the chain before.
+    // Until there is a CA, the hosts may still run the previous chain's cluster.
     const isThere = this.wanted.beganPlain && this.contexts.length > 0
     return isThere ? [{ url: `http://${this.address(host)}:${CLIENT_PORTS[0]}` }] : []
   }

@@ -1,6 +1,6 @@
 /**
- * A client of etcd's gRPC API, with the field numbers of api/etcdserverpb/rpc.proto. The JSON gateway would not
- * do, because etcd ignores the user's certificate there.
+ * A client of etcd's gRPC API, with the field numbers of api/etcdserverpb/rpc.proto. The JSON gateway is not
+ * an option, because etcd ignores the client certificate's user there.
  */
 import { type ClientHttp2Session, connect } from 'node:http2'
 import type { PeerCertificate, SecureContext, TLSSocket } from 'node:tls'
@@ -9,13 +9,13 @@ import { decode, encode, type Fields, type Message } from './protobuf.js'
 
 const ANSWER_MS = 3000
 
-/** A port of a member, and the certificates to show and trust there if it has TLS. */
+/** An endpoint of a member, with the client certificate and CA if it uses TLS. */
 export interface Way {
   readonly url: string
   readonly secureContext?: SecureContext
 }
 
-/** Sends one request, and hands each answer to `take` until the call ends. Throws unless it ends well. */
+/** Sends one request, and passes each response to `take` until the call ends. Throws if the call fails. */
 const stream = (
   session: ClientHttp2Session,
   { method, request, ms }: { readonly method: string; readonly request: Fields; readonly ms: number },
@@ -29,7 +29,7 @@ const ask = async (session: ClientHttp2Session, method: string, request: Fields,
   return answers[0]!
 }
 
-/** A read that a member answers by itself. */
+/** A serializable read, which a member answers without a quorum. */
 const PING = { 1: 'ping', 7: true }
 
 /** One member. Each method connects if need be, sends its request at most once, and throws if it fails. */
@@ -44,10 +44,10 @@ export interface Connection {
   close(): void
 }
 
-/** Checks whether a call failed for its time limit, which a busy machine can cause too. */
+/** Checks whether a call timed out, which a busy machine can also cause. */
 export const isTimeout = (error: unknown): boolean => error instanceof Error && error.name === 'AbortError'
 
-/** Returns a connection that takes the first of the ways at which the member answers. */
+/** Returns a connection that uses the first endpoint at which the member responds. */
 export const connectionTo = (ways: () => readonly Way[]): Connection => {
   let kept: ClientHttp2Session | undefined
   const close = (): void => kept?.destroy()
@@ -85,7 +85,7 @@ export const connectionTo = (ways: () => readonly Way[]): Connection => {
   }
 }
 
-/** Returns the cluster, in hexadecimal, and the revision that an answer comes from. */
+/** Returns the cluster ID in hexadecimal and the revision from a response header. */
 export const headerOf = (answer: Message): { readonly clusterId: string; readonly revision: bigint } => ({
   clusterId: answer.message(1).number(1).toString(16),
   revision: answer.message(1).number(3),

@@ -1,4 +1,4 @@
-/** What is done to a run, at one of the commands that it sends to the hosts. */
+/** The faults that are injected into a run, at one of the commands that it sends to the hosts. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Fate, openGates } from '../lab/gate.js'
 import { cancel, type RunResult, type StartedRun } from '../lab/runner.js'
@@ -8,22 +8,22 @@ import { type Job, runJob, startJob, WITHOUT_PLAN } from './jobs.js'
 import type { Random } from './random.js'
 import { HOSTS } from './wanted.js'
 
-/** The moment at which a command has come to a host, and waits there. */
+/** The context of a fault: a command has reached a host, and is held there. */
 interface Moment {
   readonly cluster: Cluster
   readonly job: Job
   readonly run: StartedRun
-  /** That host, or now and then another one. */
+  /** The host to disrupt: usually the one that received the command. */
   readonly victim: number
   readonly random: Random
 }
 
 interface Fault {
-  /** True if it takes members down by itself. */
+  /** True if the fault itself takes members down. */
   readonly hitsMembers: boolean
-  /** Does the damage. The command goes on then, unless this names its fate. */
+  /** Injects the fault. The held command then runs, unless this returns another outcome for it. */
   strike(moment: Moment): Promise<Fate | undefined>
-  /** Undoes it, when the run has ended or after `MEND_AFTER_MS`. */
+  /** Undoes the fault when the run has ended, or after `MEND_AFTER_MS`. */
   mend?(moment: Moment): Promise<unknown>
 }
 
@@ -72,10 +72,10 @@ export const FAULTS = {
 
 export type FaultName = keyof typeof FAULTS
 
-/** Commands that change nothing. They are many, and a run that dies at one is between the same two changes. */
+/** Read-only commands. They are frequent, and a fault at any of them falls between the same two changes. */
 const READING = /^(?:read|look|list|check|have etcd|run etcdctl .*(?:endpoint|list|status))/
 
-/** The number of other commands that a run of each operation sends to a host after its plan, roughly. */
+/** The approximate number of modifying commands that each operation sends to a host after planning. */
 const COMMANDS: Readonly<Record<string, number>> = {
   deploy: 9,
   restore: 12,
@@ -85,28 +85,28 @@ const COMMANDS: Readonly<Record<string, number>> = {
   reboot: 5,
   destroy: 3,
 }
-/** A run that adds members has these words in its plan, and sends this many more commands to a new host. */
+/** A run that adds members has this text in its plan, and sends this many more commands to a new host. */
 const JOINING = { words: 'a new member votes once it has caught up', commands: 12 }
 
-/** The log has one of these once a run has its plan. A backup does not print that. */
+/** Log texts that show that planning is over. A backup prints no plan digest. */
 const PLANNED = ['plan digest', '::group::Take a snapshot']
 
 /** How a run with a fault has ended. */
 export interface Disturbed {
   readonly result: RunResult
-  /** The command and its turn; absent if the run has ended before any was chosen. */
+  /** The command and occurrence at which the fault was injected; absent if the run ended first. */
   readonly point?: string
 }
 
-/** A fault, and the command at which it is done. */
+/** A fault, and the command at which to inject it. */
 export interface Disturbance {
   readonly name: FaultName
-  /** Chooses the command, unless `point` names it. */
+  /** Chooses the command, unless `point` specifies it. */
   readonly random: Random
   readonly point?: string | undefined
 }
 
-/** Runs a job with a fault. Commands before the plan change nothing, and are passed over. */
+/** Runs a job with a fault. Commands before the plan change nothing, so they are never chosen. */
 export const disturbJob = async (
   cluster: Cluster,
   job: Job,
@@ -117,7 +117,7 @@ export const disturbJob = async (
   const hosts = [...members, ...leaving]
   // Most commands come once for each member, and some only once.
   const wantedTurn = random.pick('turn', [...hosts.map(() => 1), ...hosts.map((_, at) => at + 1)])
-  // With a rising chance, late commands are hit as often as early ones.
+  // The probability rises with each command, so that late commands are hit as often as early ones.
   let left: number | undefined
   const chanceOf = (command: string): number => {
     left ??= (COMMANDS[job.operation] ?? 1) + 1 + (run.log().includes(JOINING.words) ? JOINING.commands : 0)
@@ -149,7 +149,7 @@ export const disturbJob = async (
         Promise.race([run.done.catch(() => undefined), sleep(MEND_AFTER_MS, undefined, { ref: false })]),
       )
       .then(() => fault.mend?.(moment))
-    // A failure of the fault itself is thrown below.
+    // An error in the fault injection itself is thrown below.
     mended.catch(() => undefined)
     return (await struck.catch(() => undefined)) ?? 'run'
   })

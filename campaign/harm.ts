@@ -1,4 +1,4 @@
-/** What counts as harm, by the name of the judge that looks for it. */
+/** The invariant violations that the campaign detects, by the name of their check. */
 export const JUDGES = {
   'lost-write': 'an acknowledged write is missing, although no restore gave it up',
   revision: 'a revision is not above the one before',
@@ -20,10 +20,10 @@ export const JUDGES = {
 
 export type Judge = keyof typeof JUDGES
 
-/** The judges after whose harms a chain can go on. */
+/** The checks whose failures a chain can continue after. */
 export const IGNORABLE: readonly string[] = ['dependents', 'piled-up'] satisfies Judge[]
 
-/** Ends a chain. Any other error is a fault of the campaign or its machine. */
+/** An invariant violation, which ends the chain. Any other error comes from the campaign or its machine. */
 export class Harm extends Error {
   readonly judge: Judge
 

@@ -1,4 +1,4 @@
-/** What the campaign does on the hosts by itself, as an administrator or an accident would. */
+/** Direct changes to the hosts, which simulate an administrator or an accident. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lab } from '../lab/lab.js'
 import { DISKS } from './wanted.js'
@@ -21,7 +21,7 @@ export const reinstall = async (lab: Lab, hosts: readonly number[]): Promise<voi
   await lab.command('boot', ...numbers)
 }
 
-/** Switches hosts on, and waits for their SSH servers. The end of a boot would wait for etcd's quorum. */
+/** Powers hosts on and waits for SSH. Waiting for the boot to finish would also wait for etcd's quorum. */
 export const powerOn = async (lab: Lab, hosts: readonly number[]): Promise<void> => {
   await lab.command('on', ...hosts.map(String))
   const hasSsh = (host: number) => lab.on(host, 'systemctl is-active ssh.service').then(Boolean, () => false)
@@ -39,7 +39,7 @@ export const eventually = async (holds: () => Promise<boolean> | boolean, ms: nu
   return true
 }
 
-/** A unit that stands for an API server: systemd stops it with etcd, and does not start it again. */
+/** A unit that simulates an API server: systemd stops it with etcd, and does not start it again. */
 export const DEPENDENT = 'api-server.service'
 const DEPENDENT_FILE = `/etc/systemd/system/${DEPENDENT}`
 
@@ -55,8 +55,8 @@ export const removeDependent = (lab: Lab, host: number): Promise<unknown> =>
   lab.on(host, `[ ! -f ${DEPENDENT_FILE} ] || { systemctl stop ${DEPENDENT}; rm ${DEPENDENT_FILE}; }`)
 
 /**
- * Kills a running member, and deletes its data and its log, wherever it has them. If `service` is not
- * active, the unit is looked up, because an interrupted run may have renamed it on only some hosts.
+ * Kills a running member, and deletes its data and WAL. If `service` is not active, the unit is looked up,
+ * because an interrupted run may have renamed it on only some hosts.
  */
 export const loseData = (lab: Lab, host: number, service: string): Promise<unknown> =>
   lab.on(

@@ -1,4 +1,4 @@
-/** Runs the action as a workflow would, and does what its refusals advise. */
+/** Runs the action as a workflow would, and follows the advice of refused runs. */
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -13,15 +13,15 @@ export interface Job {
   readonly operation: string
   /** Inputs for this job only. */
   readonly inputs?: Texts
-  /** If a run that passes is wrong: what its failure must say. */
+  /** Set if the run must fail: the pattern that its failure must match. */
   readonly mustFail?: RegExp
   /** The job that completes the operation after this one, such as a restore after `destroy`. */
   readonly followedBy?: Job
-  /** Done once, before its first run. */
+  /** Called once, before the job's first run. */
   before?(): Promise<unknown>
-  /** Checks whether a run has passed, but reports work that it could not do. After a fault, it is repeated. */
+  /** Checks whether a run succeeded but reports unfinished work. After a fault, such a run is repeated. */
   isPartial?(result: RunResult): boolean
-  /** Done after the run that passes. */
+  /** Called after the successful run. */
   after?(result: RunResult): Promise<unknown>
 }
 
@@ -29,7 +29,7 @@ export const DEPLOY: Job = { operation: 'deploy' }
 
 export const WITHOUT_PLAN = ['health', 'status', 'diagnose', 'snapshots']
 
-/** Other jobs than a deploy get only the inputs that their workflows would have. */
+/** The inputs that jobs other than a deploy get, as they would in a real workflow. */
 const SHARED = /^(?:hosts|ssh-|ca-(?:cert|key)|download-|archive-|snapshot-|service-name|soak|health-|allow-)/
 
 const inputsOf = async (cluster: Cluster, { operation, inputs }: Job): Promise<Texts> => {
@@ -39,10 +39,12 @@ const inputsOf = async (cluster: Cluster, { operation, inputs }: Job): Promise<T
   return Object.fromEntries(Object.entries(merged).filter(([, value]) => value !== ''))
 }
 
-/** No run needs half of this, also on a busy machine and with a fault. */
+/** More than twice the longest run, even on a busy machine and with a fault. */
 const LONGEST_RUN_MS = 300_000
 
-/** Starts one run of a job. Its log goes into the chain's folder. Its end throws Harm if it is falsely green or late. */
+/**
+ * Starts one run of a job, logging to the chain's directory. Throws Harm if it passes wrongly or times out.
+ */
 export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = {}): Promise<StartedRun> => {
   const inputs = await inputsOf(cluster, job)
   const file = join(cluster.folder, `run-${String(++cluster.runs).padStart(3, '0')}-${job.operation}.log`)
@@ -68,7 +70,7 @@ export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = 
 export const runJob = async (cluster: Cluster, job: Job): Promise<RunResult> =>
   (await startJob(cluster, job)).done
 
-/** A run that a refusal asks for. docs/report.schema.json describes it. */
+/** A run that a refusal advises. docs/report.schema.json describes it. */
 interface AdvisedRun {
   readonly set?: Texts
   readonly asBefore?: readonly string[]
@@ -79,12 +81,12 @@ interface AdvisedRun {
 const failureOf = ({ report }: RunResult) =>
   (report as { failed?: { kinds?: readonly string[]; advice?: readonly AdvisedRun[] } } | undefined)?.failed
 
-/** Checks whether a run has failed for findings, and not in the middle of its work. */
+/** Checks whether a run was refused, as opposed to failing partway through. */
 export const isRefused = (result: RunResult): boolean => (failureOf(result)?.kinds?.length ?? 0) > 0
 
 /** The circumstances of a job. */
 export interface Attempt {
-  /** True if something was done to the cluster or to an earlier run, so that a run may fail for a while. */
+  /** True if the cluster or an earlier run was disrupted, so that runs may fail temporarily. */
   readonly isShaken: boolean
   /** The workflow before this step. */
   readonly earlier?: Wanted | undefined
@@ -92,7 +94,7 @@ export interface Attempt {
   readonly restore?: Job | undefined
 }
 
-/** Returns a job with the inputs of these runs. */
+/** Returns the job with the inputs of the advised runs. */
 const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], attempt: Attempt): Job => {
   const { earlier = cluster.wanted, restore } = attempt
   const hosts = earlier.members.map((host) => cluster.lineOf(host, earlier)).join('\n')
@@ -110,7 +112,7 @@ const withAdvice = (cluster: Cluster, job: Job, runs: readonly AdvisedRun[], att
   return { ...job, operation, inputs: { ...(operation === job.operation && job.inputs), ...inputs } }
 }
 
-/** The inputs that may keep their value because of what is on a host. Every other wish must be granted in the end. */
+/** The inputs that a host's state may prevent from changing. Every other change must succeed eventually. */
 const MAY_STAY: Texts = {
   'data-owner-unsafe': 'service-user',
   'ca-dir-in-use': 'ca-dir',
@@ -118,8 +120,8 @@ const MAY_STAY: Texts = {
 }
 
 /**
- * Returns the job with the inputs that a refusal asks for, or undefined if it asks for no new one. A wish that
- * the refusal takes back is given up in the workflow too.
+ * Returns the job with the inputs that a refusal advises, or undefined if it advises nothing new. If the
+ * advice is to drop a requested change, it is also removed from the workflow.
  */
 export const asAdvised = (cluster: Cluster, job: Job, result: RunResult): Job | undefined => {
   const runs = (failureOf(result)?.advice ?? []).filter(({ isFirst }) => !isFirst)
@@ -133,16 +135,18 @@ export const asAdvised = (cluster: Cluster, job: Job, result: RunResult): Job | 
   return isDeepStrictEqual(advised.inputs, { ...job.inputs }) ? undefined : advised
 }
 
-/** Returns the run that a refusal asks to be made first, if any. */
+/** Returns the run that a refusal advises doing first, if any. */
 export const advisedFirst = (result: RunResult): AdvisedRun | undefined =>
   failureOf(result)?.advice?.find(({ isFirst }) => isFirst)
 
-/** After a fault, members need a moment to start, and a lock lasts a minute beyond a cut link. */
+/**
+ * Retry delays. After a fault, members need time to start, and a lock outlives a lost connection by a minute.
+ */
 const PAUSES_S = [3, 10, 20, 40]
 
 /**
- * Runs a job until it passes, and follows the advice of each refusal. Throws Harm if that leads nowhere.
- * `followed` is the advice that has led to this job: to get it again is to go in a circle.
+ * Runs a job until it passes, following the advice of each refusal. Throws Harm if it cannot succeed.
+ * `followed` is the advice that led to this job: receiving it again means that the advice is circular.
  */
 export const finishJob = async (
   cluster: Cluster,

@@ -1,4 +1,4 @@
-/** Decides whether harm was done, from what the campaign's own clients and commands see. Each throws Harm. */
+/** Checks the invariants, using only the campaign's own clients and commands. Each check throws Harm. */
 import { execFile, execFileSync } from 'node:child_process'
 import { X509Certificate } from 'node:crypto'
 import { mkdtemp, readFile, rm } from 'node:fs/promises'
@@ -27,7 +27,7 @@ const mustBeNone = (judge: Judge, found: readonly string[]): void => {
     )
 }
 
-/** Judges the revisions of one writer, or of one watch. They rise through a restore too. */
+/** Checks that the revisions seen by one writer or watch only increase, even across a restore. */
 export const judgeOrder = (judge: Judge, all: readonly Pick<Acknowledged, 'key' | 'revision'>[]): void =>
   mustBeNone(
     judge,
@@ -38,7 +38,7 @@ export const judgeOrder = (judge: Judge, all: readonly Pick<Acknowledged, 'key' 
     ),
   )
 
-/** Judges whether the watch gets these keys. */
+/** Checks that the watch receives these keys. */
 export const judgeWatch = async (
   { watched }: Pick<Clients, 'watched'>,
   keys: readonly string[],
@@ -53,7 +53,9 @@ export const judgeWatch = async (
   judgeOrder('watch', watched)
 }
 
-/** Returns a history for each cluster. A write without an answer counts only where its value was read. */
+/**
+ * Returns a history for each cluster ID. An unacknowledged write is included only where its value was read.
+ */
 export const historiesOf = (calls: readonly Call[]): readonly (readonly Call[])[] =>
   [...new Set(calls.flatMap(({ clusterId }) => clusterId ?? []))].map((id) => {
     const answered = calls.filter(({ clusterId }) => clusterId === id)
@@ -80,7 +82,10 @@ const judgeCalls = (checker: string, calls: readonly Call[]): void => {
 /** Longer than any election on a busy machine, also with the timeouts of kubespray. */
 const LONGEST_GAP_MS = 20_000
 
-/** Judges a step in which nothing but the action took members down. `hosts` were members all along. */
+/**
+ * Checks the availability during a step in which only the action took members down. `hosts` were members
+ * throughout.
+ */
 export const judgeQuorum = (
   { downTogether, longestGapMs }: Omit<Seen, 'calls'>,
   hosts: readonly number[],
@@ -100,7 +105,7 @@ export const reportsUnreadDatabase = ({ report }: { readonly report: unknown }):
   return !diagnosis.database && diagnosis.unchecked.some((what) => what.startsWith('what fills the database'))
 }
 
-/** Judges a diagnosis: it must have read a database, and found the keys there that are always there. */
+/** Checks that a diagnosis read a database, and found the keys that always exist. */
 export const judgeDiagnosis = ({
   outputs,
 }: {
@@ -112,7 +117,7 @@ export const judgeDiagnosis = ({
   return Promise.resolve()
 }
 
-/** Judges a file with etcd's own tool, and looks for the last writes in the database that it makes. */
+/** Checks a snapshot with etcd's own tool, and looks for the latest writes in the restored database. */
 export const judgeBackup = async (
   { lab, folder }: Cluster,
   { file, keys, version }: Backup,
@@ -142,10 +147,10 @@ const keysAt = async (member: Connection, revision: bigint): Promise<ReadonlySet
   return new Set(stored.flatMap((one) => (one.text(1) === one.text(5) ? one.text(1) : [])))
 }
 
-/** etcd replays its log in pieces of 1 MB, and some of its faults need two steps in different pieces. */
+/** etcd replays its log in batches of 1 MB, and some etcd bugs need two steps to be in different batches. */
 const BETWEEN_STEPS = Buffer.alloc(1_100_000)
 
-/** Judges the data of all members, and notes what they must have from now on. */
+/** Checks the data of all members, and records the keys that they must have from now on. */
 const judgeData = async (cluster: Cluster): Promise<void> => {
   const { clients, wanted, restoring } = cluster
   const now = () => cluster.at(wanted.members[0]!, (member) => member.ask('KV/Range', { 1: 'any' }, SLOW_MS))
@@ -188,7 +193,7 @@ const processOn = async ({ lab, service }: Cluster, host: number): Promise<strin
   return [line, ...Object.entries(settings).map(([name, value]) => `--${name}=${String(value)}`)].join(' ')
 }
 
-/** Returns what a running member lacks of the workflow's inputs. */
+/** Returns how a running member differs from the workflow's inputs. */
 const differencesOn = (cluster: Cluster, host: number): Promise<readonly string[]> =>
   cluster.at(host, async (member) => {
     const { members, inputs } = cluster.wanted
@@ -270,7 +275,7 @@ cd /var/lib/etcd-deploy && ls -d */next */previous */restore */authentication
 ls ${SNAPSHOT_DIR}/etcd-${clusterId}-*.db | tail -n +${SNAPSHOTS_KEPT + 2}
 true`
 
-/** A host cleans up after a dead run within a minute. */
+/** A host cleans up after an interrupted run within a minute. */
 const judgeLeftOvers = async ({ lab, wanted, id }: Cluster): Promise<void> => {
   let found: readonly string[] = []
   await eventually(async () => {
@@ -296,7 +301,7 @@ const judgeDependents = async ({ lab }: Cluster, hosts: readonly number[]): Prom
   )
 }
 
-/** Judges whether these hosts still have the members that they had, and notes the present ones. */
+/** Checks that these hosts still have the same member IDs, and records the current IDs. */
 export const judgeMemberIds = async (cluster: Cluster, kept: readonly number[]): Promise<void> => {
   const idOn = async (host: number) => {
     const answer = await cluster.at(host, (member) => member.ask('KV/Range', { 1: 'any' }, SLOW_MS))
@@ -310,7 +315,7 @@ export const judgeMemberIds = async (cluster: Cluster, kept: readonly number[]):
   cluster.memberIds = now
 }
 
-/** Judges the members that each one counts for a quorum. Only its journal tells, and clients never see them. */
+/** Checks each member's raft voter list. Only its journal shows that list; the client API does not. */
 const judgeRaftMembers = async ({ lab, service, wanted, memberIds }: Cluster): Promise<void> => {
   // Since 3.7 the IDs are hexadecimal.
   const listed = [10, 16].map((base) =>
@@ -330,7 +335,7 @@ const judgeRaftMembers = async ({ lab, service, wanted, memberIds }: Cluster): P
   mustBeNone('old-members', (await Promise.all(found)).flat())
 }
 
-/** Waits until every member serves, and the writer has found that out. */
+/** Waits until every member serves and the writer has succeeded again. */
 export const judgeService = async (cluster: Cluster): Promise<void> => {
   const { written } = cluster.clients
   const { length } = written
@@ -338,7 +343,7 @@ export const judgeService = async (cluster: Cluster): Promise<void> => {
     throw new Harm('job-done', 'not every member serves')
 }
 
-/** What the judges may expect of a step. */
+/** The expectations for a step. */
 export interface Expected {
   /** The hosts of which at most one may have been down at a time; none if a fault took members down. */
   readonly steady: readonly number[]
@@ -348,7 +353,7 @@ export interface Expected {
   readonly kept: readonly number[]
 }
 
-/** Judges a cluster after the run that has ended a step. Its members must serve. */
+/** Checks a cluster after the last run of a step. Its members must be serving. */
 export const judgeStep = async (
   cluster: Cluster,
   { steady, withDependent, kept }: Expected,

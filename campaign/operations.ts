@@ -1,4 +1,4 @@
-/** Everything that can be the next thing that happens to a cluster. */
+/** The operations and accidents that a chain can apply to a cluster. */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { FAILS_AT_START, START_FAILURE } from '../lab/start-failure.js'
@@ -17,9 +17,11 @@ export interface Operation {
   readonly runs: readonly string[]
   /** The inputs that it changes in the workflow. */
   readonly inputs?: readonly string[]
-  /** Absent if every cluster can have it. */
+  /** Whether the operation applies to a cluster. Absent if it applies to all. */
   readonly fits?: (cluster: Cluster) => boolean
-  /** What may follow an interruption besides the same job: any other one, or the earlier inputs too. */
+  /**
+   * What may follow an interruption besides a retry: any other job, or also a return to the earlier inputs.
+   */
   readonly allows?: 'others' | 'back'
   /** True if it takes members down, or may stop all of them. */
   readonly hitsMembers?: true
@@ -66,7 +68,7 @@ const backupJob = (cluster: Cluster, verify = 'digest'): Job => {
 const backupIfNone = (cluster: Cluster): readonly Job[] =>
   cluster.backup?.version === cluster.wanted.inputs['version'] ? [] : [backupJob(cluster)]
 
-/** Returns a job that restores the backup that is the newest at its start. */
+/** Returns a job that restores whichever backup is newest when the job starts. */
 const restoreJob = (cluster: Cluster, more: Record<string, string>, operation = 'restore'): Job => ({
   operation,
   inputs: more,
@@ -78,8 +80,8 @@ const restoreJob = (cluster: Cluster, more: Record<string, string>, operation = 
 })
 
 /**
- * Returns a job that may only pass once `line` prints something new on each of `hosts`. A host that an earlier
- * step has left with a note counts as done, so it is not judged.
+ * Returns a job that may pass only once the output of the command `line` has changed on each of `hosts`. A
+ * host with a marker file from an earlier step is treated as done, so it is not checked.
  */
 const restartJob = async (
   { lab, wanted, service }: Cluster,
@@ -92,7 +94,7 @@ const restartJob = async (
   return {
     operation,
     after: async () => {
-      // A fault may have switched a host off after the run's last look.
+      // A fault may have powered a host off after the run's last check.
       const now = await Promise.all(hosts.map((host) => lab.on(host, line).catch(() => undefined)))
       const left = hosts.filter((_, at) => now[at] === before[at])
       if (left.length > 0) throw new Harm('false-green', `no ${operation} on host ${left.join(', ')}`)
@@ -127,7 +129,7 @@ const EVENTS = {
     runs: ['defrag'],
     allows: 'others',
     begin: async (cluster) => {
-      // After an interruption no member may serve, and then there is nothing to gain.
+      // After an interruption there may be no serving member, in which case this setup is skipped.
       await leaveUnusedSpace(cluster).catch(() => undefined)
       return [{ operation: 'defrag', inputs: { 'defrag-threshold': '1% 1MiB' } }]
     },
@@ -286,7 +288,7 @@ const EVENTS = {
       {
         operation: 'destroy',
         inputs: { confirm: cluster.id },
-        // Without it, hosts that have no unit get the recommended release, which the mirror may lack.
+        // Without `version`, hosts that have no unit get the recommended release, which the mirror may lack.
         followedBy: restoreJob(cluster, { version: cluster.wanted.inputs['version']! }),
       },
     ],

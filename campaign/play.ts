@@ -1,4 +1,4 @@
-/** Plays a chain on blank hosts, and keeps what is needed to understand a harm. */
+/** Runs a chain on blank hosts, and keeps the logs needed to debug a failure. */
 import { randomBytes } from 'node:crypto'
 import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -18,10 +18,10 @@ import { HOSTS, OWN_SETTINGS, withInputs } from './wanted.js'
 /** How a chain has ended. */
 export interface Outcome {
   readonly chain: string
-  /** If there is a harm, it came in the last one. */
+  /** If an invariant was violated, that happened in the last step. */
   readonly steps: readonly Played[]
   readonly harm?: { readonly judge: Judge; readonly what: string }
-  /** A fault of the campaign or its machine, which has kept a step from being judged. */
+  /** An error of the campaign or its machine that kept a step from being checked. */
   readonly error?: string
 }
 
@@ -57,7 +57,7 @@ const furnish = async (cluster: Cluster, { hasAuthentication, ballastMb }: Chain
     const put = (key: string, value: string | Buffer) => member.ask('KV/Put', { 1: key, 2: value }, 60_000)
     for (const key of FIXED_KEYS) cluster.id = headerOf(await put(key, key)).clusterId
     for (let left = ballastMb; left > 0; left--) await put(`ballast/${left}`, randomBytes(1_000_000))
-    // The common names of the clients' and the members' certificates. A wish may switch authentication on.
+    // The common names of the client and member certificates. A later step may enable authentication.
     for (const user of ['root', 'etcd', 'member']) {
       await member.ask('Auth/UserAdd', { 1: user, 3: { 1: true } })
       await member.ask('Auth/UserGrantRole', { 1: user, 2: 'root' })
@@ -91,7 +91,9 @@ const keepJournals = ({ lab, folder }: Cluster): Promise<unknown> =>
     ),
   )
 
-/** Plays a chain until its end, its first harm, or until `isOver`. `folder` stays only if something went wrong. */
+/**
+ * Runs a chain until its end, its first failure, or `isOver`. `folder` is kept only if something went wrong.
+ */
 export const playChain = async (
   ground: Ground,
   chain: Chain,
@@ -144,7 +146,9 @@ export const playChain = async (
   }
 }
 
-/** Returns a chain as far as it was played, with the commands that its faults have hit, and no other faults. */
+/**
+ * Returns the part of a chain that ran, with only the faults that were injected, pinned to their commands.
+ */
 export const asPlayed = (chain: Chain, { steps }: Outcome): Chain => {
   const faultOf = ({ fault, point }: Played) => (fault && point ? { fault, point } : {})
   const [atBootstrap, ...later] = chain.form === 'own' ? steps : [undefined, ...steps]

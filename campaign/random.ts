@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 
-/** Answers by the name of a question, so that an answer never depends on what was asked before. */
+/** Random values keyed by a name, so that a value never depends on which values were drawn before. */
 export interface Random {
   /** A number from 0 up to, but not including, 1. */
   share(question: string): number
@@ -9,7 +9,7 @@ export interface Random {
   shuffled<T>(question: string, all: readonly T[]): readonly T[]
 }
 
-/** Returns the answers that belong to a seed. */
+/** Returns the random source for a seed. */
 export const randomOf = (seed: string): Random => {
   const share = (question: string): number =>
     createHash('sha256').update(`${seed}\n${question}`).digest().readUInt32BE() / 2 ** 32

@@ -1,4 +1,7 @@
-/** The safety rules that can be taken out of the action's bundle, to see that the campaign notices. */
+/**
+ * Safety rules that can be removed from the action's bundle, to verify that the campaign detects their
+ * absence.
+ */
 import { copyFile, mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 
@@ -11,11 +14,11 @@ const returning = (name: string, value: string): Edit => [
 ]
 
 export const RULES: Readonly<Record<string, readonly Edit[]>> = {
-  /** The next member is restarted only once the last one is healthy. */
+  /** The next member is restarted only once the previous one is healthy. */
   gate: [returning('judgeMember', '{ ok: true }'), returning('judgeCluster', '{ ok: true }')],
-  /** A host takes a change back by itself if the run does not confirm it. */
+  /** A host rolls a change back by itself if the run does not confirm it. */
   'timed-revert': [[/--on-active=\\+"\$seconds\\+"/g, '--on-active=1d']],
-  /** A member that has lost its log is not taken for a new one. */
+  /** A member that has lost its WAL does not start as a new member. */
   'bootstrap-guard': [returning('walGuardLines', '[]')],
   /** A restore raises the revision above all that clients have seen. */
   'revision-bump': [returning('revisionBump', "'1'"), [/BigInt\(revision\) <= BigInt\(old\)/g, 'false']],

@@ -1,6 +1,6 @@
 import type { Chain, Step } from './chains.js'
 
-/** Returns the chains that lack one thing of this one, those that save the most time first. */
+/** Returns the variants of a chain with one element removed, those that save the most time first. */
 const smallerThan = (chain: Chain): readonly Chain[] => {
   const { steps } = chain
   const withSteps = (fewer: readonly Step[]): Chain => ({ ...chain, steps: fewer })
@@ -20,7 +20,7 @@ const smallerThan = (chain: Chain): readonly Chain[] => {
   ]
 }
 
-/** Returns the smallest chain found that still does the harm of the last step, when the time is over at the latest. */
+/** Returns the smallest chain that still reproduces the failure, searching until the time is up. */
 export const shorten = async (
   chain: Chain,
   doesHarm: (chain: Chain) => Promise<boolean>,

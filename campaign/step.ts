@@ -1,4 +1,4 @@
-/** Plays one step of a chain: the operation, its fault, the runs after that, and the verdict. */
+/** Runs one step of a chain: the operation, its fault, the follow-up runs, and the checks. */
 import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
 import { type Disturbance, disturbJob, type FaultName, FAULTS } from './faults.js'
@@ -19,7 +19,9 @@ import { type Operation, type OperationName, OPERATIONS } from './operations.js'
 import { type Random, randomOf } from './random.js'
 import { backTo, hasOwnLayout, HOSTS, type Wanted } from './wanted.js'
 
-/** What has really happened in a step. Not all that a chain asks for fits its cluster. */
+/**
+ * What actually ran in a step. It can differ from the chain if an operation does not apply to the cluster.
+ */
 export interface Played {
   operation: OperationName | 'bootstrap'
   also?: OperationName
@@ -30,19 +32,22 @@ export interface Played {
   seconds: number
 }
 
-/** The host's timer runs for `health-timeout` and a minute. */
+/** The host's rollback timer runs for `health-timeout` plus a minute. */
 const REVERT_MS = 150_000
 
 const fits = (cluster: Cluster, name: OperationName): boolean => OPERATIONS[name].fits?.(cluster) ?? true
 
-/** Returns the operation, or else one after which more of them fit. */
+/** Returns the operation if it applies to the cluster, or else one that makes more operations applicable. */
 const fitting = (cluster: Cluster, name: OperationName): OperationName => {
   const { length } = cluster.wanted.members
   const instead = length < 3 ? 'grow' : length === HOSTS.length ? 'shrink' : 'setting'
   return ([name, 'tls', 'own-layout'] as const).find((one) => fits(cluster, one)) ?? instead
 }
 
-/** Runs the plan of a job, if it has one. It must pass where the job is to pass, or advise another run first. */
+/**
+ * Runs the plan of a job, if it has one. If the job should pass, the plan must pass or advise another run
+ * first.
+ */
 const planFirst = async (cluster: Cluster, { operation, inputs = {}, mustFail }: Job): Promise<void> => {
   if (mustFail || WITHOUT_PLAN.includes(operation)) return
   let plan: Job | undefined = { operation: operation === 'deploy' ? 'plan' : `plan-${operation}`, inputs }
@@ -54,7 +59,9 @@ const planFirst = async (cluster: Cluster, { operation, inputs = {}, mustFail }:
   }
 }
 
-/** Runs a job with its fault, also if it is first refused for an input that is advised. */
+/**
+ * Runs a job with its fault. If the job is refused with advice to set an input, retries it with that input.
+ */
 const disturb = async (cluster: Cluster, job: Job, disturbance: Disturbance) => {
   const disturbed = await disturbJob(cluster, job, disturbance)
   const advised = disturbed.point === undefined ? asAdvised(cluster, job, disturbed.result) : undefined
@@ -63,7 +70,9 @@ const disturb = async (cluster: Cluster, job: Job, disturbance: Disturbance) => 
     : { job, ...disturbed }
 }
 
-/** Runs the jobs of another operation after an interruption. It may refuse, but must do no harm. */
+/**
+ * Runs the jobs of another operation after an interruption. They may be refused, but must cause no damage.
+ */
 const tryInstead = async (
   cluster: Cluster,
   name: OperationName,
@@ -95,7 +104,7 @@ const nextAfter = async (cluster: Cluster, { next }: Step, played: Played): Prom
   return isSafe && isClear && fits(cluster, next) ? next : 'same'
 }
 
-/** Runs the last job of an operation with a fault, and then whatever leads to the end of the step. */
+/** Runs the last job of an operation with a fault, and then the runs that complete the step. */
 const playDisturbed = async (
   cluster: Cluster,
   { step, played, earlier }: { readonly step: Step; readonly played: Played; readonly earlier: Wanted },
@@ -113,7 +122,7 @@ const playDisturbed = async (
     if (isLeftAlone && !(await eventually(() => cluster.serves(), REVERT_MS))) throw new Harm('revert', point)
     return
   }
-  // A refusal has advice. Nothing else may end a run that was left in peace.
+  // Without a fault, a run may fail only with a refusal, which has advice.
   const failure = result.outputs['failure'] ?? ''
   if (job.mustFail?.test(failure)) return
   if (!isShaken && !isRefused(result)) throw new Harm('stuck', `${job.operation}: ${failure}`)
@@ -129,7 +138,7 @@ const playDisturbed = async (
   })
 }
 
-/** Plays a step, and writes into `played` as it goes. Throws Harm. */
+/** Runs a step, and records its progress in `played`. Throws Harm. */
 export const playStep = async (cluster: Cluster, step: Step, played: Played): Promise<void> => {
   const [earlier, random] = [cluster.wanted, randomOf(step.seed)]
   const operation = OPERATIONS[(played.operation = fitting(cluster, step.operation))]
@@ -149,14 +158,14 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
     await finishJob(cluster, last.followedBy, { isShaken })
   }
   const hasHit = played.fault !== undefined && FAULTS[played.fault].hitsMembers
-  // A deploy that has passed has left nothing to do. If a fault came after its last look, members come back.
-  // The first deploy of another tool's cluster may have work of its own, such as installing etcdutl.
+  // A successful deploy leaves nothing to do. If a fault came after its last check, the members recover on
+  // their own. The first deploy of an adopted cluster may have extra work, such as installing etcdutl.
   const isDone =
     last.operation === 'deploy'
       ? !last.mustFail
       : !isShaken && !operation.hitsMembers && !cluster.isNewlyAdopted
   cluster.isNewlyAdopted = false
-  // The address of a member that has left goes out of the certificates again.
+  // This deploy also removes the address of a removed member from the certificates.
   if (!isDone || cluster.hasAdvisedSans) await finishJob(cluster, DEPLOY, { isShaken })
   cluster.hasAdvisedSans = false
   await judgeService(cluster)
@@ -168,7 +177,7 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
   const staying = members.filter((host) => earlier.members.includes(host) && !marked.includes(host))
   const hasAccident = operationsIn(played).some(({ hitsMembers }) => hitsMembers)
   const isCalm = !hasHit && !hasAccident
-  // A member may have been removed before its line came back, and a full disk can damage data.
+  // A member may have been removed before its line in `hosts` was restored, and a full disk can corrupt data.
   const mayReplace =
     hasAccident ||
     played.fault === 'disk-full' ||
@@ -179,7 +188,8 @@ export const playStep = async (cluster: Cluster, step: Step, played: Played): Pr
     withDependent: keepsUnits ? staying : [],
     kept: mayReplace ? [] : staying,
   })
-  // The files of another tool stay on a host that has left, and the action does not bring them up to date.
+  // Another tool's files remain on a removed host, and the action does not update them, so reinstall the
+  // host.
   const { leaving } = cluster.wanted
   if (!hasOwnLayout(earlier) && leaving.length > 0) await reinstall(cluster.lab, leaving)
   cluster.wanted = { ...cluster.wanted, leaving: [] }

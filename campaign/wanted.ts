@@ -3,10 +3,10 @@ export type Texts = Readonly<Record<string, string>>
 /** The numbers of the lab's hosts. */
 export const HOSTS = [1, 2, 3, 4, 5]
 
-/** Each host has these two disks besides its own. They can be filled, and outlast a loss of power. */
+/** Each host has these two extra disks. They can be filled, and they survive a power loss. */
 export const DISKS = ['/var/lib/etcd', '/srv']
 
-/** What the workflow of a cluster says. */
+/** The desired state in a cluster's workflow. */
 export interface Wanted {
   readonly members: readonly number[]
   /** The hosts that are marked `leave`. */
@@ -15,13 +15,15 @@ export interface Wanted {
   readonly moved?: readonly number[]
   /** Set if the cluster was made with plain HTTP. */
   readonly beganPlain?: true
-  /** Whether the hosts' IPv6 addresses are in `listen=` too, and in `peer=`. Absent: no such word. */
+  /** Whether `listen=` and `peer=` include the hosts' IPv6 addresses. Absent if the option is not written. */
   readonly atIpv6?: { readonly listen?: boolean; readonly peer?: boolean }
-  /** All other inputs of its deploy, but for the login and the mirror. */
+  /** All other deploy inputs, except those for SSH and the mirror. */
   readonly inputs: Texts
 }
 
-/** An omitted input keeps what the cluster has, so the way back from a wish needs each of them written out. */
+/**
+ * An omitted input keeps the cluster's current value, so undoing a change needs each of these set explicitly.
+ */
 export const OWN_SETTINGS: Texts = {
   'bin-dir': '/opt/kube/bin',
   'ca-dir': '/etc/kubernetes/ssl',
@@ -41,10 +43,10 @@ export const OWN_SETTINGS: Texts = {
   'certificate-subject': 'O=first,CN=etcd',
 }
 
-/** Checks whether the members have the action's own layout, or are to get it. */
+/** Checks whether the desired layout is the action's own. */
 export const hasOwnLayout = ({ inputs }: Wanted): boolean => inputs['layout'] === 'own'
 
-/** Checks whether the members have TLS, or are to get it. */
+/** Checks whether the desired state has TLS. */
 export const hasTls = ({ beganPlain, inputs }: Wanted): boolean => !beganPlain || 'tls' in inputs
 
 export const withInputs = (wanted: Wanted, more: Texts): Wanted => ({
@@ -52,7 +54,7 @@ export const withInputs = (wanted: Wanted, more: Texts): Wanted => ({
   inputs: { ...wanted.inputs, ...more },
 })
 
-/** Returns the workflow with other members. All hosts that it has listed until now and that are none, leave. */
+/** Returns the workflow with these members. Every other host that it listed is marked `leave`. */
 export const withMembers = (wanted: Wanted, members: readonly number[]): Wanted => ({
   ...wanted,
   members,
@@ -63,7 +65,7 @@ export const withMembers = (wanted: Wanted, members: readonly number[]): Wanted 
 export const spareHosts = ({ members, leaving }: Wanted): readonly number[] =>
   HOSTS.filter((host) => !members.includes(host) && !leaving.includes(host))
 
-/** Returns the earlier workflow again. Hosts that it lacks may have joined by now, so they leave. */
+/** Returns to the earlier workflow. Hosts that it lacks may have joined since, so they are marked `leave`. */
 export const backTo = (earlier: Wanted, now: Wanted): Wanted => ({
   ...withMembers(now, earlier.members),
   moved: earlier.moved ?? [],

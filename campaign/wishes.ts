@@ -1,4 +1,4 @@
-/** The edits of a workflow that a deploy carries out on a running cluster. */
+/** The workflow changes that a deploy applies to a running cluster. */
 import type { Random } from './random.js'
 import {
   hasOwnLayout,
@@ -13,14 +13,14 @@ import {
 export interface Wish {
   /** The inputs that it may change. */
   readonly inputs: readonly string[]
-  /** Absent if every cluster can have it. `releases` are those on the mirror, the oldest first. */
+  /** Absent if the change applies to every cluster. `releases` are those on the mirror, oldest first. */
   readonly fits?: (wanted: Wanted, releases: readonly string[]) => boolean
-  /** True if the earlier inputs are no way back. */
+  /** True if restoring the earlier inputs cannot undo the change. */
   readonly isFinal?: true
   edit(wanted: Wanted, random: Random, releases: readonly string[]): Wanted
 }
 
-/** Returns the wish that gives one of these inputs another of its values. */
+/** Returns a change that sets one of these inputs to another of its values. */
 const oneOf = (values: Readonly<Record<string, readonly string[]>>, fits = hasOwnLayout): Wish => ({
   inputs: Object.keys(values),
   fits,
@@ -32,7 +32,7 @@ const oneOf = (values: Readonly<Record<string, readonly string[]>>, fits = hasOw
   },
 })
 
-/** Returns the wish that adds and removes up to so many members. */
+/** Returns a change that adds and removes up to these numbers of members. */
 const members = (added: number, removed: number): Wish => ({
   inputs: ['hosts'],
   fits: (wanted) => (added > 0 ? spareHosts(wanted).length > 0 : wanted.members.length > 1),
@@ -45,7 +45,7 @@ const members = (added: number, removed: number): Wish => ({
   },
 })
 
-/** Returns the wish that adds the hosts' IPv6 addresses to a word, or writes its default out. */
+/** Returns a change that adds the hosts' IPv6 addresses to a host option, or sets it back to its default. */
 const atIpv6 = (word: 'listen' | 'peer'): Wish => ({
   inputs: [],
   fits: hasOwnLayout,
@@ -55,7 +55,7 @@ const atIpv6 = (word: 'listen' | 'peer'): Wish => ({
 const minorOf = (version = ''): string => version.slice(0, version.lastIndexOf('.'))
 const nextMinor = ({ inputs }: Wanted, releases: readonly string[]): string | undefined =>
   releases.find((release) => minorOf(release) > minorOf(inputs['version']))
-/** The last patch of the minor before, from 3.6 on. */
+/** The latest patch release of the previous minor version, for clusters on 3.6 or later. */
 const minorBefore = ({ inputs }: Wanted, releases: readonly string[]): string | undefined =>
   releases.findLast((release) => minorOf(release) >= '3.5' && minorOf(release) < minorOf(inputs['version']))
 const PATCHES = ['3.5.16', '3.5.30']
@@ -105,7 +105,7 @@ export const WISHES = {
     inputs: ['users', 'user-passwords'],
     edit: (wanted, random) => {
       const prefix = random.pick('prefix', ['/a/', '/b/', '/c/'])
-      // The members' name is a user here, so a password is refused for a user with fewer rights.
+      // The members' common name is a user here, so the action refuses a password for a less privileged user.
       const users = {
         admin: { login: 'password', root: true },
         writer: { readwrite: prefix },
@@ -119,7 +119,7 @@ export const WISHES = {
   },
   authentication: {
     inputs: ['authentication'],
-    // With other tools each member may have a name of its own, for which a new member would need a user first.
+    // In adopted layouts each member may have its own common name, so a new member would first need a user.
     fits: ({ inputs }) => 'certificate-subject' in inputs,
     edit: (wanted) =>
       withInputs(wanted, { authentication: String(wanted.inputs['authentication'] !== 'true') }),
@@ -139,7 +139,7 @@ export const WISHES = {
     fits: (wanted, releases) => nextMinor(wanted, releases) !== undefined,
     edit: (wanted, _, releases) => withInputs(wanted, { version: nextMinor(wanted, releases)! }),
   },
-  // The consent is for one run, so each job gets it from the advice of its refusal.
+  // The confirmation is valid for one run, so each job takes it from the advice of its refusal.
   downgrade: {
     inputs: ['version'],
     fits: (wanted, releases) => minorBefore(wanted, releases) !== undefined,
@@ -156,7 +156,7 @@ export const WISHES = {
     inputs: ['layout'],
     fits: (wanted) => !hasOwnLayout(wanted),
     isFinal: true,
-    // These are what all the forms have. A later wish needs them written out for its way back.
+    // The values that all layouts share. They are set explicitly, so that a later change can be undone.
     edit: (wanted) =>
       withInputs(wanted, {
         layout: 'own',

@@ -1,4 +1,4 @@
-/** A first day with the command, at a terminal: a test checks it, and the README's picture shows it. */
+/** A new user's first CLI session in a terminal. A test checks it, and the README's picture shows it. */
 import { execFileSync, spawn } from 'node:child_process'
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
@@ -19,19 +19,19 @@ export interface FirstDay {
   /** The release of the new cluster, and the one that it is upgraded to. */
   readonly from: string
   readonly to: string
-  /** An empty folder. It becomes the person's home, with the repository in `infra`. */
+  /** An empty directory. It becomes the user's home, with the repository in `infra`. */
   readonly home: string
 }
 
-/** Words of a question, and what is typed when they appear. */
+/** Part of a prompt, and the reply to type when it appears. */
 type Answer = readonly [question: string, answer: string]
 
 export const YES: Answer = ['[y/N]', 'y']
 
-/** A command that has not ended by then waits for an answer that it does not get. */
+/** A command that runs longer than this is assumed to be stuck at a prompt. */
 const LIMIT_MS = 240_000
 
-/** Gives a home what a person has before the first day: the command, an SSH key and an empty repository. */
+/** Sets up a new user's home directory: the CLI, an SSH key and an empty repository. */
 export const moveIn = ({ lab, from, to, home }: FirstDay) => {
   for (const folder of ['bin', '.ssh', 'infra']) mkdirSync(join(home, folder), { mode: 0o700 })
   const command = `#!/bin/sh\nexec '${process.execPath}' '${BUNDLE}' "$@"\n`
@@ -41,7 +41,7 @@ export const moveIn = ({ lab, from, to, home }: FirstDay) => {
     PATH: [join(home, 'bin'), process.env['PATH']].join(delimiter),
     HOME: home,
     TERM: 'xterm',
-    // A lab has no way to the internet, so its mirror stands in for the site of etcd's releases.
+    // The lab has no internet access, so its mirror replaces etcd's download site.
     ETCD_DEPLOY_DOWNLOAD_BASE_URL: lab.mirror.url,
     ETCD_DEPLOY_ARCHIVE_SHA256: [from, to]
       .map((one) => `${one} ${lab.mirror.archives[one]?.sha256}`)
@@ -95,7 +95,7 @@ export const initAnswers = ({ lab, hosts }: FirstDay): readonly Answer[] => [
   ['(yes/no)', 'yes'],
 ]
 
-/** Plays the day, and returns each command with its screen. Throws at the first one that fails. */
+/** Runs the session, and returns each command with its output. Throws at the first command that fails. */
 export const playFirstDay = async (day: FirstDay) => {
   const { from, to } = day
   const place = moveIn(day)

@@ -6,25 +6,35 @@ import { unpackShellWords } from '../src/ssh/shell.js'
 import type { Lab } from './lab.js'
 
 /**
- * What becomes of a command: it runs; runs while its input is counted; runs, input and all, once its client is dead; runs then
- * with no input, as if the client had died before it could send any; or never came.
+ * What happens to a held SSH command:
+ * - `run`: it runs normally.
+ * - `count`: it runs, and the bytes of its input are counted.
+ * - `orphan`: it runs with its full input, after its client has died.
+ * - `starve`: it runs after its client has died, with no input.
+ * - `drop`: it never runs.
  */
 export type Fate = 'run' | 'count' | 'orphan' | 'starve' | 'drop'
 
-/** A command that came to a host and waits for its fate. */
+/** An SSH command that is held on a host until the test decides what happens to it. */
 export interface Asking {
   readonly host: number
-  /** What it is for, without the versions and paths in it: "restart etcd". */
+  /** The command's label, without versions and paths: "restart etcd". */
   readonly name: string
 }
 
 export interface Gates {
-  /** From now on these words decide; `read` is told how much input a counted command got. */
+  /**
+   * Sets the function that decides on each later command. `read` receives the input size of a counted
+   * command.
+   */
   decide(fate: (asking: Asking) => Fate | Promise<Fate>, read?: (asking: Asking, bytes: number) => void): void
   close(): Promise<void>
 }
 
-/** Puts a gate before every SSH session to come of these hosts; all commands run until `decide` says otherwise. `reset` takes it away. */
+/**
+ * Intercepts all future SSH commands on these hosts. They run normally until `decide` is called. `reset`
+ * removes the interception.
+ */
 export const openGates = async (lab: Lab, hosts: readonly number[]): Promise<Gates> => {
   let decideFate: (asking: Asking) => Fate | Promise<Fate> = () => 'run'
   let told: (asking: Asking, bytes: number) => void = () => {}
@@ -39,7 +49,7 @@ export const openGates = async (lab: Lab, hosts: readonly number[]): Promise<Gat
       const counted = told
       void askedOn(socket, host, decideFate, (asking, bytes) => counted(asking, bytes)).catch(
         (error: unknown) => {
-          // Otherwise the command would wait for its fate for ever, and `close` for the command.
+          // Otherwise the command would wait forever for a decision, and `close` would wait for the command.
           socket.destroy()
           throw error
         },
@@ -60,7 +70,10 @@ export const openGates = async (lab: Lab, hosts: readonly number[]): Promise<Gat
   }
 }
 
-/** One command: its length and a line feed, the command; then our word, and where it is counted, a number. */
+/**
+ * Handles one command. The host sends its length, a newline and the command, and we reply with the decision.
+ * For `count`, the host then sends the input size.
+ */
 const askedOn = async (
   socket: Socket,
   host: number,
@@ -69,7 +82,7 @@ const askedOn = async (
 ): Promise<void> => {
   let text = ''
   const command = await new Promise<string | undefined>((resolve) => {
-    // Bytes, not characters, are what is counted.
+    // The length is in bytes, not characters.
     socket.setEncoding('latin1').on('error', () => {})
     socket.on('data', (piece: string) => {
       text += piece
@@ -86,16 +99,19 @@ const askedOn = async (
   socket.write(`${fate}\n`)
 }
 
-/** From `sh -c '...' 'etcd-deploy: LABEL' 'MARK' 'MARK' 'WORDS'...`; for etcd's tools with what they are to do. */
+/**
+ * Extracts the label from `sh -c '...' 'etcd-deploy: LABEL' 'MARK' 'MARK' 'WORDS'...`, plus any etcdctl
+ * subcommand.
+ */
 const nameOf = (command: string): string => {
   const [, label = 'something else', rest = ''] = /'etcd-deploy: ([^']*)'(.*)$/s.exec(command) ?? []
   const plain = label.replace(/ v?\d+\.\d+\.\d+/g, '').replace(/\/\S*\/([^/\s,]+)/g, '$1')
   if (!label.startsWith('run ')) return plain
   const pieces = [...rest.matchAll(/'([^']*)'/g)].map(([, piece = '']) => piece).slice(2)
-  // The script comes first, and no word of it is one of these.
+  // The script is the first argument, and never matches this pattern.
   const words = [...unpackShellWords(pieces).matchAll(/ '([a-z-]+)'(?= |$)/g)].map(([, word]) => word)
-  // The tools of another tool's member are started through further shells.
+  // The tools of an adopted member are started through additional shells.
   const name = [plain, ...words.filter((word) => !word?.startsWith('-') && word !== 'sh')].join(' ')
-  // A call is the same with a login, which puts the user and one of these words before it.
+  // Give a call the same name with and without a login, which adds the user and `always` or `if-refused`.
   return name.replace(/ [a-z-]+ (?:always|if-refused)\b/g, '')
 }

@@ -9,7 +9,7 @@ interface GrpcRequest {
   readonly token?: string
 }
 
-/** Sends one request, and hands each answer to `take` until the call ends. Throws unless it ends well. */
+/** Sends one request, and passes each response to `take` until the call ends. Throws if the call fails. */
 export const grpcStream = (
   session: ClientHttp2Session,
   { method, body, ms, token = '' }: GrpcRequest,
@@ -28,7 +28,7 @@ export const grpcStream = (
     )
     let status: Readonly<Record<string, unknown>> = {}
     let received = Buffer.alloc(0)
-    // An error comes with the first headers, and a success after the answer.
+    // An error status arrives in the response headers, and a success status in the trailers.
     for (const event of ['response', 'trailers']) call.on(event, (found: typeof status) => (status = found))
     call.on('data', (piece: Buffer) => {
       received = Buffer.concat([received, piece])

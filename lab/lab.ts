@@ -16,7 +16,7 @@ export interface LabHost {
 /** What `lab json` prints; see lab/README.md. */
 export interface LabFacts {
   readonly lab: string
-  /** Folder of the lab: `hosts/<n>/root` in it is the file system of host n. */
+  /** The lab's directory. `hosts/<n>/root` in it is the file system of host n. */
   readonly dir: string
   readonly hosts: readonly LabHost[]
   /** The machine's network interface to the lab. Host n has the network namespace `<interface>-<n>`. */
@@ -57,8 +57,9 @@ export interface Lab extends LabFacts {
 }
 
 /**
- * Boots (or finds) a lab of `count` hosts. `versions`: what its mirror must have, the lab's defaults where not given; one with
- * `?` behind it only where it can be had. `kind`: one of `lab kinds`; Debian 12 where not given.
+ * Boots a lab of `count` hosts, or reuses a running one. `versions` lists the releases that its mirror must
+ * have (default: the lab's defaults); a trailing `?` makes a release optional. `kind` is one of `lab kinds`
+ * (default: Debian 12).
  */
 export const labUp = async (
   name: string,

@@ -1,5 +1,5 @@
-// Release mirror of a lab: serves a folder over HTTP, and the same folder with faults under /404, /500, /flaky,
-// /truncate, /slow and /wrong. One log line per request: METHOD PATH STATUS.
+// Release mirror of a lab: serves a directory over HTTP, and the same directory with faults under /404, /500,
+// /flaky, /truncate, /slow and /wrong. One log line per request: METHOD PATH STATUS.
 // node mirror.mjs FOLDER ADDRESS PORT_FILE
 import { createReadStream, promises as fs, renameSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -19,7 +19,7 @@ const plain = async (response, file, size) => {
     .pipe(response)
 }
 
-// The promised length is right, the connection ends half way.
+// Sends the correct Content-Length, but closes the connection halfway.
 const truncated = (response, file, size) => {
   response.writeHead(200, { 'content-length': size })
   const half = Math.max(1, Math.floor(size / 2))
@@ -28,7 +28,7 @@ const truncated = (response, file, size) => {
     .pipe(response, { end: false })
 }
 
-// A few KiB a second, then silence; the client has to give up.
+// Sends a few KiB per second and then stalls, so that the client has to time out.
 const slow = async (response, file, size) => {
   response.writeHead(200, { 'content-length': size })
   const bytes = await fs.readFile(file)
@@ -41,7 +41,7 @@ const slow = async (response, file, size) => {
   response.on('close', () => clearInterval(timer))
 }
 
-// Digests that are well formed and wrong.
+// Serves well-formed but wrong digests.
 const wrong = async (response, file, size) => {
   if (!file.endsWith('SHA256SUMS')) return plain(response, file, size)
   const sums = await fs.readFile(file, 'utf8')
@@ -55,7 +55,7 @@ const refuse = (response, status) => {
   response.end(`${status}\n`)
 }
 
-// Two failures, then one success, per file and over again: every test that starts afresh meets the failures.
+// Fails twice and then succeeds, in a cycle per file, so that every test sees the failures.
 const flaky = (response, file, size) => {
   const count = seen.get(file) ?? 0
   seen.set(file, count + 1)
@@ -95,7 +95,7 @@ const listen = (port, host) =>
     one.listen(port, host, () => resolve(one))
   })
 
-// The same port on both addresses; a port that another program has on loopback costs one more try.
+// Listens on the same port on both addresses. Retries if another program has that port on loopback.
 const start = async (triesLeft) => {
   const outer = await listen(0, address)
   const { port } = outer.address()

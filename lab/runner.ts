@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import type { Readable } from 'node:stream'
 import { parse } from 'yaml'
 
-/** How the action ended, seen from outside as a runner sees it. */
+/** The result of an action run, as a runner sees it. */
 export interface RunResult {
   readonly exitCode: number | null
   readonly signal: NodeJS.Signals | null
@@ -19,11 +19,11 @@ export interface RunResult {
   /** Values given to `::add-mask`. */
   readonly masked: readonly string[]
   readonly tookMs: number
-  /** When the main step was over, as Date.now() has it. */
+  /** When the main step ended, as a Date.now() value. */
   readonly endedAt: number
-  /** The JSON report, where one was written. */
+  /** The JSON report, if one was written. */
   readonly report: unknown
-  /** The post step, where it was started. */
+  /** The result of the post step, if it ran. */
   readonly post: { readonly exitCode: number | null; readonly log: string }
 }
 
@@ -38,19 +38,19 @@ export interface StartedRun {
 }
 
 export interface StartOptions {
-  /** More environment for the action. */
+  /** Additional environment variables for the action. */
   readonly env?: Readonly<Record<string, string>>
-  /** File that describes the action, which tells its inputs and defaults: a path from the repository's root, or an absolute one. `action.yml` where not given. */
+  /** The action's metadata file, absolute or relative to the repository root. Defaults to `action.yml`. */
   readonly action?: string
-  /** Folder of another bundle than ours. */
+  /** The directory of another bundle to run instead of ours. */
   readonly dist?: string
-  /** The Node that runs it; the one that `E2E_NODE` names, or this process's own, where not given. */
+  /** The Node.js binary to use. Defaults to `E2E_NODE`, or else this process's binary. */
   readonly node?: string
-  /** Called with each piece of log as it comes. */
+  /** Called with each chunk of the log as it arrives. */
   readonly onText?: (text: string) => void
   /**
-   * A runner starts the post step after each main step. Here it is spared after one that went well, where it has nothing to do, unless this is
-   * `true`; `false`: the runner itself dies with the action, so that none follows at all.
+   * A real runner always starts the post step. By default it is skipped here after a successful run, when it
+   * has nothing to do. `true` always runs it. `false` never does, as if the runner had died with the action.
    */
   readonly post?: boolean
 }
@@ -159,11 +159,14 @@ export const start = async (
 
 const NODE = process.env['E2E_NODE'] ?? process.execPath
 
-/** The program that an action names, from where its file is; `E2E_DIST` names another folder for the bundle. */
+/**
+ * Resolves an action's entry point relative to its metadata file. `E2E_DIST` overrides the bundle's
+ * directory.
+ */
 const entryOf = (action: string, program = '', dist = process.env['E2E_DIST']): string =>
   dist ? join(dist, basename(program)) : resolve(ROOT, dirname(action), program)
 
-/** The bundle, for those who start it otherwise than as an action. */
+/** The bundle's path, for callers that do not start it as an action. */
 export const BUNDLE = entryOf('action.yml', 'dist/index.js')
 
 const spawnAction = (
@@ -173,7 +176,7 @@ const spawnAction = (
 ): ChildProcessByStdio<null, Readable, Readable> =>
   spawn(node, [program], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] })
 
-/** The program of the post step, with what the main step kept as STATE_*. */
+/** Runs the post step, with the main step's saved state in STATE_*. */
 const runPost = async (
   command: readonly [node: string, program: string],
   home: string,

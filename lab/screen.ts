@@ -1,4 +1,4 @@
-/** What a terminal shows after a program has written to it. It knows only the sequences that ours writes. */
+/** A minimal terminal emulator. It supports only the escape sequences that our CLI writes. */
 
 export const COLUMNS = 80
 

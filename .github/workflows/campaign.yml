@@ -71,7 +71,7 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - name: Sum up the results
+      - name: Summarize the results
         env:
           GH_TOKEN: ${{ github.token }}
         run: |

@@ -40,7 +40,7 @@ jobs:
 
   test:
     name: Unit tests and every operation, Node ${{ matrix.node }}
-    # Dependabot opens and rebases pull requests even in a copy that nobody works on.
+    # Dependabot opens and rebases pull requests even in an inactive copy of the repository.
     if: >-
       (github.event_name == 'schedule' && vars.WEEKLY_JOBS == 'true') ||
       (github.event_name != 'schedule' &&
@@ -88,7 +88,7 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - name: List them
+      - name: List the shards
         id: list
         env:
           BASE: ${{ github.event.pull_request.base.sha }}
@@ -193,7 +193,7 @@ jobs:
         with:
           node-version: 20
           cache: npm
-      - name: Play 100,000 rolls and renewals
+      - name: Simulate 100,000 rolling restarts and certificate renewals
         run: |
           script/setup fast
           script/simulate 100000

@@ -38,7 +38,7 @@ jobs:
           languages: ${{ matrix.language }}
           build-mode: none
           queries: security-extended
-          # dist/ is src/ once more, with the packages it uses.
+          # dist/ only duplicates src/ and its dependencies.
           config: |
             paths-ignore: [dist]
       - name: Analyze

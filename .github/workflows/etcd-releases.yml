@@ -48,7 +48,7 @@ jobs:
         run: |
           script/build
           git diff --binary >"$RUNNER_TEMP/digests.patch"
-      - name: Hand the change over
+      - name: Upload the changed files
         if: steps.compare.outputs.report != ''
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
@@ -72,14 +72,15 @@ jobs:
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Open a pull request, unless these digests have had one
+      - name: Open a pull request, unless one exists for these digests
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
           TITLE: Add the digests of new etcd releases
           REPORT: ${{ needs.compare.outputs.report }}
         run: |
-          # Other digests get another branch, so what a person has added to a pull request is never overwritten.
+          # Each set of digests gets its own branch, so manual changes to a pull request are never
+          # overwritten.
           branch=etcd-digests-$(printf '%s' "$REPORT" | sha256sum | cut -c1-12)
           earlier=$(gh pr list --state all --head "$branch" --json number --jq length)
           [ "$earlier" = 0 ] || exit 0
@@ -100,7 +101,7 @@ jobs:
     permissions:
       issues: write # to open the issue, or to bring the open one up to date
     steps:
-      - name: Open an issue, or update the one that is open
+      - name: Open or update the issue
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

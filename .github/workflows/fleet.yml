@@ -1,4 +1,4 @@
-# Runs one operation over the clusters of etcd-clusters.yml, and ends with one page about all of them.
+# Runs one operation on the clusters of etcd-clusters.yml, and ends with a summary of all of them.
 # docs/examples/fleet.yml calls it, and docs/fleets.md explains it.
 #
 #   clusters -> each -> plans -> approve -> wave-1 -> ... -> wave-5 -> overview
@@ -71,7 +71,7 @@ on:
       ssh-proxy-command:
         description: Passed to the action's `ssh-proxy-command` input.
         type: string
-    # The caller names the ones it uses. Each job then gets their values from its cluster's environment.
+    # The caller lists the secrets that it uses. Each job gets their values from its cluster's environment.
     secrets:
       SSH_PRIVATE_KEY:
         description: Passed to the action's `ssh-private-key` input.
@@ -112,7 +112,7 @@ jobs:
       first: ${{ steps.course.outputs.first }}
     steps:
       - &check-out-file
-        name: Check out the file
+        name: Check out the cluster file
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
@@ -138,7 +138,7 @@ jobs:
           cluster: ${{ inputs.cluster }}
           summary: false
 
-      - name: Choose the course
+      - name: Classify the operation
         id: course
         env:
           OPERATION: ${{ inputs.operation }}
@@ -152,7 +152,7 @@ jobs:
             refuse 'operation must be one that works on a cluster, in lower case, such as health or deploy.'
           [[ -n $CLUSTER || ! $OPERATION =~ ^(restore|restore-keys|destroy)$ ]] ||
             refuse "$OPERATION is never run for all clusters. Set cluster to the one that you mean."
-          # An operation that is not listed counts as a change, so a new one is never run without its plan.
+          # An unlisted operation is treated as a change, so a new operation never runs without a plan.
           case $OPERATION in
             health | status | diagnose | snapshots | backup | plan | plan-*) change=false first=$OPERATION ;;
             deploy) change=true first=plan ;;
@@ -195,7 +195,7 @@ jobs:
           operation: ${{ env.OPERATION }}
           config: ${{ inputs.config }}
           cluster: ${{ matrix.cluster }}
-          # An empty value would allow any plan. The action refuses one that is no digest.
+          # An empty value would allow any plan, whereas the action rejects a value that is not a digest.
           expect-plan: ${{ env.STAGE == 'change' && (env.DIGEST || 'missing') || '' }}
           confirm: ${{ inputs.confirm }}
           restore-from: ${{ inputs.restore-from }}
@@ -216,8 +216,8 @@ jobs:
           user-passwords: ${{ secrets.USER_PASSWORDS }}
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
 
-      # These two only fill in the overview, which judges them: a change may be the cure for what they find.
-      - name: Look at the members and their snapshots
+      # These two steps only feed the overview and do not block the run: the change may fix what they find.
+      - name: Check member and snapshot status
         id: status
         if: ${{ !cancelled() && steps.operation.outcome != 'skipped' && env.OPERATION != 'status' && env.OPERATION != 'destroy' }}
         continue-on-error: true
@@ -234,7 +234,7 @@ jobs:
           client-key: ${{ secrets.CLIENT_KEY }}
           etcd-password: ${{ secrets.ETCD_PASSWORD }}
 
-      - name: Look for drift
+      - name: Check for drift
         id: drift
         if: ${{ !cancelled() && steps.operation.outcome != 'skipped' && inputs.drift && env.OPERATION != 'plan' && env.OPERATION != 'destroy' }}
         continue-on-error: true
@@ -253,7 +253,7 @@ jobs:
           etcd-password: ${{ secrets.ETCD_PASSWORD }}
           user-passwords: ${{ secrets.USER_PASSWORDS }}
 
-      # The jobs of a matrix overwrite each other's outputs, so their results travel as files.
+      # Matrix jobs overwrite each other's outputs, so their results are passed as artifacts.
       - name: Collect the results
         if: always()
         env:
@@ -270,17 +270,17 @@ jobs:
           [ -z "$OF_DRIFT" ] || cp "$OF_DRIFT" "$to.$STAGE.drift.json"
           [ "$STAGE" = change ] || echo "$PLAN" >"$to.plan"
 
-      - name: Hand the results over
+      - name: Upload the results
         if: always()
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
           name: etcd-results.${{ inputs.operation }}.${{ env.STAGE }}.${{ matrix.cluster }}
           path: ${{ runner.temp }}/etcd-results
           overwrite: true
-          # As long as a run can wait for its approval.
+          # The longest time that a run can wait for approval.
           retention-days: 30
 
-      - name: Keep the snapshot, if it is encrypted
+      - name: Upload the snapshot, if it is encrypted
         if: ${{ !cancelled() && endsWith(steps.operation.outputs.snapshot-file, '.age') }}
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
@@ -301,7 +301,7 @@ jobs:
       has-changes: ${{ steps.list.outputs.has-changes }}
     steps:
       - &fetch-results
-        name: Fetch the results
+        name: Download the results
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           pattern: etcd-results.${{ inputs.operation }}.*
@@ -324,7 +324,7 @@ jobs:
             fi
             [ "$kind" = none ] || changes=true
             digests+="${digests:+,}\"$cluster\":\"$digest\""
-            # Indented, it is not read as Markdown.
+            # The indentation keeps the text from being rendered as Markdown.
             printf '    %s: %s\n' "$cluster" "$summary" | tee -a "$GITHUB_STEP_SUMMARY"
           done
           echo "digests={$digests}" >>"$GITHUB_OUTPUT"
@@ -338,11 +338,11 @@ jobs:
     timeout-minutes: 10
     environment: ${{ inputs.approval }}
     steps:
-      - name: Go on
+      - name: Continue after approval
         run: echo 'Each cluster gets exactly its plan, or is refused.'
 
-  # A job is skipped unless all that it needs have passed, so a failed wave is the last one.
-  # fail-fast is off, because it would cancel the wave's other clusters in the middle of a roll.
+  # A job is skipped unless all of its dependencies passed, so a failed wave stops the rollout.
+  # fail-fast is off, because it would cancel the wave's other clusters during a rolling restart.
   wave-1:
     name: Wave 1
     needs: [clusters, plans, approve]

@@ -1,5 +1,6 @@
 # When main has a version without a tag and all tests pass, this releases it and moves the tag of its major version.
-# It needs no setting. It uses reviewers of the environment `release`, attestations and immutable releases where there are any.
+# It needs no configuration. It uses the `release` environment's reviewers, attestations and immutable
+# releases if they are available.
 name: Release
 
 on:
@@ -59,13 +60,13 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           package-manager-cache: false
-      - name: Lint, unit tests, every operation, and that dist/ is what this commit builds
+      - name: Lint, test, and check that dist/ is up to date
         run: script/test
       - name: All shards
         if: github.event.repository.visibility == 'public' || vars.FULL_CI == 'true'
         run: script/test --full
 
-  # Shared runners are too uneven to decide on a release, so nothing waits for this.
+  # Timings on shared runners are too noisy to gate a release, so no job waits for this one.
   bench:
     name: Benchmark
     needs: due
@@ -105,7 +106,7 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
-      - name: Attest what runs in people's jobs
+      - name: Attest the released files
         # A private repository has attestations only with GitHub Enterprise Cloud.
         continue-on-error: ${{ github.event.repository.private }}
         uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
@@ -114,7 +115,7 @@ jobs:
             dist/*
             action.yml
             node24/action.yml
-      - name: Make the release, and move the tag of the major version
+      - name: Create the release, and move the major version tag
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

@@ -18,7 +18,7 @@ type call struct {
 	Begin, End int64
 }
 
-// The first value is unknown, because a restore may have brought any. The state is nil until then.
+// The initial value is unknown, because a restore may have set any. The state is nil until the first call.
 var register = porcupine.Model{
 	Init: func() any { return nil },
 	Step: func(state, input, _ any) (bool, any) {

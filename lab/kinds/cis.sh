@@ -1,4 +1,4 @@
-# Debian 12 with those settings of the CIS benchmark that a program which works over SSH can notice.
+# Debian 12 with the CIS benchmark settings that affect a tool working over SSH.
 
 KIND_LOGIN=deployer
 
@@ -31,7 +31,8 @@ MACs hmac-sha2-512-etm@openssh.com
 TEXT
 }
 
-# No programs run where users can write, and users see only their own processes. A unit does it, as hosts read no fstab.
+# Mounts user-writable directories noexec, and hides other users' processes. Uses a unit, as hosts ignore
+# fstab.
 cis_mounts() {
   cat >"$1/usr/lib/systemd/system/cis-mounts.service" <<'TEXT'
 [Unit]
@@ -45,7 +46,7 @@ TEXT
   ln -s ../cis-mounts.service "$1/usr/lib/systemd/system/multi-user.target.wants/"
 }
 
-# A strict umask from every source, shells that time out, and a language that is set but not installed.
+# Sets a strict umask everywhere, a shell timeout, and a locale that is not installed.
 cis_sessions() {
   sed -i 's/^UMASK.*/UMASK 077/' "$1/etc/login.defs"
   echo 'session optional pam_umask.so umask=0077' | tee -a "$1"/etc/pam.d/common-session{,-noninteractive} >/dev/null

@@ -1,4 +1,5 @@
-# Debian 12 with sshd as Lynis advises it, two sessions and no forwarding, and the client port closed between hosts.
+# Debian 12 with sshd hardened as Lynis advises (two sessions, no forwarding), and the client port blocked
+# between hosts.
 
 kind_disk() {
   # sshd takes the first value that it reads, so this comes before lab.conf.

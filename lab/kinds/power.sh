@@ -55,7 +55,7 @@ disk_mount() {
   mount -t "$(file_system_of "$1")" -o "loop,discard,$options" "$POOL/host-$1/$2.img" "$at"
 }
 
-# share HOST DIRECTORY PATH: the host gets a directory of the machine at each boot.
+# share HOST DIRECTORY PATH: mounts a directory of this machine in the host at each boot.
 share() {
   local path
   path=$(host_dir "$1")/root$3
@@ -65,7 +65,7 @@ share() {
   mount --make-shared "$path"
 }
 
-# The host sees only `data` of a further disk, and so neither the control file nor the filler.
+# The host sees only the `data` directory of an extra disk, which hides the control file and the filler file.
 disks_attach() {
   local dir path number=0
   dir=$(host_dir "$1")
@@ -74,7 +74,7 @@ disks_attach() {
   while IFS= read -r path; do share "$1" "$dir/disks/$((++number))/data" "$path"; done <"$dir/disk-paths"
 }
 
-# Hosts that were booted later have copies of these mounts. Removing a mount point ends those too.
+# Hosts that were booted later have copies of these mounts. Removing a mount point also removes the copies.
 disks_detach() {
   local dir at device
   dir=$(host_dir "$1")
@@ -107,7 +107,7 @@ host_mount() {
   disks_attach "$1"
 }
 
-# The gate's socket is not on the disk, because its server would keep that mounted.
+# The gate's socket is not on the disk, because its server would keep the disk mounted.
 kind_disk() {
   ln -s lab-shared/gate "$1/var/lib/lab-gate"
   sync -f "$1"
@@ -120,7 +120,7 @@ host_disk_remove() {
 
 reset_host() { power_wipe "$1"; }
 
-# A reset needs no record of the blank host. The files of its first boot must survive a power loss.
+# Here a reset needs no saved copy of the blank host. The files of its first boot must survive a power loss.
 pristine_save() {
   power_flush "$1"
   touch "$(host_dir "$1")/run.list"
@@ -137,7 +137,7 @@ fault_disk() {
   power_flush "$1"
 }
 
-# fault_fill HOST on|off: takes all free space of the disks that `lab disk` has added, or gives it back.
+# fault_fill HOST on|off: fills the disks that `lab disk` has added, or frees the space again.
 fault_fill() {
   [[ ${2:-} =~ ^(on|off)$ ]] || die "usage: lab/lab fill HOST on|off"
   require_host "$1"
@@ -194,7 +194,7 @@ disks_load() {
   done
 }
 
-# Ends a frozen host. None of its processes may run again: etcd would acknowledge writes that the copy lacks.
+# Kills a frozen host. None of its processes may resume: etcd would acknowledge writes that the copy lacks.
 host_end() {
   local supervisor
   supervisor=$(<"$(host_dir "$1")/supervisor.pid")

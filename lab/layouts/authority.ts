@@ -1,4 +1,6 @@
-/** Certificates from the lab's CA, made by openssl so that they owe nothing to the code under test. */
+/**
+ * Certificates from the lab's CA. openssl creates them, so that they are independent of the code under test.
+ */
 import { execFile } from 'node:child_process'
 import { generateKeyPair } from 'node:crypto'
 import { readFile, writeFile } from 'node:fs/promises'
@@ -22,7 +24,7 @@ export interface Authority extends Pair {
   issue(id: string, subject: string, usage: Usage, names?: readonly string[], days?: number): Promise<Pair>
 }
 
-/** The other tools use RSA keys, which are slow to make, so all clusters of a process draw on one list. */
+/** The other tools use RSA keys, which are slow to generate, so all clusters in a process share one pool. */
 const keys: Promise<string>[] = []
 
 const newKey = async (): Promise<string> => {

@@ -1,4 +1,6 @@
-/** The forms in which etcd runs in a container. Hosts have no runtime, so a script does a runtime's part. */
+/**
+ * The layouts in which etcd runs in a container. Hosts have no container runtime, so a script simulates one.
+ */
 import { randomBytes, randomUUID } from 'node:crypto'
 import { stringify } from 'yaml'
 import { SERVER_AND_CLIENT } from './authority.js'

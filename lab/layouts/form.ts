@@ -1,16 +1,16 @@
-/** The terms in which a form of cluster is described, and the pieces that several forms share. */
+/** The types that describe a cluster layout (a "form"), and the helpers that several layouts share. */
 import { dirname } from 'node:path'
 import type { LabHost } from '../lab.js'
 import type { Authority, Pair } from './authority.js'
 
-/** A file, or a folder where it has neither `text` nor `copyOf`. */
+/** A file, or a directory if it has neither `text` nor `copyOf`. */
 export interface Entry {
   readonly path: string
   readonly mode: string
-  /** As chown takes it; root where left out. */
+  /** In chown's format. Defaults to root. */
   readonly owner?: string
   readonly text?: string
-  /** A file of the machine. */
+  /** The path of a file on this machine to copy. */
   readonly copyOf?: string
 }
 
@@ -19,7 +19,7 @@ export interface Ports {
   readonly peer: number
 }
 
-/** Where one member lives. */
+/** The service, data directory and ports of one member. */
 export interface MemberPlaces {
   /** The unit without `.service`; absent for containers. */
   readonly service?: string
@@ -28,21 +28,21 @@ export interface MemberPlaces {
   readonly ports: Ports
 }
 
-/** All that a form needs to know to describe one host. */
+/** Everything that a layout needs to describe one host. */
 export interface InstallContext extends MemberPlaces {
   readonly host: LabHost
   readonly hosts: readonly LabHost[]
   readonly version: string
   readonly ca: Authority
-  /** The machine's folder with the programs, or with the packages for a form that is `packaged`. */
+  /** The directory on this machine with the binaries, or with the packages for a `packaged` layout. */
   readonly stock: string
 }
 
-/** One host of a form. `prepare`, `start` and `stop` are shell text. */
+/** The installation on one host. `prepare`, `start` and `stop` are shell scripts. */
 export interface Installation {
   /** Runs after files are copied from the machine, and before the others are written. */
   readonly prepare?: string
-  /** The fingerprint covers all of these, folders with their content. */
+  /** The fingerprint covers all of these, including the content of directories. */
   readonly files: readonly Entry[]
   /** Further paths for the fingerprint. */
   readonly alsoOwns?: readonly string[]
@@ -58,7 +58,7 @@ export interface Installation {
 
 export interface Form {
   readonly summary: string
-  /** Returns the places of the member on the host with this number. */
+  /** Returns the service, data directory and ports of the member on the host with this number. */
   placesOn(host: number): MemberPlaces
   /** The ports of a second cluster on the same hosts. */
   readonly eventsPorts?: Ports

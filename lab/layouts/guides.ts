@@ -1,6 +1,7 @@
 /**
- * The forms that packages, guides and installers of databases leave. Each breaks an assumption that holds for
- * the forms of Kubernetes' tools: a CA, a direct start, addresses, or several members.
+ * The layouts that packages, guides and database installers create. Each lacks something that the layouts of
+ * Kubernetes installers have: a CA, a unit that starts etcd directly, IP addresses in URLs, or several
+ * members.
  */
 import { stringify } from 'yaml'
 import type { LabHost } from '../lab.js'

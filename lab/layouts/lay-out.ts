@@ -1,4 +1,4 @@
-/** Lays out clusters on a lab's hosts as other tools make them. `lab reset` undoes each. */
+/** Installs clusters on a lab's hosts the way other tools do. `lab reset` removes them. */
 import { execFile } from 'node:child_process'
 import { copyFile, mkdir, mkdtemp } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -12,7 +12,7 @@ import { autobase, autoTls, hostNames, plainHttp, rpm } from './guides.js'
 import { motley } from './motley.js'
 import { byHand, configFile, debian, etcdadm, kubeasz, kubespray } from './services.js'
 
-/** The forms that need tests of their own, because they lack a CA, a direct start, addresses or peers. */
+/** The layouts that need their own tests, because they lack a CA, a direct start, IP addresses or peers. */
 export const GUIDE_FORMS = {
   'plain-http': plainHttp,
   autobase,
@@ -37,7 +37,7 @@ export const FORMS = {
 export type FormName = keyof typeof FORMS
 export const FORM_NAMES = Object.keys(FORMS) as readonly FormName[]
 
-/** The release that a form runs unless it is told another: the one in Debian 13. */
+/** The default etcd release of a layout: the one in Debian 13. */
 export const LAYOUT_VERSION = '3.5.16'
 
 const HEALTH_TIMEOUT_MS = 60_000
@@ -53,7 +53,7 @@ export interface Cluster {
 export interface LaidOut extends Cluster {
   readonly form: Form
   readonly ca: Pair
-  /** A client's pair that is on no host. */
+  /** A client certificate and key that are not stored on any host. */
   readonly client: Pair
   /** The second cluster of kubespray. `stop` and `start` cover it too. */
   readonly events: Cluster | undefined
@@ -136,7 +136,7 @@ const waitUntilHealthy = async (lab: Lab, host: LabHost, check: () => Promise<un
   }
 }
 
-/** Lays a form out on blank hosts and waits until every member is healthy. Needs root. */
+/** Installs a layout on blank hosts and waits until every member is healthy. Needs root. */
 export const layOut = async (
   lab: Lab,
   name: FormName,
@@ -173,7 +173,7 @@ export const layOut = async (
     const endpoints = args.some((arg) => arg.startsWith('--endpoints'))
       ? []
       : [`--endpoints=${urls.join(',')}`]
-    // The machine's own environment may name a proxy.
+    // Do not inherit this machine's environment, which may set a proxy.
     const env = {
       ca: { ETCDCTL_CACERT: ca.certFile, ETCDCTL_CERT: client.certFile, ETCDCTL_KEY: client.keyFile },
       auto: { ETCDCTL_INSECURE_TRANSPORT: 'false', ETCDCTL_INSECURE_SKIP_TLS_VERIFY: 'true' },
@@ -189,7 +189,7 @@ export const layOut = async (
     }
   }
   const stop = async (chosen = numbers): Promise<void> => {
-    // In turn, because a leader waits seconds for a successor that is stopping too.
+    // Stop one member at a time, because a leader waits seconds to transfer leadership to a stopping member.
     for (const member of membersOn(chosen)) await runScript(lab, member, member.stop)
   }
   const clusterAt = async (clientUrls: readonly string[]): Promise<Cluster> => {

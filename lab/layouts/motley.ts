@@ -1,6 +1,6 @@
 /**
- * A cluster whose hosts differ in all that they may, so that a fact of one member cannot pass for the
- * cluster's. They share the peer port, because the action tells clusters apart by it.
+ * A cluster whose hosts differ in every supported way, to catch code that assumes that one member's facts
+ * apply to all. They share the peer port, because the action tells clusters apart by it.
  */
 import { dirname } from 'node:path'
 import { stringify } from 'yaml'

@@ -1,4 +1,4 @@
-/** The forms in which systemd runs etcd. */
+/** The layouts in which systemd runs etcd. */
 import { stringify } from 'yaml'
 import { documentUnit, unitText } from '../../__tests__/e2e/support/document.js'
 import type { LabHost } from '../lab.js'
@@ -71,8 +71,8 @@ export const debian: Form = {
       ...portTls('peer-', '/etc/etcd/server'),
     }
     return {
-      // Without this policy the package would found a cluster of one as it is installed.
-      // The package keeps the owner of a data directory that is there already, such as a mount point.
+      // Without this policy, installing the package would bootstrap a single-member cluster.
+      // The package keeps the owner of an existing data directory, such as a mount point.
       prepare: `printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d
 chmod 755 /usr/sbin/policy-rc.d
 dpkg --force-unsafe-io --log=/dev/null --install /root/etcd-*.deb
@@ -259,7 +259,8 @@ export const etcdadm: Form = {
           ],
         ),
       ],
-      // Real joins leave these settings, but etcd wants five seconds between two of them.
+      // Real joins leave these settings. They are simulated, because etcd requires five seconds between
+      // joins.
       afterFounding: [
         environment({
           ...settings,

@@ -1,5 +1,5 @@
-# One cgroup per host below one per lab. Hosts that share one race each other's units (219/CGROUP), and a lab's
-# cgroup is also the list of every process to end with it.
+# Each lab has a cgroup, with a child cgroup per host. Hosts that shared a cgroup would race on each other's
+# units (219/CGROUP). The lab's cgroup also lists every process to kill when the lab is removed.
 
 # The hierarchies that systemd uses on this machine: cgroup v1's named one and the hybrid's, or pure v2.
 cgroup_roots() {

@@ -1,4 +1,4 @@
-# Which Debian mirror to use: the one this machine is set up with, if it is a Debian; else Debian's own.
+# Chooses the Debian mirror: the one that this machine uses if it runs Debian, or else the official one.
 
 debian_mirror() {
   local found=""

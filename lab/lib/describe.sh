@@ -1,6 +1,6 @@
-# What a lab tells its users: lab.json for programs, variables for shells.
+# Describes a lab: lab.json for programs, and variables for shells.
 
-# lab.json is newer than all that it tells of.
+# Succeeds if lab.json is newer than everything that it describes.
 lab_is_described() {
   local told
   for told in "$LAB_DIR/hosts" "$LAB_DIR/mirror.port" "$MIRROR_DIR"; do

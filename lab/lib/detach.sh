@@ -1,7 +1,7 @@
 # Processes that outlive the command that starts them.
 
-# detach CMD...: CMD in the background, in a session of its own. It keeps nothing open but its standard streams: a lock that the
-# caller of the lab holds would otherwise be held for as long as the lab is up.
+# detach CMD...: runs CMD in the background in its own session, and closes all but the standard streams.
+# Otherwise CMD would inherit the caller's locks and hold them for as long as the lab is up.
 detach() {
   (
     local descriptor

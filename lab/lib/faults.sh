@@ -1,6 +1,6 @@
-# Things that go wrong on a host, and how to put them right. `reset` and `wipe` undo all of them.
+# Injects and clears faults on a host. `reset` and `wipe` clear all of them.
 
-# on HOST CMD...: CMD on the host, with a message if the host is not there.
+# on HOST CMD...: runs CMD on the host, or fails with a message if the host is not running.
 on() {
   require_host "${1:-}"
   host_runs "$1" || die "host $1 of lab '$LAB' is not running"
@@ -39,7 +39,7 @@ fault_slow() {
   network_slow "$1" "$2"
 }
 
-# No kernel feature delays only one process's syncs. strace does, and ends with the process.
+# No kernel feature delays the syncs of a single process. strace can, and it exits with the process.
 fault_stall() {
   [[ $# -eq 3 && $3 =~ ^[0-9]+$ ]] || die "usage: lab/lab stall HOST SERVICE MILLISECONDS"
   require_host "$1"
@@ -81,7 +81,7 @@ fault_disk() {
   local path
   path=$(host_dir "$1")/root$2
   mkdir -p "$path" && mount -t tmpfs -o "size=$3,mode=755" lab-disk "$path"
-  # As on machines with systemd. The host then sees that this mount comes from outside, and outlasts its boot.
+  # Shared, as on systemd machines. The host can then tell that the mount is external and survives a reboot.
   mount --make-shared "$path"
 }
 
@@ -130,7 +130,8 @@ fault_sudoer() {
   on "$1" sh -ec 'umask 227; echo "$1 ALL=(ALL) NOPASSWD: ALL" >"/etc/sudoers.d/$1"' - "$2"
 }
 
-# Every command that comes over SSH waits for a word of the one who listens on the socket /var/lib/lab-gate of the host.
+# Holds every SSH command until the listener on the host's socket /var/lib/lab-gate decides what happens to
+# it.
 fault_gate() {
   on "${1:-}" sh -ec 'cat >/usr/local/sbin/lab-gate
 chmod 755 /usr/local/sbin/lab-gate

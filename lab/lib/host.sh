@@ -14,25 +14,25 @@ host_mount() {
   host_overlay "$1"
 }
 
-# Makes an empty disk with the host's identity on it.
+# Creates an empty disk with the host's identity.
 host_disk() {
   local dir root other
   dir=$(host_dir "$1")
   root=$dir/root
   host_mount "$1"
   host_name "$1" >"$root/etc/hostname"
-  # An own machine id that survives wipe keeps journals apart and recognisable.
+  # A unique machine ID that survives a wipe keeps the hosts' journals distinguishable.
   printf 'edl %s %s' "$LAB" "$1" | md5sum | cut -c1-32 >"$root/etc/machine-id"
   {
     echo "127.0.0.1 localhost"
     echo "::1 localhost ip6-localhost"
-    # There is no name server, so names come from here, also those of hosts that join later.
+    # There is no name server, so /etc/hosts lists all host names, including hosts that are added later.
     for other in 1 2 3 4 5 6 7 8 9; do
       echo "$(network_address "$other") $(host_name "$other")"
     done
     echo "$(gateway_address) machine"
   } >"$root/etc/hosts"
-  # The base has a copy of the machine's, whose name server would be asked for every name that a test makes up.
+  # The base has this machine's resolv.conf, which would send every made-up test name to a real name server.
   rm -f "$root/etc/resolv.conf"
   echo 'nameserver 127.0.0.1' >"$root/etc/resolv.conf"
   install -m 600 "$dir"/ssh/ssh_host_*_key "$root/etc/ssh/"
@@ -55,7 +55,7 @@ host_disk_remove() {
   rm -rf --one-file-system "$dir/upper" "$dir/work" "$dir/pristine"
 }
 
-# A host counts once its first boot is through; before that it is a remainder of an `up` that failed.
+# A host is complete after its first boot. Otherwise it is a leftover of a failed `up`.
 host_is_complete() { [ -f "$(host_dir "$1")/run.list" ]; }
 
 host_discard() {
@@ -67,12 +67,13 @@ host_discard() {
   rm -rf --one-file-system "$(host_dir "$1")"
 }
 
-# Boots the host in the background; the keeper outlives this command and answers the guest's own reboots.
+# Boots the host in the background. The keeper process outlives this command and handles the guest's reboots.
 host_start() {
   (detach "$LAB_HOME/lib/keeper" "$LAB_HOME" "$STATE" "$LAB" "$1" "$KIND" </dev/null >>"$(host_dir "$1")/console.log" 2>&1)
 }
 
-# Leaves the guest's PID 1, as the machine sees it, in INIT; fails while there is none. Every command of the lab asks, so it starts no process.
+# Sets INIT to the guest's PID 1 as seen from this machine, or fails if there is none. Every lab command calls
+# this, so it starts no process.
 host_runs() {
   local supervisor children child status
   { read -r supervisor <"$LAB_DIR/hosts/$1/supervisor.pid"; } 2>/dev/null || return 1
@@ -80,7 +81,7 @@ host_runs() {
   { read -r -a children <"/proc/$supervisor/task/$supervisor/children" || true; } 2>/dev/null
   for child in "${children[@]}"; do
     { mapfile -t status <"/proc/$child/status"; } 2>/dev/null || continue
-    # Its number in the innermost namespace comes last.
+    # The PID in the innermost namespace is listed last.
     [[ "${status[*]}" =~ NSpid:[[:space:]0-9]*[[:space:]]1[[:space:]]+[A-Z] ]] || continue
     INIT=$child
     return 0
@@ -90,13 +91,13 @@ host_runs() {
 
 host_init() { host_runs "$1" && echo "$INIT"; }
 
-# host_enter NUMBER CMD...: CMD in the host's namespaces.
+# host_enter NUMBER CMD...: runs CMD in the host's namespaces.
 host_enter() {
   host_runs "$1" || return 125
   (shift && become_guest "$@")
 }
 
-# become_guest CMD...: CMD in the namespaces of INIT, in place of this shell.
+# become_guest CMD...: replaces this shell with CMD, in the namespaces of INIT.
 become_guest() {
   exec env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8 TERM="${TERM:-dumb}" \
     nsenter --target "$INIT" --mount --uts --ipc --net --pid --cgroup --root --wd -- "$@"
@@ -122,7 +123,7 @@ host_exec() {
   [ "${1:-}" != -- ] || shift
   [ $# -gt 0 ] || set -- bash -l
   host_runs "$number" || die "host $number of lab '$LAB' is not running; boot it with: lab/lab --lab $LAB boot $number"
-  # What a command leaves running belongs to the host and must end with it.
+  # Processes that a command leaves running must be killed with the host.
   cgroup_enter "host-$number/exec" $$
   become_guest "$@"
 }
@@ -136,7 +137,7 @@ host_ssh() {
   become_ssh "$number" "$@"
 }
 
-# become_ssh NUMBER CMD...: CMD over SSH, in place of this shell.
+# become_ssh NUMBER CMD...: replaces this shell with an SSH client that runs CMD on the host.
 become_ssh() {
   local number=$1
   shift

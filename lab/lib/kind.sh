@@ -1,14 +1,14 @@
-# Kinds of hosts. A lab has one kind for all its hosts: ../kinds/NAME.sh says how it differs from the usual Debian 12.
+# Kinds of hosts. All hosts of a lab have one kind. ../kinds/NAME.sh defines how it differs from Debian 12.
 
 # What a kind may set:
 # The Debian release, and packages beyond those of the usual base.
 KIND_SUITE=""
 KIND_PACKAGES=""
-# The hosts' architecture, as Debian and etcd name it. Only a virtual machine can have another one than the machine.
+# The hosts' architecture, as Debian and etcd name it. Only a virtual machine can differ from this machine.
 KIND_ARCH=""
-# Who logs in. Any other than root has sudo without a password.
+# The SSH user. A user other than root has passwordless sudo.
 KIND_LOGIN=root
-# Whether the host has cgroup v2 also on a machine with the hybrid hierarchy.
+# Whether the host uses cgroup v2 even on a machine with the hybrid hierarchy.
 KIND_UNIFIED=""
 # kind_tools: installs what the machine needs for this kind.
 kind_tools() { :; }
@@ -29,7 +29,7 @@ kind_names() {
   for file in "$LAB_HOME"/kinds/*.sh; do basename "$file" .sh; done
 }
 
-# Takes on the kind that was asked for, else that of the lab which is up, else the usual one.
+# Loads the requested kind, or else the kind of the running lab, or else the default.
 kind_load() {
   local has=$USUAL_KIND
   if lab_is_up; then
@@ -45,7 +45,8 @@ kind_load() {
   lab_paths
 }
 
-# The read-only root file system of this kind. Those of other releases are not below base/, where only one recipe lasts.
+# Prints this kind's read-only root file system. Other Debian releases are outside base/, which keeps one
+# image.
 kind_base() {
   local recipe
   [ -n "$KIND_SUITE" ] || { base_dir; return; }
@@ -53,7 +54,7 @@ kind_base() {
   echo "$STATE/kinds/$KIND-${recipe:0:12}"
 }
 
-# Has a lock of its own, so that labs of the usual kind never wait for it.
+# Uses its own lock, so that labs of the default kind never wait for this build.
 kind_build() {
   local base old work=$STATE/kinds/$KIND.work
   kind_tools
@@ -64,7 +65,7 @@ kind_build() {
   flock 9
   if [ ! -e "$base" ]; then
     say "building the system of $KIND in $base (a few minutes, once)"
-    # A release leaves the mirrors for the archive when its support ends.
+    # A Debian release moves from the mirrors to the archive when its support ends.
     if ! kind_bootstrap "$work" "$(debian_mirror)" && ! kind_bootstrap "$work" http://archive.debian.org/debian; then
       tail -n 15 "$STATE/kinds/$KIND.log" >&2
       die "debootstrap failed, see $STATE/kinds/$KIND.log"
@@ -78,14 +79,15 @@ kind_build() {
   exec 9>&-
 }
 
-# kind_bootstrap FOLDER MIRROR. The script of sid serves every release, also one that this debootstrap does not know yet.
+# kind_bootstrap DIRECTORY MIRROR. The sid script works for every release, even one unknown to this
+# debootstrap.
 kind_bootstrap() {
   rm -rf --one-file-system "$1"
   debootstrap --variant=minbase --arch="$(kind_arch)" --keyring="$(debian_keyring)" \
     --include="$BASE_PACKAGES${KIND_PACKAGES:+,$KIND_PACKAGES}" "$KIND_SUITE" "$1" "$2" sid >>"$STATE/kinds/$KIND.log" 2>&1
 }
 
-# kind_login ROOT: makes the user who logs in, on a disk that has root's keys.
+# kind_login ROOT: creates the SSH user, on a disk that already has root's authorized keys.
 kind_login() {
   [ "$KIND_LOGIN" != root ] || return 0
   # shellcheck disable=SC2016 # expanded on the host's disk

@@ -1,8 +1,8 @@
-# A whole lab: up, down, what there is.
+# Starts, removes and lists labs.
 
 setup() {
   mkdir -p "$STATE/base" "$MIRROR_DIR" "$RELEASES_DIR" "$STATE/labs" "$STATE/locks"
-  # A machine that has all of it must not wait for another lab's setup, which may be compiling.
+  # If the setup is complete, do not wait for the lock: another lab's setup may be compiling.
   ! setup_is_done || return 0
   exec 9>"$STATE/setup.lock"
   flock 9
@@ -23,13 +23,13 @@ setup_is_done() {
   done
 }
 
-# Each host takes about a dozen inotify instances, and the kernel's usual 128 for all of root's are soon gone: then PID 1 dies.
+# Each host uses about a dozen inotify instances. When the default limit of 128 is reached, PID 1 dies.
 INOTIFY_INSTANCES=4096
 INOTIFY_LIMIT=/proc/sys/fs/inotify/max_user_instances
 inotify_suffices() { [ "$(cat $INOTIFY_LIMIT)" -ge $INOTIFY_INSTANCES ]; }
 inotify_allow() { inotify_suffices || echo $INOTIFY_INSTANCES >$INOTIFY_LIMIT; }
 
-# Up means: the lab was completed and its switch is there (it is not after a restart of the machine).
+# A lab is up if its setup finished and its network namespace exists, which it does not after a reboot.
 lab_is_up() { [ -n "$INDEX" ] && [ -f "$LAB_DIR/lab.json" ] && [ -e "/run/netns/edl$INDEX" ]; }
 
 lab_up() {
@@ -44,7 +44,7 @@ lab_up() {
   lab_paths
   if ! lab_is_up; then
     [ ! -e "$LAB_DIR" ] || lab_remove
-    # Whoever interrupts a group of processes may do so twice, and the second time would end what clears up.
+    # Ignore further signals during cleanup, because a process group may be interrupted twice.
     trap 'trap "" HUP INT TERM; say "up failed, removing what was made"; lab_remove' EXIT
     lab_found
   fi
@@ -73,7 +73,7 @@ lab_up() {
   say "lab '$LAB' is up with $(host_numbers | wc -l) hosts after $(($(now_ms) - began)) ms; $LAB_DIR/lab.json"
 }
 
-# What a lab has before its first host.
+# Creates the parts of a lab that its first host needs.
 lab_found() {
   mkdir -p "$LAB_DIR/hosts"
   network_claim
@@ -100,7 +100,7 @@ lab_down() {
   say "lab '$LAB' is gone"
 }
 
-# Works from whatever is there, so that it also clears away half a lab.
+# Removes whatever exists, so that it also cleans up a partly created lab.
 lab_remove() {
   local target number
   if [ -n "$INDEX" ]; then

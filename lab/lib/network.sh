@@ -1,7 +1,7 @@
 # The switch of a lab is a bridge in a network namespace of its own, so that no firewall rule of the machine applies
 # between hosts. `edl<index>` on the machine is the machine's port of that switch, `ve<n>` in the namespace is host n's.
 
-# The namespace's name is the claim on the index.
+# Reserves a lab index by creating the network namespace with that name.
 network_claim() {
   local index error
   exec 8>/run/etcd-deploy-lab.lock
@@ -23,7 +23,7 @@ network_address6() { echo "fd00:ed1:$INDEX::$((10 + $1))"; }
 gateway_address() { echo "10.231.$INDEX.1"; }
 gateway_address6() { echo "fd00:ed1:$INDEX::1"; }
 
-# Where the machine's kernel has no IPv6, the hosts have none either.
+# If this machine's kernel has no IPv6, neither do the hosts.
 ipv6_is_here() { [ -e /proc/net/if_inet6 ]; }
 
 network_up() {
@@ -54,7 +54,7 @@ network_add_host() {
 network_cut() { ip -n "edl$INDEX" link set "ve$1" down; }
 network_mend() { ip -n "edl$INDEX" link set "ve$1" up; }
 
-# What comes to a host does not come faster than this, as in 8mbit; 0: as fast as it can.
+# Limits a host's inbound bandwidth to a rate such as 8mbit. 0 removes the limit.
 network_slow() {
   if [ "$2" = 0 ]; then
     tc -n "edl$INDEX" qdisc delete dev "ve$1" root 2>/dev/null || true
@@ -63,10 +63,10 @@ network_slow() {
   fi
 }
 
-# network_close HOST drop|reject PORT [self]: a firewall on the host. The machine, which stands for the clients, gets through.
+# network_close HOST drop|reject PORT [self]: blocks a port on the host, except for this machine (the client).
 network_close() {
   local verdict=drop itself='iif lo accept'
-  # As firewalld does it: the other side sees "no route to host".
+  # Reject as firewalld does, so that the other side sees "no route to host".
   [ "$2" = drop ] || verdict='reject with icmpx type admin-prohibited'
   [ -z "${4:-}" ] || itself=""
   packages_need nft nftables
@@ -114,7 +114,7 @@ network_open() {
   rm "$(host_dir "$1")/firewall"
 }
 
-# As it was when the host was added: addresses, routes and rules of its own go.
+# Resets a host's network: removes the addresses, routes and rules that were added since its creation.
 network_restore() {
   local address rule space=edl$INDEX-$1
   network_mend "$1"
@@ -122,14 +122,14 @@ network_restore() {
   network_open "$1"
   kind_network "$1"
   ip -n "$space" route flush type blackhole
-  # The kernel's own three are 0, 32766 and 32767.
+  # The kernel's default rules are 0, 32766 and 32767.
   for rule in $(ip -n "$space" rule | awk -F: '$1 > 0 && $1 < 32766 { print $1 }'); do
     ip -n "$space" rule delete pref "$rule"
   done
   for address in $(ip -n "$space" -o -4 address show dev eth0 | awk '{ print $4 }'); do
     [ "$address" = "$(network_address "$1")/24" ] || ip -n "$space" address delete "$address" dev eth0
   done
-  # With its own address a host has lost its routes as well.
+  # A host that lost its address has lost its routes too.
   ip -n "$space" address replace "$(network_address "$1")/24" dev eth0
   ip -n "$space" route replace default via "$(gateway_address)"
 }

@@ -1,4 +1,4 @@
-# What the machine itself must have.
+# Installs the packages that this machine needs.
 
 packages_missing() {
   local pair
@@ -18,7 +18,7 @@ packages_install() {
   packages_add "${missing[@]}"
 }
 
-# packages_need PROGRAM PACKAGE: for what few labs need. Several of them may ask at once.
+# packages_need PROGRAM PACKAGE: installs a package that only some labs need. Safe to call concurrently.
 packages_need() {
   command -v "$1" >/dev/null || (
     flock 7

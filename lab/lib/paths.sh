@@ -1,4 +1,4 @@
-# Where things are: STATE is shared by all labs of the machine, LAB_DIR belongs to one.
+# The lab's paths. STATE is shared by all labs on the machine, and LAB_DIR belongs to one.
 
 lab_paths() {
   [[ $LAB =~ ^[a-z][a-z0-9-]{0,23}$ ]] || die "lab name '$LAB': use a-z, 0-9 and '-', at most 24 characters, first a letter"

@@ -1,4 +1,4 @@
-# Power of a host, and the commands that take several hosts at once.
+# Powers hosts on and off, and runs commands on several hosts at once.
 
 power_kill() {
   local init
@@ -7,7 +7,7 @@ power_kill() {
   power_off_wait "$1"
 }
 
-# The keeper removes the pid file after nspawn is gone; what is left in the cgroup is nobody's.
+# The keeper removes the pid file after nspawn exits. Any process left in the cgroup is an orphan.
 power_off_wait() {
   wait_until 5 test ! -e "$(host_dir "$1")/supervisor.pid" || true
   cgroup_kill "host-$1"
@@ -15,7 +15,7 @@ power_off_wait() {
   cgroup_remove "host-$1"
 }
 
-# The usual hosts keep all their writes. ../kinds/power.sh replaces these functions.
+# Default hosts never lose unsynced writes. ../kinds/power.sh overrides these functions.
 needs_power_kind() { die "'$1' needs a lab of the kind power"; }
 power_save() { needs_power_kind save; }
 power_load() { needs_power_kind load; }
@@ -35,7 +35,7 @@ power_on() { host_runs "$1" || host_start "$1"; }
 power_reboot() {
   local before
   before=$(host_init "$1") || die "host $1 is not running"
-  # The connection may go before the answer comes: what counts is the new PID 1.
+  # The connection may drop before the reply arrives, so wait for the new PID 1 instead.
   host_enter "$1" systemctl reboot </dev/null >/dev/null 2>&1 || true
   wait_until 90 power_has_new_init "$1" "$before" || die "host $1 did not go down within 90 s"
   host_wait "$1"
@@ -51,7 +51,7 @@ power_wipe() {
   power_first_boot "$1"
 }
 
-# Switches the host on with an empty disk.
+# Boots the host with an empty disk.
 power_anew() {
   ! host_runs "$1" || power_kill "$1"
   network_restore "$1"
@@ -60,7 +60,7 @@ power_anew() {
   host_start "$1"
 }
 
-# Waits for the end of a host's first boot. On a busy machine one of its units may have failed, and every test would meet that host.
+# Waits for a host's first boot to finish. On a busy machine a unit may fail, which would affect every test.
 power_first_boot() {
   local failed left
   host_wait "$1"
@@ -75,7 +75,7 @@ power_first_boot() {
   pristine_save "$1"
 }
 
-# each_host COMMAND HOST...|all: all at once, fails if one fails.
+# each_host COMMAND HOST...|all: runs on all these hosts in parallel, and fails if any fails.
 each_host() {
   local verb=$1 number jobs=() failed=0 more=()
   shift

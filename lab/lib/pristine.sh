@@ -1,9 +1,9 @@
-# What a blank host looks like, kept after its first boot, and the way back to it.
+# Saves the state of a blank host after its first boot, and restores it.
 
-# Changes below these are the system's own.
+# The system itself writes below these paths, so changes there are ignored.
 PRISTINE_SKIP=(./var/log ./var/lib/systemd ./var/cache ./var/lib/dbus ./var/tmp)
 
-# Each path on a host's disk that is not as the base has it, a tab, and what tells whether it was changed since.
+# Prints each path on a host's disk that differs from the base image, a tab, and metadata to detect changes.
 pristine_find() {
   local skip=() path
   for path in "${PRISTINE_SKIP[@]}"; do skip+=(-path "$path" -o); done
@@ -21,7 +21,7 @@ pristine_save() {
   host_enter "$1" find /run /tmp /dev/shm /var/tmp -mindepth 1 -maxdepth 2 </dev/null >"$dir/run.list"
 }
 
-# What a host has beyond files and units: who listens, what is mounted, which way packets go.
+# Prints a host's state besides files and units: listening sockets, mounts and routing.
 pristine_look() {
   # shellcheck disable=SC2016 # expanded on the host
   host_enter "$1" sh -c '
@@ -31,12 +31,12 @@ ip rule
 ip -4 route' </dev/null | LC_ALL=C sort
 }
 
-# Prints what the host has now and did not have when it was blank, or the other way round.
+# Prints the differences between the host's current and blank state.
 pristine_differs() { pristine_look "$1" | LC_ALL=C comm -3 "$(host_dir "$1")/look.list" - | tr -s '\t\n' ' '; }
 
 present() { [ -e "$1" ] || [ -L "$1" ]; }
 
-# Puts one path of the merged tree back to what pristine, else the base, has there; removes what neither has.
+# Restores one path from the pristine copy, or else from the base image. Removes it if neither has it.
 pristine_restore_path() {
   local path=$1 pristine=$2 base=$3 root=$4 source="" child
   if present "$pristine/$path" && [ ! -c "$pristine/$path" ]; then
@@ -53,7 +53,7 @@ pristine_restore_path() {
     fi
     chown --reference="$source" "$root/$path"
     chmod --reference="$source" "$root/$path"
-    # A directory that was removed and made again hides all that the base has in it.
+    # In an overlay, a directory that was removed and recreated hides the base image's entries.
     for child in "$base/$path"/* "$base/$path"/.[!.]*; do
       ! present "$child" || present "$root/$path/${child##*/}" || cp -a "$child" "$root/$path/"
     done
@@ -63,7 +63,7 @@ pristine_restore_path() {
   fi
 }
 
-# Prints the paths that it put back. What was put back stays on the host's disk, and is known from then on.
+# Prints the paths that it restored. They stay in the host's upper layer, and are recorded as unchanged.
 pristine_restore() {
   local dir base entry path last=""
   dir=$(host_dir "$1")
@@ -72,7 +72,7 @@ pristine_restore() {
     path=${entry%%$'\t'*}
     [ "$path" != "$last" ] || continue
     last=$path
-    # A parent may just have been removed with all that was in it.
+    # A parent directory may just have been removed with its content.
     present "$dir/upper/$path" || present "$dir/pristine/$path" || continue
     pristine_restore_path "$path" "$dir/pristine" "$base" "$dir/root"
     echo "$path"

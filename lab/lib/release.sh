@@ -1,5 +1,5 @@
 # etcd release archives in upstream's layout: MIRROR_DIR/vX.Y.Z/{etcd-vX.Y.Z-linux-ARCH.tar.gz,SHA256SUMS}.
-# Each version is had once: from upstream, else from Debian's packages, else compiled from the published Go modules.
+# Each version is fetched once: from upstream, else from Debian's packages, else built from the Go modules.
 
 UPSTREAM=https://github.com/etcd-io/etcd/releases/download
 
@@ -7,7 +7,7 @@ release_name() { echo "etcd-v$1-linux-$(kind_arch)"; }
 release_archive() { echo "$MIRROR_DIR/v$1/$(release_name "$1").tar.gz"; }
 release_digest() { awk -v file="$(release_name "$1").tar.gz" '$2 == file { print $1 }' "$MIRROR_DIR/v$1/SHA256SUMS"; }
 
-# Moved into place as a whole, so the archive stands for all of it.
+# The directory is moved into place atomically, so checking one file is enough.
 release_is_there() { [ -f "$MIRROR_DIR/v$1/SHA256SUMS" ]; }
 
 release_list() {
@@ -17,8 +17,8 @@ release_list() {
   done | sort -V
 }
 
-# A version with `?` behind it is had where that is possible, and done without where it is not. What could not be had is not
-# tried again for some hours, as each try costs minutes; unless compiling was left out, which a later call may allow.
+# A version with a trailing `?` is optional. A failed fetch takes minutes, so it is not retried for some
+# hours, unless compiling was disabled, which a later call may allow.
 release_want() {
   ! release_is_settled "$1" || return 0
   case $1 in
@@ -30,7 +30,7 @@ release_want() {
   esac
 }
 
-# Nothing is left to do for it: it is there, or may be missing and has been found so.
+# Succeeds if the release is present, or is optional and was recently found to be unavailable.
 release_is_settled() {
   release_is_there "${1%\?}" && return 0
   case $1 in
@@ -98,7 +98,7 @@ release_download_debs() {
     (cd "$work/debs" && apt-get "${apt[@]}" download etcd-server etcd-client) || return 1
   local deb
   for deb in "$work"/debs/*.deb; do
-    # A suite moves on; another version under this name would be a lie.
+    # A Debian suite gets updates, so check that the package still has the requested version.
     [[ $(dpkg-deb -f "$deb" Version) == "$version"[-+~]* ]] || { echo "$deb is not $version"; return 1; }
   done
 }
@@ -121,13 +121,13 @@ release_from_go() {
     # `go install PACKAGE@VERSION` refuses modules with replace directives; a module that requires them does not.
     printf 'module lab\n\ngo 1.24\n' >go.mod
     nice go get "go.etcd.io/etcd/server/v3@v$version" "go.etcd.io/etcd/etcdctl/v3@v$version" "go.etcd.io/etcd/etcdutl/v3@v$version" || exit 1
-    # All at once, as they share most of their packages.
+    # Build all binaries in one command, because they share most of their packages.
     CGO_ENABLED=0 GOARCH=$(kind_arch) nice go build -trimpath -ldflags '-s -w' -o "$work/bin/" go.etcd.io/etcd/{server,etcdctl,etcdutl}/v3 &&
       mv "$work/bin/server" "$work/bin/etcd" || exit 1
   ) && release_pack "$version" "$work" "$work/bin"
 }
 
-# The same input gives the same bytes, so that a digest holds on every machine.
+# Packs reproducibly, so that an archive has the same digest on every machine.
 release_pack() {
   local version=$1 work=$2 from=$3 name tool
   name=$(release_name "$version")

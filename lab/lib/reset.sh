@@ -1,6 +1,7 @@
-# Makes a running host blank again: ends what was started on it, then puts its files back.
+# Makes a running host blank again: stops what was started on it, then restores its files.
 
-# reset_host NUMBER [--keep|--spare FOLDER]: all but this folder, which stays there, or out of sight until a reset that keeps it.
+# reset_host NUMBER [--keep|--spare DIRECTORY]: resets everything but the directory. --keep leaves it in
+# place, and --spare hides it until a later reset with --keep.
 reset_host() {
   local dir changed how=${2:-} kept=${3:-}
   dir=$(host_dir "$1")
@@ -13,24 +14,24 @@ reset_host() {
   changed=$(host_enter "$1" sh -s - "$kept" <<'TEXT'
 units=$(find /run/systemd/transient /run/systemd/system /etc/systemd/system -maxdepth 1 -type f \
   \( -name '*.service' -o -name '*.timer' -o -name '*.socket' -o -name '*.path' -o -name '*.scope' \) -printf '%f\n' 2>/dev/null)
-# Debian's package has its unit elsewhere, and records that it was enabled in a folder that is not put back.
+# The Debian package has its unit elsewhere, and records its enablement in a directory that is not restored.
 if [ -e /usr/lib/systemd/system/etcd.service ]; then
   units="$units etcd.service"
   find /var/lib/systemd/deb-systemd-helper-enabled -name 'etcd*' -delete
 fi
 if [ -n "$units" ]; then
-  # Killed first: an orderly stop of an etcd without quorum takes its time, and Restart= is ended by the stop after it.
+  # Kill first, because etcd stops slowly without a quorum. The stop that follows cancels Restart=.
   systemctl kill --kill-who=all -s KILL $units 2>/dev/null
   systemctl stop $units 2>/dev/null
   echo "$units"
 fi
-# Drop-ins that last until the next boot are on no disk that is put back.
+# Runtime drop-ins are in /run, which is not restored with the disk.
 for drops in /run/systemd/system/etcd*.service.d; do
   [ ! -d "$drops" ] || { rm -rf "$drops"; echo "$drops"; }
 done
 # The slices of a static pod have no files, and outlive it.
 [ ! -d /var/lib/containerd ] || systemctl stop kubepods.slice 2>/dev/null
-# Sessions and what they left running; sshd itself stays.
+# Kill the SSH sessions and their background processes, but not sshd itself.
 eval "$(systemctl show -p ControlGroup -p MainPID ssh.service)"
 for file in /sys/fs/cgroup/systemd$ControlGroup/cgroup.procs /sys/fs/cgroup/unified$ControlGroup/cgroup.procs /sys/fs/cgroup$ControlGroup/cgroup.procs; do
   [ -r "$file" ] || continue
@@ -40,11 +41,11 @@ for file in /sys/fs/cgroup/systemd$ControlGroup/cgroup.procs /sys/fs/cgroup/unif
   done <"$file"
 done
 [ ! -r /run/lab/mounts ] || tac /run/lab/mounts | while read -r target; do umount -l "$target"; done
-# Out of the way, to where files are not put back. A rename leaves the files in it as they are, to their last time stamp.
+# Move the directory to a path that is not restored. A rename preserves all file timestamps.
 if [ -z "$1" ]; then
   rm -rf /var/cache/kept
 elif [ -d "$1" ] && [ "$(readlink -f "$1")" = "$1" ]; then
-  # No link that a test has put on the way was followed.
+  # The check above ensures that no symlink created by a test was followed.
   if [ -d /var/cache/kept ]; then
     for entry in "$1"/*; do
       rm -rf "/var/cache/kept/${entry##*/}"
@@ -64,7 +65,7 @@ known=$(mktemp /run/reset.XXXXXX)
 sed "/^------$/q" >"$known"
 find /run /tmp /dev/shm /var/tmp -mindepth 1 -maxdepth 2 -not -path "/run/systemd*" -not -path "/var/tmp/systemd-private*" \
   -not -path "/tmp/systemd-private*" | grep -vxFf "$known" | xargs -r -d "\n" rm -rf --one-file-system
-# Reading all units anew is most of the work: a host whose units were left alone is spared it.
+# A daemon-reload takes most of the time of a reset, so skip it if no unit changed.
 case $1 in *systemd* | *.service* | *.timer* | *.socket* | *.path* | *.scope*) systemctl daemon-reload ;; esac
 systemctl reset-failed
 # sshd may have read settings that are gone now.
@@ -76,7 +77,7 @@ rm -f /var/log/journal/*/*@*.journal /var/log/journal/*/*@*.journal~
 [ "$3" != --keep ] || [ ! -d /var/cache/kept ] || { mkdir -p "${2%/*}" && mv -T /var/cache/kept "$2"; }
 ' - "$changed" "$kept" "$how" 2>/dev/null || die "host $1 cannot be reset; try wipe"
   host_answers "$1" || host_wait "$1"
-  # What was killed may hold its port for a moment.
+  # A killed process may hold its port for a moment.
   wait_until 2 pristine_is_back "$1" && return 0
   say "host $1 of lab '$LAB' is not blank after its reset, so it is made anew: $(pristine_differs "$1")"
   power_wipe "$1"

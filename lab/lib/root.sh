@@ -1,4 +1,4 @@
-# Namespaces, mounts and cgroups need root: the lab starts itself again through sudo when it is not.
+# Namespaces, mounts and cgroups need root, so the lab re-executes itself through sudo if necessary.
 
 # Prints why the caller cannot become root, or nothing if sudo works.
 sudo_obstacle() {

@@ -1,4 +1,4 @@
-# Words for people go to stderr; stdout is for what a command was asked to print.
+# Messages go to stderr. stdout is reserved for a command's output.
 
 say() { printf 'lab: %s\n' "$*" >&2; }
 
@@ -7,7 +7,7 @@ die() {
   exit 1
 }
 
-# Milliseconds on a clock that only differences are taken of.
+# Prints the time in milliseconds, for measuring durations.
 now_ms() { echo $((${EPOCHREALTIME//[!0-9]/} / 1000)); }
 
 # wait_until SECONDS COMMAND...: polls COMMAND until it succeeds; fails when the time is over.

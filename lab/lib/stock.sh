@@ -1,6 +1,6 @@
 # The files that lab/layouts/ installs on hosts, made once for the machine: STATE/stock/KIND-VERSION.
 
-# stock programs|packages VERSION: prints the folder that holds them.
+# stock programs|packages VERSION: prints the directory that holds them.
 stock() {
   [[ ${1:-}-${2:-} =~ ^(programs|packages)-[0-9]+\.[0-9]+\.[0-9]+$ ]] || die "usage: lab/lab stock programs|packages VERSION"
   local folder=$STATE/stock/$1-$2

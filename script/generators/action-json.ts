@@ -1,6 +1,6 @@
 import { type Described, readAction, readActionAsRunner, readGroups } from './action-tables.js'
 
-/** src/inputs/action.json: what the bundle has to know of action.yml where no runner reads that file for it. */
+/** Generates src/inputs/action.json: the parts of action.yml that the bundle needs outside GitHub Actions. */
 export const actionJson = (yaml: string): string => {
   const { description, inputs, outputs } = readAction(yaml)
   const listed = Object.entries(readGroups(yaml, 'inputs')).flatMap(([group, names]) =>

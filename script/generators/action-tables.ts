@@ -15,10 +15,10 @@ export interface ActionFile {
 
 export type Section = 'inputs' | 'outputs'
 
-/** Names by the title of the group they stand in, in the order of action.yml. */
+/** Input or output names by group title, in the order of action.yml. */
 export type Groups = Readonly<Record<string, readonly string[]>>
 
-/** action.yml in another language: the heads of its tables, the titles of its groups, and what each name is for. */
+/** A translation of action.yml: its table headers, group titles and descriptions. */
 export interface Translation {
   readonly heads: Readonly<Record<Section, readonly string[]>>
   readonly titles: Readonly<Record<string, string>>
@@ -36,7 +36,7 @@ const ENGLISH: Translation = {
 /** action.yml as a runner reads it: only inputs with `default:` have a default. */
 export const readActionAsRunner = (yaml: string): ActionFile => parse(yaml) as ActionFile
 
-/** action.yml with every default, also those that the last sentence of a description names. */
+/** Reads action.yml with all defaults, including those stated in the last sentence of a description. */
 export const readAction = (yaml: string): ActionFile => {
   const action = readActionAsRunner(yaml)
   const inputs = Object.entries({ ...action.inputs }).map(([name, input]) => {
@@ -49,8 +49,8 @@ export const readAction = (yaml: string): ActionFile => {
 export const readTranslation = (yaml: string): Translation => parse(yaml) as Translation
 
 /**
- * The groups of a section: a comment line of its own (two spaces, `# Title`) begins one. Throws where a name stands
- * before the first title.
+ * Returns the groups of a section. Each starts with a comment line `# Title`, indented by two spaces. Throws
+ * if a name comes before the first title.
  */
 export const readGroups = (yaml: string, section: Section): Groups => {
   const groups: Record<string, string[]> = {}
@@ -69,8 +69,8 @@ export const readGroups = (yaml: string, section: Section): Groups => {
 }
 
 /**
- * A page with the tables between its markers made again from action.yml. What the translation lacks is shown in English.
- * Throws where a marker is missing.
+ * Regenerates the tables between a page's markers from action.yml. Missing translations fall back to English.
+ * Throws if a marker is missing.
  */
 export const withTables = (page: string, yaml: string, translation: Translation = ENGLISH): string =>
   (['inputs', 'outputs'] as const).reduce(

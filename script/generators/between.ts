@@ -1,6 +1,6 @@
 /**
- * A page with the text between its markers `<!-- NAME: MADE -->` and `<!-- /NAME -->` replaced; `made` says from what it is
- * made. Throws where a marker is missing.
+ * Replaces the text between a page's markers `<!-- NAME: MADE -->` and `<!-- /NAME -->`. `made` describes the
+ * source of the text. Throws if a marker is missing.
  */
 export const between = (page: string, name: string, made: string, content: string): string => {
   const [start, end] = [`<!-- ${name}: ${made} -->`, `<!-- /${name} -->`]
@@ -11,7 +11,7 @@ export const between = (page: string, name: string, made: string, content: strin
   return `${page.slice(0, from + start.length)}\n\n${ignored}\n\n${page.slice(to)}`
 }
 
-/** A table as Markdown has it; blanks and line ends inside a cell become one blank. */
+/** Renders a Markdown table. Whitespace inside a cell collapses to one space. */
 export const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   [row(head), row(head.map(() => '---')), ...rows.map(row)].join('\n')
 

@@ -3,10 +3,10 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-/** Flags that etcd takes, or took once, and no help names in the form of a flag. */
+/** Flags that etcd accepts or once accepted, but that no release's help lists. */
 const UNNAMED = ['config-file', 'h', 'help', 'version', 'log-output']
 
-/** The release archives of the lab on this machine, by version; empty where there are none. */
+/** Returns the lab's release archives on this machine, by version. */
 export const archivesHere = (): ReadonlyMap<string, string> => {
   const mirror = join(process.env['ETCD_DEPLOY_LAB_DIR'] ?? '/var/cache/etcd-deploy-lab', 'mirror')
   if (!existsSync(mirror)) return new Map()
@@ -20,8 +20,9 @@ export const archivesHere = (): ReadonlyMap<string, string> => {
 }
 
 /**
- * Every flag that the etcd of an archive takes, without dashes: of those that its own help names, and of `candidates`, the ones that it
- * reads. Help leaves some out, and names some that are gone (`--discovery` in 3.7). Throws where it does not run.
+ * Returns the flags (without dashes) that an archive's etcd accepts, testing those in its help and
+ * `candidates`. The help omits some flags, and lists some removed ones (`--discovery` in 3.7). Throws if etcd
+ * does not run.
  */
 export const flagsOf = (archive: string, candidates: Iterable<string>): ReadonlySet<string> => {
   const folder = mkdtempSync(join(tmpdir(), 'etcd-flags-'))
@@ -41,6 +42,6 @@ export const flagsOf = (archive: string, candidates: Iterable<string>): Readonly
   }
 }
 
-/** etcd reads all of its flags before it looks at any of them; `--version` keeps it from starting. */
+/** etcd parses all flags before it uses any of them, and `--version` keeps it from starting. */
 const reads = (etcd: string, name: string): boolean =>
   !/not defined/.test(spawnSync(etcd, [`--${name}=?`, '--version'], { encoding: 'utf8' }).stderr)

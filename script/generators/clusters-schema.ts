@@ -60,7 +60,7 @@ const PREFIXES = {
   maxItems: MAX_PREFIXES,
 }
 
-/** A mapping, or a text: the YAML itself, or `@FILE`. */
+/** A mapping, or a string with either inline YAML or `@FILE`. */
 const USERS = {
   type: ['object', 'string'],
   maxProperties: MAX_USERS,
@@ -85,7 +85,7 @@ const USERS = {
   },
 }
 
-/** An empty text is always allowed, because it drops the value of `defaults`. */
+/** An empty string is always allowed, because it clears the value inherited from `defaults`. */
 const schemaOfInput = (name: InputName, { description, default: text }: Described): object => {
   if (name === 'users') return { description, ...USERS }
   const isSwitch = specOf(name).type === 'boolean'

@@ -1,4 +1,6 @@
-/** Records the corpus of plans: takes each form of cluster through several states, and plans every request in each. */
+/**
+ * Records the plan corpus: takes each cluster layout through several states, and plans every request in each.
+ */
 import '../lib/uncaught-errors.js'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'

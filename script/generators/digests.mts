@@ -2,8 +2,8 @@ import '../lib/uncaught-errors.js'
 import { ETCD, updateTable } from './published-digests.js'
 
 /**
- * Compares src/etcd/releases/release-digests.json with the digests that etcd publishes, and adds the new ones (script/generate digests). Prints
- * what is to be done, and nothing where nothing is; fails, and writes nothing, where a pinned digest is no longer the published one.
+ * Compares src/etcd/releases/release-digests.json with the digests that etcd publishes, and adds new ones
+ * (script/generate digests). Prints any follow-up work. Fails without writing if a pinned digest has changed.
  */
 const PATH = 'src/etcd/releases/release-digests.json'
 

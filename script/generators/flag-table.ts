@@ -22,7 +22,7 @@ const order = (a: string, b: string): number => {
   return compareVersions(one, other)
 }
 
-/** What the table says of a release that is not here. */
+/** Returns the flags that the existing table lists for a release that is not on this machine. */
 const remembered = (release: string): ReadonlySet<string> =>
   new Set(
     Object.entries(tabled.flags).flatMap(([name, since]) => {
@@ -42,7 +42,7 @@ const read = (candidates: ReadonlySet<string>): ReadonlyMap<string, ReadonlySet<
 const union = (of: ReadonlyMap<string, ReadonlySet<string>>): ReadonlySet<string> =>
   new Set([...of.values()].flatMap((names) => [...names]))
 
-// Twice: the help of one release names what another one keeps to itself.
+// Two passes, because one release's help may list a flag that another release accepts but hides.
 const found = read(union(read(new Set(Object.keys(tabled.flags)))))
 const flags = [...union(found)].sort().map((name) => {
   const since: Record<string, string> = {}

@@ -20,10 +20,10 @@ import { withUpgradePaths, withUpgradeRules } from './upgrade-tables.js'
 
 const yaml = readFileSync('action.yml', 'utf8')
 const chinese = readTranslation(readFileSync('docs/action.zh-CN.yml', 'utf8'))
-/** What the benchmark found last: `script/bench --long --write`. */
+/** The latest results of `script/bench --long --write`. */
 const found = JSON.parse(readFileSync('docs/performance.json', 'utf8')) as Result
 
-/** Every file that is made from something else, wholly or in part, except src/inputs/action.json. */
+/** Every fully or partly generated file, except src/inputs/action.json. */
 export const GENERATED_FILES: Readonly<Record<string, (present: string) => string>> = {
   'README.md': (page) => withHeadline(page, found, 'en'),
   'README.zh-CN.md': (page) => withHeadline(page, found, 'zh'),

@@ -8,7 +8,7 @@ import {
 } from '../../src/inputs/table.js'
 import { type Described, readActionAsRunner } from './action-tables.js'
 
-/** Inputs of a job in GitLab that no other system has. `image` has no default: it has to be given. */
+/** The inputs that only the GitLab component has. `image` is required, so it has no default. */
 const JOB: Readonly<Record<string, Described>> = {
   'job-name': { description: 'Name of the job.', default: 'etcd-deploy' },
   stage: { description: 'Stage of the job.', default: 'deploy' },

@@ -1,4 +1,4 @@
-/** A line of a chart; each point with how far its values lie apart. */
+/** A line of a chart. Each point includes the range of its values. */
 export interface Line {
   readonly name: string
   readonly points: readonly {
@@ -16,16 +16,19 @@ export interface LineChart {
   readonly lines: readonly Line[]
 }
 
-/** Each is told from white and from GitHub's dark ground, as a picture does not know which of them it stands on. */
+/**
+ * These colors are readable on both white and GitHub's dark background, because an image cannot detect the
+ * theme.
+ */
 const TEXT = '#6e7781'
 const COLOURS = ['#2f81f7', '#d1620f', '#2da44e', '#bf4b8a'] as const
-/** One a line, so that no colour is needed to tell them apart. */
+/** One dash pattern per line, so that lines can be told apart without color. */
 const DASHES = ['none', '7 4', '2 4', '10 4 2 4']
 
 const [WIDTH, HEIGHT] = [720, 400]
 const FRAME = { left: 64, right: 484, top: 48, bottom: 344 }
 
-/** An SVG of its own, with no ground, script or font; the same lines give the same text. Both axes begin at 0. */
+/** Renders a standalone, deterministic SVG without background, scripts or fonts. Both axes start at 0. */
 export const lineChart = ({ title, xTitle, yTitle, lines }: LineChart): string => {
   const points = lines.flatMap((line) => line.points)
   const xs = [...new Set(points.map(({ x }) => x))].sort((a, b) => a - b)
@@ -74,7 +77,7 @@ const drawn = (
   ]
 }
 
-/** From 0 in steps of 1, 2 or 5 times a power of ten to at least `most`; six steps at the most. */
+/** Returns ticks from 0 to at least `most`, in up to six steps of 1, 2 or 5 times a power of ten. */
 const ticksUpTo = (most: number): readonly number[] => {
   const power = 10 ** Math.floor(Math.log10(most / 6))
   const step = power * ([1, 2, 5, 10].find((times) => most / (times * power) <= 6) ?? 10)

@@ -78,7 +78,7 @@ const HEADLINES = {
     `三个成员时，新建集群需要 ${fresh} 秒，无需改动的运行需要 ${nothing} 秒。\n补丁版本升级共需 ${roll} 秒，另加每个成员一次 \`soak\` 等待；写入中断最长为 ${gap} 毫秒。`,
 } as const
 
-/** A README with the headline figures between its markers. Throws where a marker or a figure is missing. */
+/** Fills in the headline figures between a README's markers. Throws if a marker or a figure is missing. */
 export const withHeadline = (
   page: string,
   { measured }: Result,

@@ -47,7 +47,7 @@ const main = async (): Promise<void> => {
   await lab.command('reset', 'all')
   const deployed = await run(await lab.inputs(HOSTS, FROM))
   if (deployed.exitCode !== 0) throw new Error(deployed.log)
-  // The snapshot of an empty cluster has revision 0, which looks like a fault.
+  // The snapshot of an empty cluster has revision 0, which looks like a bug.
   await lab.on(
     1,
     `for key in $(seq 40); do ${ETCDCTL} --endpoints=https://${lab.hosts[0]?.address}:2379 put /app/$key value; done`,

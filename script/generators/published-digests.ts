@@ -8,20 +8,20 @@ import { BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 
 /** src/etcd/releases/release-digests.json */
 export interface DigestTable {
-  /** The day on which it was last compared with what is published, and something was new: YYYY-MM-DD. */
+  /** The date (YYYY-MM-DD) of the last comparison with upstream that added digests. */
   readonly checked: string
   readonly source: string
   /** By release, the newest first, then by architecture: SHA-256 in lower-case hexadecimal. */
   readonly sha256: Readonly<Record<string, Readonly<Record<string, string>>>>
 }
 
-/** Where etcd publishes. */
+/** Where etcd publishes its releases. */
 export interface Publisher {
   /** A git repository whose tags `vX.Y.Z` are the releases. */
   readonly repository: string
   /** Has `vX.Y.Z/SHA256SUMS`. */
   readonly downloadBaseUrl: string
-  /** Milliseconds before something that failed is asked for again, doubled each time. */
+  /** The delay before a failed request is retried, in milliseconds. It doubles with each attempt. */
   readonly backoffMs: number
 }
 
@@ -32,11 +32,11 @@ export const ETCD: Publisher = {
 }
 
 export interface Compared {
-  /** With what is new; the same one where nothing is, or where a pinned digest is no longer the published one. */
+  /** The table with the new digests. Unchanged if there are none, or if a pinned digest no longer matches. */
   readonly table: DigestTable
-  /** For people, in Markdown; empty where there is nothing to do. */
+  /** A summary in Markdown; empty if there is nothing to do. */
   readonly report: string
-  /** Digests that were published once are others now, or gone. */
+  /** True if a previously published digest has changed or disappeared. */
   readonly isRefused: boolean
 }
 
@@ -44,8 +44,9 @@ const SOURCE =
   'SHA256SUMS of each release, as etcd publishes it at github.com/etcd-io/etcd/releases; script/generate digests compares all, and refuses a digest that has changed. Never computed from an archive here'
 
 /**
- * Compares the pinned digests with what etcd publishes, and adds those that are missing: of releases since, and of further architectures.
- * `today` is YYYY-MM-DD. Throws where something cannot be read: half a comparison would pass for a whole one.
+ * Compares the pinned digests with those that etcd publishes, and adds new releases and architectures.
+ * `today` is YYYY-MM-DD. Throws if anything cannot be read, so that a partial comparison never looks
+ * complete.
  */
 export const compareWithPublished = async (
   table: DigestTable,
@@ -80,7 +81,7 @@ export const compareWithPublished = async (
   return { table: { checked: today, source: SOURCE, sha256 }, report: proposal(added), isRefused: false }
 }
 
-/** The same for the table in a file, which is written anew where something is new. */
+/** Compares the table in a file with the published digests, and rewrites the file if there are new ones. */
 export const updateTable = async (path: string, publisher: Publisher, today: string): Promise<Compared> => {
   const before = JSON.parse(await readFile(path, 'utf8')) as DigestTable
   const compared = await compareWithPublished(before, publisher, today)
@@ -97,7 +98,9 @@ const order = (a: string, b: string): number => {
 const newestFirst = (releases: Iterable<string>): readonly string[] =>
   [...releases].sort((a, b) => order(b, a))
 
-/** By their tags: to ask git for these needs no token, and is not rationed as GitHub's API is. Pre-releases are none of them. */
+/**
+ * Lists releases, without pre-releases, from git tags. Unlike GitHub's API, git needs no token or rate limit.
+ */
 const listReleases = async ({ repository }: Publisher): Promise<readonly string[]> => {
   const { stdout } = await promisify(execFile)('git', ['ls-remote', '--tags', '--refs', repository, 'v*'], {
     timeout: 60_000,
@@ -110,7 +113,7 @@ const listReleases = async ({ repository }: Publisher): Promise<readonly string[
   return releases
 }
 
-/** By architecture; none where the release has no SHA256SUMS (yet). */
+/** Returns a release's digests by architecture, or none if it has no SHA256SUMS yet. */
 const publishedDigests = async (
   { downloadBaseUrl, backoffMs }: Publisher,
   release: string,
@@ -126,7 +129,7 @@ const publishedDigests = async (
 
 const ATTEMPTS = 4
 
-/** The text at a URL; undefined where there is none. */
+/** Returns the text at a URL, or undefined if it does not exist. */
 const read = async (url: string, backoffMs: number): Promise<string | undefined> => {
   for (let attempt = 1; ; attempt++) {
     const answer = await fetch(url, { signal: AbortSignal.timeout(30_000) })
@@ -164,7 +167,9 @@ ${added.flatMap(([release, digests]) => Object.entries(digests).map(([arch, dige
 4. CI does not start by itself on a pull request that a workflow has opened: approve its run, or close and reopen the pull request.
 `
 
-/** What else there is to think of where a minor has a newer release than the one that the action stops at. */
+/**
+ * Returns a reminder for each minor version that has a newer patch release than the action's recommended one.
+ */
 const advance = (releases: readonly string[]): string => {
   const newer = Object.entries(BEST_PATCH).flatMap(([minor, sound]) => {
     const newest = newestFirst(releases.filter((release) => minorOf(release) === minor))[0]

@@ -82,7 +82,7 @@ const PLAN_STEPS = /^== Plan|^ {2}(?:Version|Restarts|Quorum|\d\. |(?: {3})?[-+~
 const QUESTION = /^Plan for[^]*?\[y\/N\]/
 const RESTARTS = /^\S+: stopped at[^]*?\)(?:;[^]*?\d\sm?s$)?/
 
-/** Returns the README's picture: the commands of the first day, with the main lines of their answers. */
+/** Returns the README's picture: a new user's first commands, with the main lines of their output. */
 export const firstDayPicture = (day: Scenes): string =>
   terminalPicture([
     abridged(day.init, /^(?:Name of|Addresses|Files to commit| {2}etcd-clusters)/),

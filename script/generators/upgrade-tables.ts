@@ -11,11 +11,11 @@ const MADE = 'made from src/etcd/releases/upgrade-rules.ts by script/generate'
 const filled = (page: string, contents: Readonly<Record<string, () => string>>): string =>
   Object.entries(contents).reduce((text, [name, content]) => between(text, name, MADE, content()), page)
 
-/** The users' page on upgrades with its tables made again from the rules that the action itself follows. */
+/** Regenerates the tables of the upgrade guide from the rules that the action itself uses. */
 export const withUpgradePaths = (page: string): string =>
   between(filled(page, { paths }), 'changes', MADE.replace('upgrade-rules', 'known-changes'), changes())
 
-/** The developers' page with these rules themselves. */
+/** Regenerates the developer page that lists the upgrade rules. */
 export const withUpgradeRules = (page: string): string => filled(page, { hops, releases, fixes, flags })
 
 const hops = (): string =>
@@ -40,18 +40,18 @@ const hops = (): string =>
     ]),
   )
 
-/** Which targets do not start on what older minors may have left in the log. */
+/** Describes which target releases cannot start with log entries that older minor versions may have left. */
 const snapshotFirst = (oldLog: OldLog | undefined): string =>
   oldLog === undefined ? '' : oldLog.readSince === undefined ? 'all targets' : `before ${oldLog.readSince}`
 
 const reasoned = (release: string, why: string): string =>
   why === '' ? release : `${release}: ${withoutIssues(why)}`
 
-/** Messages name the issues of etcd; a page gives the fact in place. */
+/** Removes the etcd issue numbers, which messages cite but the manual does not. */
 const withoutIssues = (why: string): string =>
   why.replace(/(?: \(|\()etcd issue \d+(?:, )?([^)]*)\)/, ' ($1)').replace(' ()', '')
 
-/** Where people come from: the first release that each hop takes, and one in the middle of a line. */
+/** Typical starting versions: the first release of each minor version, and some later patch releases. */
 const STARTS = ['3.4.0', '3.4.23', '3.5.0', '3.5.16', '3.6.0']
 
 const paths = (): string => {
@@ -102,7 +102,7 @@ const fixes = (): string => {
   )
 }
 
-/** The newest minor that the action supports: flags that are removed later are nobody's concern yet. */
+/** The newest supported minor version. Flags that later versions remove are not listed yet. */
 const NEWEST = Math.max(...Object.keys(BEST_PATCH).map((minor) => Number(minor.split('.')[1])))
 
 /** Returns every flag that etcd has removed, in the order of the minors. */

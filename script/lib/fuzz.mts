@@ -14,7 +14,7 @@ const count = Number(positionals[0] ?? '1000000')
 const seed = Number(values.seed ?? Date.now() & 0x7fffffff)
 if (!(count >= 1) || !Number.isInteger(seed)) throw new Error('usage: script/fuzz [COUNT] [--seed N]')
 
-/** Every reader, with the cases of one of so many processes; each process has a seed of its own. */
+/** Runs this process's share of the cases against every parser. Each process has its own seed. */
 const runShare = (part: number, parts: number): void => {
   for (const [parser, cases] of shared(PARSERS, count / parts)) {
     const began = performance.now()

@@ -9,7 +9,9 @@ const count = Number(first)
 if (!Number.isInteger(count) || count < 1) throw new Error('usage: script/simulate [COUNT] [--seed N]')
 const seed = rest[0] === '--seed' ? Number(rest[1]) : Date.now() & 0x7fffffff
 
-/** Plays `count` scenarios of one kind, and prints how their runs ended, or the first that breaks an invariant. */
+/**
+ * Simulates `count` scenarios of one kind, and prints their outcomes, or the first that breaks an invariant.
+ */
 const play = async <S,>(
   kind: string,
   among: fc.Arbitrary<S>,

@@ -1,7 +1,7 @@
-/** What script/test says at its end. */
+/** The summary that script/test prints at the end. */
 import type { Results } from '../../__tests__/results-reporter.js'
 
-/** A part of a run: a command, and what it counted if it counts tests. */
+/** One command of a test run, with its test counts if it reports any. */
 export interface Part {
   readonly name: string
   readonly seconds: number
@@ -13,14 +13,14 @@ export interface Part {
 
 type Counts = Pick<Results, 'passed' | 'failed' | 'skipped'>
 
-/** Where a machine lacks something, such as Go or IPv6, some tests are skipped. More than these are tests that nobody runs. */
+/** Some tests are skipped on machines without Go or IPv6. More skips than this mean that tests never run. */
 const MOST_SKIPPED = 20
 const SLOWEST_SHOWN = 3
 
 const countsText = ({ passed, failed, skipped }: Counts): string =>
   `${passed} passed, ${failed} failed, ${skipped} skipped`
 
-/** A part can fail without a failed test in it, if it could not be set up. That counts as one. */
+/** A part can fail in its setup, without any failed test. That counts as one failure. */
 const countsOf = ({ ok, results: { passed, failed, skipped } = NOTHING }: Part): Counts => ({
   passed,
   failed: ok ? failed : Math.max(failed, 1),

@@ -22,7 +22,7 @@ runs:
         key: >-
           lab-${{ github.job }}-${{ github.event_name == 'schedule' }}-${{ hashFiles('lab/lib/base.sh', 'lab/lib/release.sh',
           '__tests__/e2e/support/lab.ts', 'src/etcd/releases/upgrade-rules.ts', 'script/lib/tools', '.github/requirements.txt') }}
-    # The lab's files belong to root and other users, which a cache does not keep. An archive does.
+    # Cache an archive, because actions/cache does not preserve the owners of the lab's files.
     - name: Set up the lab
       shell: bash
       env:
