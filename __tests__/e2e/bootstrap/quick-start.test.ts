@@ -24,8 +24,10 @@ const NOT_RUN: Readonly<Record<string, string>> = {
   'docs/authentication.md': 'deletes a user that the reader has declared',
   'docs/ca-rotation.md': "needs the path of the reader's new CA",
   'docs/existing-clusters.md': 'replaces the setup',
+  'docs/restore-keys.md': 'restores keys that the reader has deleted',
   'docs/secrets.md': 'repeats the setup',
   'docs/tutorial.md': 'replaces the setup',
+  'docs/uninstall.md': 'destroys the cluster',
 }
 
 const GUIDES = [...projectPages().keys()].filter(
