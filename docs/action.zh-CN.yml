@@ -29,9 +29,9 @@ titles:
 inputs:
   # 操作与目标
   operation: >-
-    `deploy`：新建或更新集群，只修改有差异的部分，最后检查每个 endpoint。`plan`：显示 `deploy` 将要做什么，并给出供 `expect-plan` 使用的
-    SHA-256，不做任何修改。`health`：检查每个 endpoint，不做任何修改；只要有一个不健康就失败。`status`：与 `health` 相同，但不等待，只输出一张成员表格。`diagnose`：查明集群为什么满或慢，不做任何修改；无论发现什么都算成功。`backup`：在一个健康的成员上创建快照，校验后保留，不重启任何成员。`defrag`：逐个成员回收数据库中未使用的空间，leader
-    最后。`restart`：以同样的方式重启 etcd；`reboot`：以同样的方式重启主机。`snapshots`：列出所有主机上的快照和旧数据。`restore`：用快照中的数据在这些主机上建立集群。`restore-keys`：把快照中的部分 key 写回运行中的集群。`destroy`：停止并禁用所有成员，把数据移到一旁保留。`plan-backup`、`plan-defrag`、`plan-restart`、`plan-reboot`、`plan-restore`、`plan-restore-keys` 和 `plan-destroy` 只显示将要做什么。`clusters`：不连接主机，检查整个 `etcd-clusters.yml` 并列出各批次。`overview`：把所有集群的报告汇总为一页。
+    要执行的操作：`deploy`、`health`、`status`、`diagnose`、`backup`、`snapshots`、`restore`、`restore-keys`、`defrag`、`restart`、`reboot`、`destroy`、`clusters` 或
+    `overview`。预演请用 `plan`（对应 `deploy`）、`plan-backup`、`plan-restore`、`plan-restore-keys`、`plan-defrag`、`plan-restart`、`plan-reboot` 或
+    `plan-destroy`。各操作的说明见 docs/cli.md#commands（英文）。
   cluster: '`etcd-clusters.yml` 中某个集群的名称；此处未设置的输入都取自该文件。请先检出仓库。若设置了 `config` 且文件中只有一个集群，可以省略。'
   config: '描述各集群的文件的路径。只设置 `cluster` 时为 `etcd-clusters.yml`。'
   reports: '用于 `overview`：存放其他运行的 JSON 报告的目录，层级不限。没有报告的集群显示为红色。'
@@ -101,7 +101,7 @@ inputs:
   certificate-subject: 成员证书的主题，按所需顺序写成 `C=..,ST=..,L=..,O=..,OU=..,CN=..`。值里的逗号写作 `\,`。新集群的 peer 端口只接受带有该 CN 的证书。不填时，已有集群保持现状，新集群使用 `C=CN,ST=HangZhou,L=XS,O=k8s,OU=System,CN=etcd`。
   certificate-sans: 成员证书中额外的域名和地址，每行一个，例如负载均衡器的域名；`none` 表示没有。不填时，已有集群保持现状，新集群使用 `none`。
   certificate-key: 成员证书的密钥类型：`rsa-2048`、`rsa-3072`、`rsa-4096`、`ecdsa-p256` 或 `ecdsa-p384`。不填时，已有集群保持现状，新集群使用 `rsa-2048`。
-  certificate-days: 成员证书的有效期（天），不会超过 CA 自身的到期时间。
+  certificate-days: 新签发的成员证书和客户端证书的有效期（天），不会超过 CA 自身的到期时间。
   renew-before: 成员证书的剩余有效期少于此值时续签，例如 `30d`。
 
   # 版本与二进制包

@@ -12,17 +12,10 @@ inputs:
   # Operation and target
   operation:
     description: >-
-      The operation to run. `deploy` creates or updates a cluster, changes only what differs, and ends with a health
-      check. `plan` is a dry run of `deploy` that outputs a digest for `expect-plan`. `health` checks every endpoint,
-      reports latencies, and fails unless all endpoints are healthy. `status` runs the same check without waiting and
-      prints only a table of the members. `diagnose` reports why the cluster is full or slow, and succeeds even if it
-      finds problems. `backup` takes, verifies and stores a snapshot without a restart. `snapshots` lists the snapshots
-      and old data directories on the hosts. `restore` rebuilds the cluster from a snapshot. `restore-keys` copies
-      selected keys from a snapshot into the running cluster. `defrag` defragments the databases, `restart` restarts
-      etcd and `reboot` reboots the hosts, each one member at a time with the leader last. `destroy` stops and disables
-      all members and keeps their data under a new name. `plan-backup`, `plan-defrag`, `plan-restart`, `plan-reboot`,
-      `plan-restore`, `plan-restore-keys` and `plan-destroy` are dry runs of those operations. `clusters` validates
-      `etcd-clusters.yml` offline and lists its waves. `overview` combines the reports of all clusters into one page.
+      The operation to run: `deploy`, `health`, `status`, `diagnose`, `backup`, `snapshots`, `restore`, `restore-keys`,
+      `defrag`, `restart`, `reboot`, `destroy`, `clusters` or `overview`. For a dry run, use `plan` (for `deploy`),
+      `plan-backup`, `plan-restore`, `plan-restore-keys`, `plan-defrag`, `plan-restart`, `plan-reboot` or
+      `plan-destroy`. Each operation is described in docs/cli.md#commands.
     default: deploy
   cluster:
     description: >-
@@ -181,7 +174,7 @@ inputs:
       an existing cluster keeps its setting and a new one gets `rsa-2048`.
   certificate-days:
     description: >-
-      Validity of the member certificates, in days. A certificate never outlasts its CA. Default: `3650`.
+      Validity of new member and client certificates, in days. A certificate never outlasts its CA. Default: `3650`.
   renew-before:
     description: >-
       `deploy` renews a member certificate that expires within this time. Default: `30d`.
