@@ -1,6 +1,6 @@
 # Restores a snapshot after approval. The first job tests the snapshot and shows which data would be lost.
 # After a reviewer approves, the second job restores that snapshot, or fails if the plan has changed. Read
-# docs/backup.md first.
+# docs/restore.md first.
 #
 # Requires etcd-clusters.yml and the environments described in docs/secrets.md. Add the secret
 # SNAPSHOT_IDENTITY (the private key that decrypts the backups) to both environments.

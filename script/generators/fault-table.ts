@@ -1,7 +1,7 @@
 import { ALL_FAULTS, type Expected } from '../../__tests__/e2e/health/fault-table.js'
 import { between, table } from './between.js'
 
-/** Returns the health page with the results that the `health` shard verifies on real hosts. */
+/** Returns the page of health faults with the results that the `health` shard verifies on real hosts. */
 export const withFaultTable = (page: string): string =>
   between(
     page,

@@ -13,10 +13,15 @@ const filled = (page: string, contents: Readonly<Record<string, () => string>>):
 
 /** Regenerates the tables of the upgrade guide from the rules that the action itself uses. */
 export const withUpgradePaths = (page: string): string =>
-  between(filled(page, { paths }), 'changes', MADE.replace('upgrade-rules', 'known-changes'), changes())
+  between(
+    filled(page, { paths, fixes }),
+    'changes',
+    MADE.replace('upgrade-rules', 'known-changes'),
+    changes(),
+  )
 
 /** Regenerates the developer page that lists the upgrade rules. */
-export const withUpgradeRules = (page: string): string => filled(page, { hops, releases, fixes, flags })
+export const withUpgradeRules = (page: string): string => filled(page, { hops, releases, flags })
 
 const hops = (): string =>
   table(

@@ -1,6 +1,6 @@
 /**
  * The faults that this shard injects, and what each check must report. script/generate writes the table into
- * docs/health.md, so this file imports nothing from the lab.
+ * docs/develop/health-faults.md, so this file imports nothing from the lab.
  */
 
 /** The kinds of the findings that a check must report, and of the rules that it must list as not checked. */
