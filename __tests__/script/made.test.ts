@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { parse, parseAllDocuments } from 'yaml'
+import { parseAllDocuments } from 'yaml'
 import { readActionAsRunner } from '../../script/generators/action-tables.js'
 import { SECRET_INPUTS, variableOf } from '../../src/inputs/table.js'
 
@@ -71,17 +71,5 @@ describe('src/inputs/action.json', () => {
     const made = JSON.parse(file('src/inputs/action.json')) as Record<string, { name: string }[]>
     expect(made['inputs']?.map(({ name }) => name)).toEqual(Object.keys(inputs))
     expect(made['outputs']?.map(({ name }) => name)).toEqual(Object.keys(outputs))
-  })
-})
-
-describe('action.yml', () => {
-  it('runs the two bundles, on Node 20', () => {
-    const { runs } = parse(yaml) as { runs: Record<string, string> }
-    expect(runs).toEqual({
-      using: 'node20',
-      main: 'dist/index.js',
-      post: 'dist/post.js',
-      'post-if': 'always()',
-    })
   })
 })

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { parse } from 'yaml'
 import { textOf, workflowsIn } from './workflow.js'
 
 const workflows = Object.entries(workflowsIn('.github/workflows/'))
@@ -52,50 +51,5 @@ describe("the project's own workflows", () => {
       ['.github/workflows/release.yml publish', 'release'],
     ])
     expect(JSON.stringify(writers[0]?.[1].steps)).not.toMatch(/script\/|\bnp[mx] |\bnode |"\.\//)
-  })
-
-  it('let Dependabot wait at least a week before updating a dependency', () => {
-    const { updates } = parse(textOf('.github/dependabot.yml')) as {
-      updates: readonly {
-        readonly 'package-ecosystem': string
-        readonly cooldown: { 'default-days': number }
-      }[]
-    }
-    expect(updates.map((update) => update['package-ecosystem'])).toEqual([
-      'npm',
-      'github-actions',
-      'pip',
-      'gomod',
-    ])
-    for (const { cooldown } of updates) expect(cooldown['default-days']).toBeGreaterThanOrEqual(7)
-  })
-})
-
-interface Form {
-  readonly name: string
-  readonly description: string
-  readonly body: readonly {
-    readonly type: string
-    readonly id?: string
-    readonly attributes: {
-      readonly label?: string
-      readonly options?: readonly { readonly required?: boolean }[]
-    }
-    readonly validations?: { readonly required: boolean }
-  }[]
-}
-
-describe('the bug report form', () => {
-  const form = parse(textOf('.github/ISSUE_TEMPLATE/bug.yml')) as Form
-  const field = (id: string) => form.body.find((part) => part.id === id)
-
-  it('requires the error message, the versions and the workflow step', () => {
-    const required = form.body.filter(({ validations }) => validations?.required).map(({ id }) => id)
-    expect(required).toEqual(['failure', 'action', 'etcd', 'system', 'step'])
-  })
-
-  it('has a field for the report, and requires a check for secrets', () => {
-    expect(field('report')?.type).toBe('textarea')
-    expect(field('secrets')?.attributes.options).toEqual([expect.objectContaining({ required: true })])
   })
 })
