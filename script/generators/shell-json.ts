@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { assembleScript, type ShellFile } from '../../src/host/assemble.js'
 
-const FOLDER = 'src/host/sh'
+const FOLDER = join(import.meta.dirname, '../../src/host/sh')
 
 /** Lists the directories whose files are parts that scripts include. script/lint reads it too. */
-const PART_DIRECTORIES = 'script/lib/shell-parts.txt'
+const PART_DIRECTORIES = join(import.meta.dirname, '../lib/shell-parts.txt')
 
 const isPart = (path: string): boolean =>
   readFileSync(PART_DIRECTORIES, 'utf8').split('\n').includes(dirname(path))
