@@ -27,6 +27,17 @@ updates:
           ]
         update-types: [minor, patch]
 
+  # The parser of diagrams in tests.
+  - package-ecosystem: npm
+    directory: /script/mermaid
+    schedule:
+      interval: weekly
+    cooldown:
+      default-days: 7
+    groups:
+      mermaid:
+        patterns: ['*']
+
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/set-up]
     schedule:

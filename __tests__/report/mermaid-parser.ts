@@ -1,5 +1,4 @@
-import { Window } from 'happy-dom'
-import type { Mermaid } from 'mermaid'
+import { resolveMermaidModule } from '../../script/mermaid/resolve.js'
 
 export interface Task {
   readonly section: string
@@ -13,22 +12,6 @@ export interface Parsed {
   readonly tasks: readonly Task[]
 }
 
-let loading: Promise<Mermaid> | undefined
-
-/**
- * Loads mermaid, whose label sanitizer needs a DOM at import time. The globals are removed afterwards,
- * because other libraries would assume a browser.
- */
-const load = async (): Promise<Mermaid> => {
-  const window = new Window()
-  Object.assign(globalThis, { window, document: window.document })
-  try {
-    return (await import('mermaid')).default
-  } finally {
-    for (const name of ['window', 'document']) Reflect.deleteProperty(globalThis, name)
-  }
-}
-
 interface GanttTask {
   readonly task: string
   readonly section: string
@@ -36,12 +19,42 @@ interface GanttTask {
   readonly endTime: Date
 }
 
-/** Parses a diagram with mermaid, and throws if it is invalid. */
+/** The part of mermaid's API that is used here. Its own types are not installed when the project is checked. */
+interface Mermaid {
+  readonly parse: (text: string) => Promise<unknown>
+  readonly mermaidAPI: {
+    readonly getDiagramFromText: (text: string) => Promise<{
+      readonly type: string
+      readonly db: { readonly getTasks?: () => readonly GanttTask[] }
+    }>
+  }
+}
+
+let loading: Promise<Mermaid> | undefined
+
+/**
+ * Loads mermaid, whose label sanitizer needs a DOM at import time. The globals are removed afterwards,
+ * because other libraries would assume a browser.
+ */
+const load = async (): Promise<Mermaid> => {
+  const { Window } = (await import(resolveMermaidModule('happy-dom'))) as {
+    Window: new () => { readonly document: unknown }
+  }
+  const window = new Window()
+  Object.assign(globalThis, { window, document: window.document })
+  try {
+    return ((await import(resolveMermaidModule('mermaid'))) as { default: Mermaid }).default
+  } finally {
+    for (const name of ['window', 'document']) Reflect.deleteProperty(globalThis, name)
+  }
+}
+
+/** Parses a diagram with mermaid, and throws if it is invalid. Only the `MERMAID_SHARDS` may call this. */
 export const parseDiagram = async (text: string): Promise<Parsed> => {
   const mermaid = await (loading ??= load())
   await mermaid.parse(text)
   const { type, db } = await mermaid.mermaidAPI.getDiagramFromText(text)
-  const tasks = 'getTasks' in db ? (db.getTasks as () => readonly GanttTask[])() : []
+  const tasks = db.getTasks?.() ?? []
   return {
     kind: type,
     tasks: tasks.map(({ task, section, startTime, endTime }) => ({

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { folderOf, ROWS, SHARDS, shardsFor } from '../../script/lib/shards.js'
-import { projectFiles } from '../docs/pages.js'
+import { folderOf, MERMAID_SHARDS, ROWS, SHARDS, shardsFor } from '../../script/lib/shards.js'
+import { projectFiles, textOf } from '../docs/pages.js'
 import { pathOf } from '../workflows/workflow.js'
 
 describe('the test shards', () => {
@@ -16,6 +17,13 @@ describe('the test shards', () => {
   it('have no rule for paths that no longer exist', () => {
     const files = projectFiles()
     expect(ROWS.filter(([paths]) => !files.some((file) => paths.test(file)))).toEqual([])
+  })
+
+  it('install mermaid for exactly the tests that parse diagrams', () => {
+    const directories = projectFiles()
+      .filter((file) => file.endsWith('.test.ts') && /^import .*\bparseDiagram\b/m.test(textOf(file)))
+      .map((file) => `${dirname(file)}/`)
+    expect(new Set(directories)).toEqual(new Set(MERMAID_SHARDS.map(folderOf)))
   })
 
   it('test every source file on hosts', () => {

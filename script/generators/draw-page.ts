@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process'
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
-import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { marked } from 'marked'
+import { resolveMermaidModule } from '../mermaid/resolve.js'
 
 const WIDTH = 1060
 /** The window height of the first pass, which only measures the page. */
@@ -56,10 +56,7 @@ export const drawPage = async (
 
 /** Converts markdown to a self-contained HTML page. Folds stay closed, as on GitHub. */
 const renderHtml = async (markdown: string, theme: Theme): Promise<string> => {
-  const mermaid = await readFile(
-    createRequire(import.meta.url).resolve('mermaid/dist/mermaid.min.js'),
-    'utf8',
-  )
+  const mermaid = await readFile(resolveMermaidModule('mermaid/dist/mermaid.min.js'), 'utf8')
   const renderer = new marked.Renderer()
   const code = renderer.code.bind(renderer)
   renderer.code = (token) => {

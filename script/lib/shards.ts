@@ -22,6 +22,9 @@ export const SHARDS = [
 ] as const
 export type Shard = (typeof SHARDS)[number]
 
+/** The shards that parse diagrams. script/test installs mermaid only for these. */
+export const MERMAID_SHARDS: readonly Shard[] = ['roll', 'slow']
+
 export const folderOf = (shard: Shard): string =>
   shard === 'slow' ? '__tests__/slow/' : `__tests__/e2e/${shard}/`
 
@@ -57,6 +60,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^lab\/(kinds\/|lib\/virtual)/, ['kinds']],
   [/^lab\/kinds\/power/, ['power']],
   [/^(lab|script)\/demo/, ['lab']],
+  [/^(script\/mermaid\/|__tests__\/report\/mermaid-parser\.ts)/, MERMAID_SHARDS],
   [
     /^__tests__\/e2e\/smoke\/(own-cluster|runs|served|story)\.ts/,
     ['adopted', 'hosts', 'kinds', 'power', 'tls-health'],

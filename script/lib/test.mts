@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import type { Results } from '../../__tests__/results-reporter.js'
 import { whyNoHosts } from '../../lab/lab.js'
-import { folderOf, type Shard, SHARDS, shardsFor } from './shards.js'
+import { folderOf, MERMAID_SHARDS, type Shard, SHARDS, shardsFor } from './shards.js'
 import { NOTHING, type Part, summaryOf } from './summary.js'
 
 const USAGE = `usage: script/test [--unit [FILE...] | --full [SHARD...] | --changed [REV] | --long [SHARD...]] [--strict] [--list] [--record]
@@ -117,6 +117,8 @@ const defaultTier = (machine: Machine): boolean => {
 const runShards = (machine: Machine, shards: readonly Shard[]): void => {
   const canRunAny = machine.obstacle === undefined || shards.includes('slow')
   if (canRunAny && !setUp(machine, 'full')) return
+  if (canRunAny && shards.some((shard) => MERMAID_SHARDS.includes(shard)))
+    run('installing mermaid', ['script/setup', 'mermaid'])
   for (const shard of shards) {
     if (shard === 'slow') withoutHosts(machine, shard, 'slow', 'bash')
     else withHosts(machine, shard, 'script/as-root', ...VITEST, '--project=e2e', folderOf(shard))
