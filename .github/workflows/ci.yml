@@ -1,5 +1,5 @@
 # A pull request runs the shards that its changes need, a push to main all of them, and the weekly run their long cases too.
-# Private repositories pay for runners, so they run only script/test by default. See "CI and its cost" in CONTRIBUTING.md.
+# Private repositories pay for runners, so they run only script/test by default. See docs/develop/ci.md.
 name: CI
 
 on:
