@@ -40,7 +40,11 @@ const tableBy = (title: string, steps: readonly Played[], nameOf: (step: Played)
   }),
 ]
 
-const sumOf = (product: string, outcomes: readonly Outcome[]): readonly string[] => {
+/** Indents the later lines of a message, so that they stay inside the item. */
+const listItem = (text: string): string => `- ${text.replaceAll('\n', '\n  ')}`
+
+const sumOf = (product: string, results: readonly Result[]): readonly string[] => {
+  const outcomes = results.flatMap((result) => result.outcomes)
   const steps = outcomes.flatMap((outcome) => outcome.steps)
   const harms = outcomes.filter(({ harm }) => harm)
   const pairs = outcomes.flatMap((one) =>
@@ -50,10 +54,13 @@ const sumOf = (product: string, outcomes: readonly Outcome[]): readonly string[]
   return [
     `## ${product}`,
     '',
-    `Operations: ${steps.length}. Different pairs of them: ${new Set(pairs).size}. Harms: ${harms.length}. ` +
-      `With 95 % confidence, less than ${bound} % of such operations do harm.`,
+    `Seeds: ${results.map(({ seed }) => seed).join(', ')}. Chains: ${outcomes.length}.`,
+    `Operations: ${steps.length}. With a fault: ${steps.filter(({ fault }) => fault).length}. ` +
+      `Distinct pairs of consecutive operations: ${new Set(pairs).size}.`,
+    `Failures: ${harms.length}. The one-sided 95% upper bound for the failure rate is ${bound}% (Clopper-Pearson).`,
+    '',
     ...outcomes.flatMap(({ chain, steps: { length }, harm, error }) => [
-      ...(harm ? [`- chain ${chain}, step ${length}: ${harm.what}`] : []),
+      ...(harm ? [listItem(`chain ${chain}, step ${length}: ${harm.what}`)] : []),
       ...(error ? [`- chain ${chain}, step ${length + 1} was not judged: ${error.split('\n')[0]}`] : []),
     ]),
     ...tableBy('operation', steps, ({ operation }) => operation),
@@ -68,7 +75,7 @@ export const tally = (results: readonly Result[]): string =>
     .flatMap((product) =>
       sumOf(
         product,
-        results.filter((result) => result.product === product).flatMap(({ outcomes }) => outcomes),
+        results.filter((result) => result.product === product),
       ),
     )
     .join('\n')

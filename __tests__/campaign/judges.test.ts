@@ -72,14 +72,16 @@ describe('the summary of campaign results', () => {
 
   it('is separate for each product', () => {
     const steps = [{ operation: 'grow', runs: 1, seconds: 5 }] as const
+    const faulty = [{ ...steps[0], fault: 'killed' }] as const
     const harm = { judge: 'watch', what: 'an event' } as const
     const text = tally([
       { product: 'old', seed: '1', outcomes: [{ chain: '1-1', steps, harm }] },
       { product: 'new', seed: '2', outcomes: [{ chain: '2-1', steps }] },
-      { product: 'new', seed: '3', outcomes: [{ chain: '3-1', steps }] },
+      { product: 'new', seed: '3', outcomes: [{ chain: '3-1', steps: faulty }] },
     ])
-    expect(text.match(/^## .*|Operations: \d+|Harms: \d+/gm)?.join(', ')).toBe(
-      '## old, Operations: 1, Harms: 1, ## new, Operations: 2, Harms: 0',
+    expect(text.match(/^## .*|(?:Seeds|Operations|With a fault|Failures): [\d, ]+/gm)?.join(', ')).toBe(
+      '## old, Seeds: 1, Operations: 1, With a fault: 0, Failures: 1, ' +
+        '## new, Seeds: 2, 3, Operations: 2, With a fault: 1, Failures: 0',
     )
   })
 })
