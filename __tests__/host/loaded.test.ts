@@ -52,6 +52,8 @@ describe.each(SHELLS)('the files that a member has loaded, under $name', ({ argv
   const runScript = (script: string, ...args: readonly string[]): string =>
     execFileSync(shell!, [...options, '-c', script, 'sh', ...args], {
       encoding: 'utf8',
+      // bash reads ~/.bashrc if its stdin is a socket.
+      stdio: ['ignore', 'pipe', 'pipe'],
       env: { PATH: `${at('stub')}:${process.env['PATH']}` },
     })
 
