@@ -60,8 +60,8 @@ const VALID_DAYS = 3650;
 /** keyCertSign and cRLSign are bits 5 and 6 (RFC 5280 4.2.1.3). */
 const CA_KEY_USAGE = 0b0000_0110;
 /**
- * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/secrets.md creates with
- * openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
+ * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/manual-setup.md creates
+ * with openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
  * machine's.
  */
 const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
@@ -81,7 +81,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 34453:
+/***/ 2957:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -102,48 +102,20 @@ __webpack_require__.d(__webpack_exports__, {
   showBackupPlan: function() { return /* reexport */ showBackupPlan; }
 });
 
-// EXTERNAL MODULE: ./src/host/restore.ts
-var restore = __webpack_require__(30132);
-// EXTERNAL MODULE: ./src/host/roll.ts
-var roll = __webpack_require__(33411);
-// EXTERNAL MODULE: ./src/host/refusal.ts
-var refusal = __webpack_require__(4978);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
-var scripts = __webpack_require__(57568);
-;// CONCATENATED MODULE: ./src/host/temporary.ts
-/** Deletes the temporary files and directories that a power loss or a dead run has left. */
-
-
-
-/**
- * Keeps the files and directories that are in use (sh/lib/temporary.sh lists them). The caller must hold the
- * service's lock. Throws Failure.
- */
-const removeTemporary = async (site, snapshotDir, { roots = roll/* ROOTS */.GH, locks = '/run/etcd-deploy' } = {}) => {
-    const { layout } = site;
-    const label = 'delete the temporary files of an earlier run';
-    const args = [(0,roll/* rollStateDir */.OL)(layout, roots), layout.binDir, layout.caDir, snapshotDir, locks];
-    await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['remove-temporary'], args, timeoutMs: 90_000 });
-};
-
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
-var planners = __webpack_require__(31317);
-// EXTERNAL MODULE: ./src/time/abort.ts
-var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/apply/context.ts
-var apply_context = __webpack_require__(98655);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var cluster_places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/sizes.ts
+var cluster_sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/cluster/status/divergence.ts
+var divergence = __webpack_require__(78663);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/cluster/observed.ts
 var cluster_observed = __webpack_require__(96556);
 // EXTERNAL MODULE: ./src/cluster/roll/phase.ts
 var phase = __webpack_require__(1963);
-// EXTERNAL MODULE: ./src/cluster/sizes.ts
-var cluster_sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
 ;// CONCATENATED MODULE: ./src/engine/port.ts
@@ -164,8 +136,6 @@ const describeRefusal = ({ member, reason }, inHand) => (member === undefined ||
  */
 const refusalFacts = (verdict) => verdict.ok ? {} : { member: verdict.member, why: verdict.reason };
 
-// EXTERNAL MODULE: ./src/cluster/status/divergence.ts
-var divergence = __webpack_require__(78663);
 ;// CONCATENATED MODULE: ./src/engine/view.ts
 
 const findMember = (view, name) => view.members.find((member) => member.name === name);
@@ -489,7 +459,58 @@ const judgeSameData = (hashes, view) => {
     return PASSED;
 };
 
+// EXTERNAL MODULE: ./src/cluster/roll/turn.ts
+var roll_turn = __webpack_require__(61077);
+;// CONCATENATED MODULE: ./src/engine/crash-watch.ts
+/** Remembers which members have crashed after their change. */
+class CrashWatch {
+    crashed = new Set();
+    #watched = new Set();
+    #known = new Map();
+    constructor({ members }) {
+        for (const { name, restartsAtPlan } of members) {
+            if (restartsAtPlan === undefined)
+                continue;
+            this.#watched.add(name);
+            this.#known.set(name, { restarts: restartsAtPlan });
+        }
+    }
+    /** Counts the crashes of a member from the latest query of its host on. */
+    watch(member) {
+        this.#watched.add(member);
+    }
+    /**
+     * Observes the cluster as `ClusterDriver.observe` does. Also queries the host of a watched member, unless
+     * its metrics show that its process is still the same.
+     */
+    async observe(driver, closely) {
+        if (closely === undefined)
+            return this.#record(await driver.observe());
+        const withoutStart = [...this.#watched].filter((name) => this.#known.get(name)?.startedAt === undefined);
+        const asked = [...new Set([...closely, ...withoutStart])];
+        const view = this.#record(await driver.observe(asked));
+        const restarted = view.members
+            .filter(({ name, status }) => status && this.#watched.has(name) && !asked.includes(name))
+            .filter(({ name, startedAt }) => startedAt !== this.#known.get(name)?.startedAt)
+            .map(({ name }) => name);
+        return restarted.length === 0 ? view : this.#record(await driver.observe([...asked, ...restarted]));
+    }
+    #record(view) {
+        for (const { name, mainPid, restarts, subState, startedAt } of view.members) {
+            // systemd may increment the counter only after the unit's RestartSec.
+            const hasCrashed = subState.startsWith('auto-restart') || restarts > (this.#known.get(name)?.restarts ?? 0);
+            if (hasCrashed && this.#watched.has(name))
+                this.crashed.add(name);
+            // Without a PID, the host may not have been queried.
+            if (mainPid !== 0)
+                this.#known.set(name, { restarts, startedAt });
+        }
+        return view;
+    }
+}
+
 ;// CONCATENATED MODULE: ./src/engine/work.ts
+
 
 
 
@@ -536,6 +557,7 @@ const createState = (task, policy, driver, signal, rules, listener) => {
         ids: new Map(),
         savedBaselines: new Map(),
         deferredWatches: new Map(),
+        crashWatch: new CrashWatch(task),
         rolled: [],
         revertedLeftovers: [...(task.undone ?? [])],
         cancelledAt: signal.aborted ? driver.now() : undefined,
@@ -548,10 +570,10 @@ const createState = (task, policy, driver, signal, rules, listener) => {
 };
 /**
  * Wraps the driver so that `onAction` runs before every call that changes something or takes time.
- * Observations and the user's hooks do not trigger `onAction`; `callHook` in turns.ts handles the hooks.
+ * Observations and the user's hooks do not trigger `onAction`; `callHook` in end-of-turn.ts handles those.
  */
 const watchActions = (driver, onAction) => {
-    const { health } = driver;
+    const { health, turns } = driver;
     const action = (method) => (...args) => {
         onAction();
         return method.apply(driver, args);
@@ -580,6 +602,7 @@ const watchActions = (driver, onAction) => {
         remove: action(driver.remove),
         lastWords: action(driver.lastWords),
         audit: action(driver.audit),
+        turns: { ...turns, save: action(turns.save), delete: action(turns.delete) },
         ...(driver.leftChange && { leftChange: action(driver.leftChange) }),
         ...(driver.dependentsDown && { dependentsDown: action(driver.dependentsDown) }),
         ...(driver.dependentsLeftDown && { dependentsLeftDown: action(driver.dependentsLeftDown) }),
@@ -604,7 +627,7 @@ const watchActions = (driver, onAction) => {
 const observe = async (work, closely) => {
     if (work.cachedView && coversHosts(work.cachedView, closely))
         return work.cachedView;
-    const view = await work.driver.observe(closely);
+    const view = await work.crashWatch.observe(work.driver, closely);
     const index = work.leaderIndex;
     work.leaderIndex = findLeader(view)?.status?.raftIndex ?? index;
     work.listener.looked?.(view);
@@ -735,6 +758,7 @@ const servingVoters = (work, { members }) => {
 ;// CONCATENATED MODULE: ./src/engine/stop.ts
 
 
+
 const ROLL_WORDS = {
     done: 'updated',
     finished: 'updated and confirmed',
@@ -853,8 +877,8 @@ const rollFailure = (work, stop) => {
             : undefined,
         unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
         untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
+        ...[...work.driver.turns.unfinished.values()].map(roll_turn/* describeUnfinishedTurn */.CJ),
     ].filter((clause) => clause !== undefined);
-    const step = (0,src_failure/* stepIn */.eC)(stop) ?? (cancelled ? src_failure/* RESUME */.IY : FIX_AND_RESUME);
     return new RollFailure({
         what,
         where: member,
@@ -863,13 +887,26 @@ const rollFailure = (work, stop) => {
         cause,
         kinds: stop.kinds,
         member: stop.blames ?? (stop.shown ? undefined : member),
-        ...(work.slowMember === undefined || cancelled
-            ? step
-            : (0,src_failure/* joinSteps */.c9)([diagnoseSlowMember(work.slowMember), step])),
+        ...nextStepAfter(work, stop),
     }, { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched }, cancelled);
 };
+const nextStepAfter = ({ slowMember, startingMember }, stop) => {
+    if (stop.cancelled)
+        return (0,src_failure/* stepIn */.eC)(stop) ?? src_failure/* RESUME */.IY;
+    const step = (0,src_failure/* stepIn */.eC)(stop) ?? FIX_AND_RESUME;
+    if (startingMember !== undefined) {
+        const longer = waitLonger(`${startingMember} was still starting and had not exited`);
+        return { ...longer, next: `${longer.next}; otherwise ${step.next}` };
+    }
+    return slowMember === undefined ? step : (0,src_failure/* joinSteps */.c9)([diagnoseSlowMember(slowMember), step]);
+};
+/** Has no command, because only the user can tell how long the member needs. */
+const waitLonger = (situation) => ({
+    next: `${situation}: if it only needs more time, as with a large database, run again with a larger health-timeout, which does not change the plan digest`,
+    nextRun: null,
+});
 const diagnoseSlowMember = (member) => ({
-    next: `${member} answers but does not keep up, and operation: diagnose shows whether its disk or a link is slow`,
+    next: `${member} answers but does not keep up, and the diagnose operation shows whether its disk or a link is slow`,
     nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
 });
 const cancelledBefore = (work, what) => rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true });
@@ -878,7 +915,7 @@ const cancelledBefore = (work, what) => rollFailure(work, { what: `the run was c
  * twice.
  */
 const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }) => ({
-    next: fixFirst === '' ? src_failure/* RUN_AGAIN */.Bs : `${fixFirst}, then ${src_failure/* RUN_AGAIN */.Bs}`,
+    next: fixFirst === '' ? src_failure/* RUN_AGAIN */.Bs : (0,src_failure/* andThen */.hg)(fixFirst, src_failure/* RUN_AGAIN */.Bs),
     nextRun,
     fixFirst,
 });
@@ -898,70 +935,57 @@ const causeFacts = (cause) => {
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
-var raft_members = __webpack_require__(94772);
-;// CONCATENATED MODULE: ./src/engine/old-members.ts
+// EXTERNAL MODULE: ./src/cluster/roll/history.ts
+var roll_history = __webpack_require__(2544);
+;// CONCATENATED MODULE: ./src/engine/crash-gate.ts
+// The gate that stops a run if a member has restarted by itself after its turn. The other gates see only the
+// present, in which systemd has long since started such a member again.
 
 
 
 
-/**
- * Runs `act`, then throws RollFailure if the member restarted with an outdated member list in its raft, a bug
- * of etcd 3.6. If `act` fails and the member has that bug, the failure names the bug too, because another
- * member may be the one that looks unhealthy.
- */
-const withMembershipCheck = async (work, member, act) => {
-    try {
-        await act();
-    }
-    catch (error) {
-        const clause = error instanceof RollFailure && !error.cancelled && (await describeOldMembership(work, member));
-        if (!clause)
-            throw error;
-        const why = [`${member} ${clause}`, error.facts.why].filter((clause) => clause !== undefined).join('; ');
-        throw error.withFacts({ why, ...raft_members/* OLD_MEMBERS_STEP */.RK });
-    }
-    const clause = await describeOldMembership(work, member);
-    if (clause === undefined)
-        return;
-    throw rollFailure(work, {
-        what: 'its restart triggered a bug in etcd 3.6',
-        member,
-        why: `it ${clause}`,
-        state: 'it is running, and no other member is restarted until this is fixed',
-        ...raft_members/* OLD_MEMBERS_STEP */.RK,
-    });
+/** A member that was started while others were down may need further starts until the quorum is back. */
+const watchForCrashes = ({ task, crashWatch }, { member, sick }) => {
+    if (restartsMembers(task) && sick.every((name) => name === member))
+        crashWatch.watch(member);
 };
 /**
- * Describes how a member's raft differs from the member list. Undefined if it matches or is unknown, if the
- * task restarts nothing, or if the member's version lacks the bug.
+ * Returns why a turn must not go ahead, if another member has crashed since its change. A repair takes down
+ * nothing that runs, so it goes ahead unless it may complete a minor upgrade.
  */
-const describeOldMembership = async (work, member) => {
-    const { driver, task } = work;
-    if (!restartsMembers(task))
+const crashStop = (work, turn) => {
+    const [member] = work.crashWatch.crashed;
+    if (member === undefined || (turn.sick.length > 0 && !work.task.minorUpgrade))
         return undefined;
-    try {
-        const { view } = await observe(work, []);
-        const version = findMember(view, member)?.status?.version;
-        // Unaffected versions are not queried, because that would discard the cached observation.
-        if (!(0,raft_members/* canLoseMembers */.Jf)(version ?? '') || view.listed === undefined)
-            return undefined;
-        return await driver.oldMembers?.(member, version, view.listed);
-    }
-    catch {
-        // The next gate reports a member that does not respond.
-        return undefined;
-    }
+    const { upgradesFrom } = work.task;
+    const change = upgradesFrom === undefined ? wordsForTask(work.task).act : 'upgrade';
+    return {
+        what: `${turn.member} was not touched`,
+        why: `etcd on ${member} has crashed since its ${change}`,
+        blames: member,
+        kinds: ['crashed-since-change'],
+        ...(upgradesFrom === undefined
+            ? { next: `find the cause in the journal of ${member}, then ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {} }
+            : { next: (0,roll_history/* crashAdvice */.M1)(member, upgradesFrom), nextRun: null }),
+    };
+};
+/** Throws RollFailure if a member has crashed since its own change. */
+const requireNoCrash = (work, turn) => {
+    const stop = crashStop(work, turn);
+    if (stop)
+        throw rollFailure(work, stop);
 };
 
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/group-by.ts
 var group_by = __webpack_require__(47891);
 // EXTERNAL MODULE: ./src/health/finding.ts
 var finding = __webpack_require__(91071);
 // EXTERNAL MODULE: ./src/cluster/status/client-port.ts
 var client_port = __webpack_require__(84220);
-// EXTERNAL MODULE: ./src/health/evaluate.ts + 17 modules
-var evaluate = __webpack_require__(95644);
+// EXTERNAL MODULE: ./src/health/evaluate.ts + 18 modules
+var evaluate = __webpack_require__(51647);
 ;// CONCATENATED MODULE: ./src/engine/regressions.ts
 
 
@@ -977,6 +1001,7 @@ const evaluateSample = ({ member, view, signals }) => {
     const unanswered = 'no healthy member answered';
     return (0,evaluate/* evaluateHealth */.IL)({
         from: 'hosts',
+        changesRelease: true,
         // The engine checks identities itself, because it knows which of them the run changes.
         expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
         answers: {
@@ -1075,6 +1100,12 @@ const slowMemberIn = (view, index, { member }) => {
     const own = judgeMember(view, { name: member, clusterId: '', memberId: undefined, index });
     return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined;
 };
+/** Returns the member that a refusal blames, if its service is still in its first attempt to start. */
+const startingMemberIn = (view, verdict) => {
+    const seen = view?.members.find(({ name }) => !verdict.ok && name === verdict.member);
+    const hasExited = seen?.restarts !== 0 || seen.subState.startsWith('auto-restart');
+    return seen?.activeState === 'activating' && !hasExited ? seen.name : undefined;
+};
 /**
  * Polls the cluster until `judge` has passed for `steadyMs`, its refusal is final, the deadline is reached,
  * or a cancel ends the wait. Returns the last result and view. An observation that throws counts as a failed
@@ -1101,10 +1132,11 @@ const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop
         return Math.min(until, from + policy.cancelGraceMs);
     };
     const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0);
+    const isCancelledInSoak = () => Boolean(steadyMs) && (since ?? Infinity) < (work.cancelledAt ?? -Infinity);
     for (;;) {
         const cancelled = work.cancelledAt !== undefined && onCancel !== 'shorten';
-        if (cancelled && (onCancel === 'stop' || earliestPass() > deadline()))
-            return { verdict, view, cancelled };
+        if (cancelled && (onCancel === 'stop' || isCancelledInSoak() || earliestPass() > deadline()))
+            return { verdict: verdict.ok ? notYet('its soak was not over') : verdict, view, cancelled };
         const started = driver.now();
         try {
             const seen = await observe(work, closely);
@@ -1138,6 +1170,7 @@ const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop
         }
         if (driver.now() + policy.pollMs > deadline()) {
             work.slowMember ??= slowMember;
+            work.startingMember ??= startingMemberIn(view, verdict);
             const unsteady = notYet('it was healthy, but not long enough before the deadline');
             return { verdict: verdict.ok ? unsteady : withEarlierReason(verdict, answered), view, cancelled };
         }
@@ -1166,6 +1199,91 @@ const whyUnhealthy = async ({ driver }, member, reason, seen) => {
     return logged === '' ? reason : `${reason}, and etcd logged: ${logged}`;
 };
 
+;// CONCATENATED MODULE: ./src/engine/turn-marker.ts
+// The installed files show whether a member was changed, but not whether its soak and its `after-member` have
+// followed. A marker file records that for the next run. With `after-member`, the marker exists for the whole
+// turn. Without it, the marker is written only when a soak would otherwise be lost.
+
+
+
+
+
+
+/** Returns the marker for a member whose soak is still to come, or undefined if the task has no turns. */
+const turnBeforeSoak = (work, member) => {
+    const { act = 'roll' } = work.task;
+    const { hasBeforeHook = false, hasAfterHook = false } = work.policy;
+    const earlier = work.driver.turns.unfinished.get(member);
+    if (act === 'renew')
+        return undefined;
+    return {
+        member,
+        act,
+        needsSoak: true,
+        needsHook: hasAfterHook || earlier?.needsHook === true,
+        mayBeDrained: (hasBeforeHook && hasAfterHook) || earlier?.mayBeDrained === true,
+    };
+};
+/** Returns the marker to write if the member's soak is cut short or postponed, unless none is needed. */
+const pendingSoak = (work, member) => work.policy.soakMs > 0 && !work.driver.turns.unfinished.get(member)?.needsSoak
+    ? turnBeforeSoak(work, member)
+    : undefined;
+const updateMarker = async (work, member, update) => {
+    try {
+        await callKeepingCachedView(work, update);
+    }
+    catch (cause) {
+        const what = 'the progress of its turn could not be recorded';
+        throw rollFailure(work, { what, member, shown: true, ...causeFacts(cause), cause });
+    }
+};
+/** Records that the member's turn begins, if the run has `after-member`. Throws RollFailure. */
+const recordTurnBegun = async (work, member) => {
+    const turn = work.policy.hasAfterHook && turnBeforeSoak(work, member);
+    if (turn)
+        await updateMarker(work, member, () => work.driver.turns.save(turn));
+};
+/** Spares the next run a second soak if `after-member` does not succeed. Throws RollFailure. */
+const recordSoakPassed = async (work, member) => {
+    const { turns } = work.driver;
+    const turn = turns.unfinished.get(member);
+    if (turn?.needsSoak && turn.needsHook)
+        await updateMarker(work, member, () => turns.save({ ...turn, needsSoak: false }));
+};
+/**
+ * Deletes the member's marker file, if it has one. A run without `after-member`, such as a scheduled one,
+ * keeps that of a drained member, so that a later run can still put the member back. Throws RollFailure.
+ */
+const recordTurnEnded = async (work, member) => {
+    const { turns } = work.driver;
+    const turn = turns.unfinished.get(member);
+    const hasLeft = work.task.members.some(({ name, leaves }) => name === member && leaves !== undefined);
+    if (turn && (work.policy.hasAfterHook || hasLeft || !(0,roll_turn/* waitsForHook */.ju)(turn)))
+        await updateMarker(work, member, () => turns.delete(member));
+};
+/**
+ * Waits until a member that has no rollback timer has stayed healthy for the soak time. If it has not, or the
+ * run is cancelled, leaves the soak to the next run. Never throws.
+ */
+const soakMember = async (work, member, { judge, busyMs = 0, soakMs = work.policy.soakMs }) => {
+    const { driver, policy } = work;
+    enterPhase(work, member, 'join');
+    const waited = await waitFor(work, judge, {
+        until: driver.now() + busyMs + policy.timeoutMs + soakMs,
+        steadyMs: soakMs,
+        closely: [member],
+        onCancel: 'finish',
+        onPass: (at) => enterPhase(work, member, 'soak', at),
+    });
+    const isUnreachable = waited.view !== undefined && isHostUnreachable(waited.view, member);
+    const turn = waited.verdict.ok || isUnreachable ? undefined : pendingSoak(work, member);
+    if (turn)
+        await driver.turns
+            .save(turn)
+            .catch((error) => work.listener.leftOut?.(`the next run will not repeat the soak of ${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
+    return waited;
+};
+
 ;// CONCATENATED MODULE: ./src/engine/revert.ts
 // A member's change is confirmed, or its host reverts it. Before a member is stopped, its files are kept on
 // its host, and a systemd timer is started that restores them. Confirming stops the timer. One script serves
@@ -1179,16 +1297,23 @@ const whyUnhealthy = async ({ driver }, member, reason, seen) => {
 
 
 
+
+
 /**
  * Confirms a member's change: stops the host's revert timer and writes the text `done` to the host's journal.
  * Returns `reverted` if the timer has fired already. Retries until the host responds, and returns `unknown`
- * once the timer is due or the grace period of a cancel ends.
+ * once the timer is due or the grace period of a cancel ends. Unless the member `isSoaked`, the host also
+ * records that its soak is unfinished.
  */
-const sendConfirmation = async (work, { member, armedUntil }, done) => {
+const sendConfirmation = async (work, { member, armedUntil }, { done, isSoaked = false } = {}) => {
     const { driver, policy } = work;
+    const turn = isSoaked ? undefined : pendingSoak(work, member);
     for (;;) {
         try {
-            return await driver.disarm(member, done);
+            const outcome = await driver.disarm(member, done, turn);
+            if (turn && outcome === 'confirmed')
+                driver.turns.noteSaved(turn);
+            return outcome;
         }
         catch (error) {
             const graceEnd = work.cancelledAt === undefined ? Infinity : work.cancelledAt + 2 * policy.cancelGraceMs;
@@ -1444,10 +1569,14 @@ const soakAndConfirm = async (work, pending) => {
             throw await revertAndExplain(work, pending, { what, why: (0,src_failure/* errorClause */.Y7)(cause), cause });
         });
     }
-    return confirmLeftover(work, pending);
+    const version = view && findMember(view, member)?.status?.version;
+    const outcome = await confirmLeftover(work, pending, version && `${roll_history/* ROLLED_ENTRY */.sh} ${version}`);
+    if (outcome === 'confirmed')
+        await recordSoakPassed(work, member);
+    return outcome;
 };
-const confirmLeftover = async (work, pending) => {
-    const outcome = await sendConfirmation(work, pending);
+const confirmLeftover = async (work, pending, done) => {
+    const outcome = await sendConfirmation(work, pending, { done, isSoaked: true });
     if (outcome !== 'unknown')
         return outcome;
     const why = 'its host did not answer';
@@ -1499,6 +1628,7 @@ const recordCertificateRevert = async (work, member) => {
 // The gate that stops a rolling operation at the first member that is less healthy after its restart than
 // before. The baseline stays in a marker file on that host until the member passes. Otherwise each rerun
 // would accept the damage as the normal state, and repeat it on one more host.
+
 
 
 
@@ -1681,8 +1811,8 @@ const acceptHealth = async (work, { member, unchecked }) => {
     for (const gaps of (0,group_by/* groupBy */.$)(unchecked, ({ reason, text }) => reason ?? text)) {
         const kinds = [...new Set(gaps.map(({ kind }) => kind))];
         const text = `health rules skipped for the ${wordsForTask(work.task).act} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`;
-        // Gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
-        if (kinds.includes('client-port'))
+        // Other gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
+        if (gaps[0].isUnexpected || kinds.includes('client-port'))
             work.listener.leftOut?.(text);
         else
             work.driver.say(text);
@@ -1699,7 +1829,7 @@ const regressionFacts = (work, { member }, regressions) => {
         shown: true,
         why: regressions.map(finding/* causeWithEvidence */.tw).join('; '),
         kinds: [...new Set(regressions.map(({ kind }) => kind))],
-        next: `${next}; if the new state is intended, first run on that host as root: rm ${marker}`,
+        next: `${next}; if the new state is intended, first run on that host as root: ${(0,advised_command/* shell */.vf) `rm ${marker}`}`,
         nextRun,
     };
 };
@@ -1721,9 +1851,189 @@ const dropBaseline = async (work, member) => {
     await callKeepingCachedView(work, () => work.driver.health.delete(member)).catch((error) => work.driver.say(`${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
 
+;// CONCATENATED MODULE: ./src/engine/end-of-turn.ts
+// The hooks around a member's change, and the last steps of its turn. A run also takes those steps for the
+// turns that an earlier run left unfinished.
+
+
+
+
+
+
+
+
+
+/** Records the turn on the host, and runs `before-member`. Throws RollFailure. */
+const beginTurn = async (work, member) => {
+    if (work.signal.aborted)
+        throw cancelledBefore(work, `${member} was touched`);
+    enterPhase(work, member, 'before-member');
+    await recordTurnBegun(work, member);
+    try {
+        await callHook(work, 'before', member);
+    }
+    catch (cause) {
+        if (work.signal.aborted)
+            throw cancelledBefore(work, `${member} was touched`);
+        throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause });
+    }
+};
+/** Runs `after-member`, and checks the member's client port and dependent units. Throws RollFailure. */
+const finishTurn = async (work, member) => {
+    enterPhase(work, member, 'after-member');
+    await recordSoakPassed(work, member);
+    await runAfterHook(work, member);
+    await recordTurnEnded(work, member);
+    await requireReopenedPort(work, member);
+    await requireDependents(work, member);
+};
+/** A hook may change anything, so running one discards the cached observation. */
+const callHook = async (work, when, member) => {
+    const { cachedView } = work;
+    work.cachedView = undefined;
+    if (!(await work.driver.hook(when, member)))
+        work.cachedView = cachedView;
+};
+const runAfterHook = async (work, member) => {
+    try {
+        await callHook(work, 'after', member);
+    }
+    catch (cause) {
+        if (work.signal.aborted)
+            throw cancelledBefore(work, 'the next member was touched');
+        const what = work.rolled.includes(member)
+            ? `after-member failed; the member itself was ${wordsForTask(work.task).done}`
+            : 'after-member failed, so the turn that an earlier run began is still unfinished';
+        throw rollFailure(work, { what, member, ...causeFacts(cause), cause });
+    }
+};
+/** The facts of a failure because units that depend on etcd are down. */
+const DEPENDENTS_DOWN = {
+    what: 'units that were stopped with etcd are still down',
+    ...(0,src_failure/* retryAfter */.P9)(`read the journal of each unit there (${(0,advised_command/* shell */.vf) `journalctl -u UNIT`}) and start it`),
+    kinds: ['dependent-unit-down'],
+};
+/**
+ * A unit that was stopped with etcd and does not run again stops the run, because the same would happen on
+ * the next host.
+ */
+const requireDependents = async (work, member) => {
+    if (!work.driver.dependentsDown)
+        return;
+    enterPhase(work, member, 'other services');
+    const down = await work.driver.dependentsDown(member).catch((cause) => [(0,src_failure/* errorClause */.Y7)(cause)]);
+    if (down.length === 0)
+        return;
+    throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true });
+};
+/**
+ * Returns the voters whose turn an earlier run left unfinished, and that have no turn in this task. A member
+ * that has one repeats its whole turn instead, because the change may be what its `after-member` needs.
+ */
+const earlierTurnsToFinish = (work) => {
+    const done = doneMembers(work);
+    return work.task.members.flatMap(({ name, votes }) => {
+        const turn = work.driver.turns.unfinished.get(name);
+        return turn && votes && done.includes(name) && (0,roll_turn/* canAdvanceTurn */.O1)(turn, work.policy.hasAfterHook ?? false)
+            ? name
+            : [];
+    });
+};
+/**
+ * Completes the soak and `after-member` of turns that an earlier run began. `afterEach` takes the steps that
+ * only some operations have. Throws RollFailure.
+ */
+const finishEarlierTurns = async (work, members, afterEach) => {
+    for (const member of members)
+        await requireHealthyBeforeHook(work, member);
+    await requireNoEarlierRegression(work, { unfinished: members });
+    for (const member of members) {
+        await finishTurn(work, member);
+        await afterEach?.(member);
+    }
+};
+const requireHealthyBeforeHook = async (work, member) => {
+    const turn = work.driver.turns.unfinished.get(member);
+    work.driver.say(`${member}: finishing the turn that an earlier run began`);
+    if (turn?.act === 'remove')
+        return;
+    // The gate before the next member checks the connections. This run may be about to repair one.
+    const judge = steadyMemberCheck(work, { ...memberRequirements(work, member), version: '' }, [member]);
+    const soakMs = turn?.needsSoak === false ? 0 : work.policy.soakMs;
+    const { verdict, view, cancelled } = await soakMember(work, member, { judge, soakMs });
+    if (verdict.ok)
+        return watchForCrashes(work, { member, sick: [] });
+    if (cancelled)
+        throw cancelledBefore(work, `the turn of ${member} was finished`);
+    throw rollFailure(work, {
+        what: 'it is not healthy, so the turn that an earlier run began cannot be finished',
+        member,
+        why: await whyUnhealthy(work, member, verdict.reason, view),
+        shown: true,
+    });
+};
+
+// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
+var raft_members = __webpack_require__(94772);
+;// CONCATENATED MODULE: ./src/engine/old-members.ts
+
+
+
+
+/**
+ * Runs `act`, then throws RollFailure if the member restarted with an outdated member list in its raft, a bug
+ * of etcd 3.6. If `act` fails and the member has that bug, the failure names the bug too, because another
+ * member may be the one that looks unhealthy.
+ */
+const withMembershipCheck = async (work, member, act) => {
+    try {
+        await act();
+    }
+    catch (error) {
+        const clause = error instanceof RollFailure && !error.cancelled && (await describeOldMembership(work, member));
+        if (!clause)
+            throw error;
+        const why = [`${member} ${clause}`, error.facts.why].filter((clause) => clause !== undefined).join('; ');
+        throw error.withFacts({ why, ...raft_members/* OLD_MEMBERS_STEP */.RK });
+    }
+    const clause = await describeOldMembership(work, member);
+    if (clause === undefined)
+        return;
+    throw rollFailure(work, {
+        what: 'its restart triggered a bug in etcd 3.6',
+        member,
+        why: `it ${clause}`,
+        state: 'it is running, and no other member is restarted until this is fixed',
+        ...raft_members/* OLD_MEMBERS_STEP */.RK,
+    });
+};
+/**
+ * Describes how a member's raft differs from the member list. Undefined if it matches or is unknown, if the
+ * task restarts nothing, or if the member's version lacks the bug.
+ */
+const describeOldMembership = async (work, member) => {
+    const { driver, task } = work;
+    if (!restartsMembers(task))
+        return undefined;
+    try {
+        const { view } = await observe(work, []);
+        const version = findMember(view, member)?.status?.version;
+        // Unaffected versions are not queried, because that would discard the cached observation.
+        if (!(0,raft_members/* canLoseMembers */.Jf)(version ?? '') || view.listed === undefined)
+            return undefined;
+        return await driver.oldMembers?.(member, version, view.listed);
+    }
+    catch {
+        // The next gate reports a member that does not respond.
+        return undefined;
+    }
+};
+
 ;// CONCATENATED MODULE: ./src/engine/turns.ts
 // Members take turns in one place: restarts, defragmentation and membership changes all go through
 // `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
+
+
 
 
 
@@ -1854,7 +2164,7 @@ const stopIfCancelledOrWritesStalled = (work) => {
         return;
     throw rollFailure(work, {
         what: `writes stopped for ${(0,format/* formatDuration */.a3)(longest)}, longer than max-write-gap allows (${(0,format/* formatDuration */.a3)(policy.maxWriteGapMs)})`,
-        next: 'find the cause (operation: diagnose) or raise max-write-gap, then run again: the next run continues from here',
+        next: 'find the cause (the diagnose operation) or raise max-write-gap, then run again: the next run continues from here',
         nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
     });
 };
@@ -1868,6 +2178,13 @@ const oneByOne = async (work, act) => {
         const turn = await chooseNext(work);
         if (!turn)
             return;
+        // The plan leaves earlier turns to this point if a member had to be repaired first.
+        const earlier = turn.sick.length === 0 && work.task.act !== 'renew' ? earlierTurnsToFinish(work) : [];
+        if (earlier.length > 0) {
+            await finishEarlierTurns(work, earlier);
+            continue;
+        }
+        requireNoCrash(work, turn);
         // A repair takes nothing down that runs, and must not wait for other services.
         if (turn.sick.length === 0) {
             await requireNoEarlierRegression(work, { next: turn.member });
@@ -1875,11 +2192,13 @@ const oneByOne = async (work, act) => {
         }
         await act(turn);
         work.slowMember = undefined;
+        work.startingMember = undefined;
     }
 };
 /**
- * Chooses the next member to change, waiting while an unhealthy one blocks it. Returns undefined when all are
- * done. Throws RollFailure after the health timeout or a cancel.
+ * Chooses the next member to change, waiting while an unhealthy one blocks it. If all are healthy, a member
+ * whose turn an earlier run began goes first. Returns undefined when all are done. Throws RollFailure after
+ * the health timeout or a cancel.
  */
 const chooseNext = async (work) => {
     const { driver, policy, task, rules } = work;
@@ -1902,9 +2221,14 @@ const chooseNext = async (work) => {
     if (!verdict.ok)
         throw rollFailure(work, { what: wordsForTask(task).blocked, ...refusalFacts(verdict) });
     const chosen = next;
-    return chosen.kind === 'next'
-        ? { member: chosen.member, sick: sick.map(({ member }) => member), whySick: describeUnhealthy(sick) }
-        : undefined;
+    if (chosen.kind !== 'next')
+        return undefined;
+    const begun = remainingMembers(work).find((name) => driver.turns.unfinished.has(name));
+    return {
+        member: begun !== undefined && sick.length === 0 && task.act !== 'renew' ? begun : chosen.member,
+        sick: sick.map(({ member }) => member),
+        whySick: describeUnhealthy(sick),
+    };
 };
 /**
  * Runs one member's turn: `before-member`, a health check, a move of the leadership away from it, `act`,
@@ -1912,7 +2236,7 @@ const chooseNext = async (work) => {
  * RollFailure.
  */
 const changeMemberWithChecks = async (work, turn, act) => {
-    await runBeforeHook(work, turn.member);
+    await beginTurn(work, turn.member);
     await actBetweenGates(work, turn, act);
     await finishTurn(work, turn.member);
 };
@@ -1921,40 +2245,17 @@ const actBetweenGates = async (work, turn, act) => {
     const { member } = turn;
     const host = await sampleHostBeforeRestart(work, member);
     const view = await transferLeadership(work, member, await gateBefore(work, turn));
+    requireNoCrash(work, turn);
     if (host)
         await recordBaseline(work, member, view, host);
     if (work.signal.aborted)
         throw cancelledBefore(work, `${member} was touched`);
     await withMembershipCheck(work, member, async () => {
         await act(work, turn, view);
+        watchForCrashes(work, turn);
         await gateAfter(work, turn);
         await requireNoRegression(work, turn.sick);
     });
-};
-/** Runs `after-member`, and checks the member's client port and dependent units. Throws RollFailure. */
-const finishTurn = async (work, member) => {
-    await runAfterHook(work, member);
-    await requireReopenedPort(work, member);
-    await requireDependents(work, member);
-};
-/** The facts of a failure because units that depend on etcd are down. */
-const DEPENDENTS_DOWN = {
-    what: 'units that were stopped with etcd are still down',
-    ...(0,src_failure/* retryAfter */.P9)('read the journal of each unit there (journalctl -u UNIT) and start it'),
-    kinds: ['dependent-unit-down'],
-};
-/**
- * A unit that was stopped with etcd and does not run again stops the run, because the same would happen on
- * the next host.
- */
-const requireDependents = async (work, member) => {
-    if (!work.driver.dependentsDown)
-        return;
-    enterPhase(work, member, 'other services');
-    const down = await work.driver.dependentsDown(member).catch((cause) => [(0,src_failure/* errorClause */.Y7)(cause)]);
-    if (down.length === 0)
-        return;
-    throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true });
 };
 /**
  * Throws RollFailure if a unit that an earlier run has stopped on another host still does not start.
@@ -2008,43 +2309,287 @@ const gateAfter = async (work, { member, sick }) => {
         ...refusalFacts(waited.verdict),
     });
 };
-const runBeforeHook = async (work, member) => {
-    enterPhase(work, member, 'before-member');
+
+;// CONCATENATED MODULE: ./src/engine/engine.ts
+
+
+
+
+
+
+
+
+
+const ROLL_RULES = { judgeMember: judgeMember, judgeCluster: judgeCluster, nextMember: nextMember };
+/**
+ * Wraps a procedure as an `Engine`: creates the state, makes the first observation, and ends the last phase.
+ */
+const defineEngine = (procedure) => async (task, policy, driver, signal, rules = ROLL_RULES, listener = {}) => {
+    const work = createState(task, policy, driver, signal, rules, listener);
     try {
-        await callHook(work, 'before', member);
+        await identifyMembers(work);
+        const result = await procedure(work);
+        endPhase(work, true);
+        return result;
     }
-    catch (cause) {
-        if (work.signal.aborted)
-            throw cancelledBefore(work, `${member} was touched`);
-        throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause });
+    catch (error) {
+        endPhase(work, false);
+        throw error;
     }
 };
-/** A hook may change anything, so running one discards the cached observation. */
-const callHook = async (work, when, member) => {
-    const { cachedView } = work;
-    work.cachedView = undefined;
-    if (!(await work.driver.hook(when, member)))
-        work.cachedView = cachedView;
+/**
+ * Records the member IDs, which later observations must match, and transfers leadership away from a member
+ * with an outdated member list. Waits for the member list only if the plan saw a quorum, and continues if no
+ * member returns it. Throws RollFailure if no observation succeeds, if leadership cannot be transferred, or
+ * if the run is cancelled.
+ */
+const identifyMembers = async (work) => {
+    const { driver, policy, task, ids } = work;
+    enterPhase(work, '', 'look');
+    const recordIds = (view) => {
+        for (const { name } of task.members) {
+            const id = findMemberId(view, name);
+            if (id !== undefined)
+                ids.set(name, id);
+        }
+        return view.listed ? PASSED : notYet('no healthy member returned the member list');
+    };
+    // Without a quorum at planning time there is no point in waiting: only this change can restore it.
+    const wait = task.clusterId === '' ? 0 : policy.timeoutMs;
+    const { verdict, view, cancelled } = await waitFor(work, recordIds, { until: driver.now() + wait });
+    if (cancelled)
+        throw cancelledBefore(work, wordsForTask(task).began);
+    if (view)
+        await moveLeadershipIfOutdated(work, view);
+    if (!verdict.ok && !view)
+        throw rollFailure(work, { what: wordsForTask(task).cannot, why: verdict.reason });
 };
-const runAfterHook = async (work, member) => {
-    enterPhase(work, member, 'after-member');
-    try {
-        await callHook(work, 'after', member);
-    }
-    catch (cause) {
+/**
+ * Waits until all members but `except` are healthy and, with `soak`, have stayed so. Otherwise throws
+ * RollFailure with the message `what`.
+ */
+const waitForCluster = async (work, except, what, soak = true) => {
+    const { driver, policy } = work;
+    enterPhase(work, '', 'whole cluster');
+    const until = driver.now() + policy.timeoutMs + policy.soakMs;
+    const wait = soak ? { until, steadyMs: policy.soakMs } : { until };
+    const { verdict, cancelled } = await waitFor(work, judgeAllExcept(work, except), wait);
+    if (cancelled)
+        throw cancelledBefore(work, 'the health check of the whole cluster had finished');
+    if (verdict.ok)
+        return;
+    throw rollFailure(work, { what, ...refusalFacts(verdict) });
+};
+const HASH_ATTEMPTS = 4;
+/**
+ * Compares the HashKV of all members at one revision, with retries. Returns true if they match, and otherwise
+ * throws RollFailure. Unless `compare` is `always`, returns false without comparing if a member is unhealthy
+ * and the remaining changes may still repair it.
+ */
+const requireSameData = async (work, when, compare = 'if all are healthy') => {
+    const { driver, policy } = work;
+    enterPhase(work, '', 'compare data');
+    let why = '';
+    let step;
+    for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
         if (work.signal.aborted)
-            throw cancelledBefore(work, 'the next member was touched');
-        throw rollFailure(work, {
-            what: `after-member failed; the member itself was ${wordsForTask(work.task).done}`,
-            member,
-            ...causeFacts(cause),
-            cause,
-        });
+            throw cancelledBefore(work, `the data was compared ${when}`);
+        if (attempt > 0)
+            await driver.sleep(policy.pollMs * attempt, work.signal);
+        try {
+            const { view } = await observe(work);
+            const sick = unhealthyMembers(work, view, undefined);
+            if (sick.length > 0 && remainingMembers(work).length > 0 && compare !== 'always') {
+                driver.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`);
+                return false;
+            }
+            const pace = (0,divergence/* hashPaceFor */.FG)(view.members.flatMap(({ status }) => status ?? []));
+            const hashes = await callKeepingCachedView(work, () => driver.hashKv(newestRevision(view), pace));
+            const verdict = judgeSameData(hashes, view);
+            if (verdict.ok)
+                return true;
+            why = describeRefusal(verdict);
+            if (verdict.final) {
+                step = divergence/* DIVERGED_STEP */.oJ;
+                break;
+            }
+        }
+        catch (error) {
+            why = (0,src_failure/* errorClause */.Y7)(error);
+        }
     }
+    throw rollFailure(work, {
+        what: `could not verify that the members have the same data ${when}`,
+        why,
+        ...step,
+    });
+};
+/**
+ * Like `oneByOne`, but compares the members' data first, or else as soon as all are healthy. Only a repair
+ * goes ahead without that, and the listener is told. Throws RollFailure.
+ */
+const oneByOneWithSameData = async (work, when, act) => {
+    let compared = await requireSameData(work, when);
+    await oneByOne(work, async (turn) => {
+        const { member, sick, whySick } = turn;
+        const order = `${member} goes first, whatever the plan's order, because it is unhealthy (${whySick})`;
+        if (sick.length === 0)
+            compared ||= await requireSameData(work, `before ${member} was touched`, 'always');
+        else if (compared)
+            work.driver.say(order);
+        else
+            work.listener.leftOut?.(`the members' data was not compared before the restart of ${member}: ${order}`);
+        await act(turn);
+        // A member that was down may come back with different data.
+        if (sick.length > 0)
+            compared = false;
+    });
 };
 
+;// CONCATENATED MODULE: ./src/engine/defragment.ts
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Defragments one member that does not lead, between two health checks, and notes that in its journal. etcd
+ * cannot cancel or revert this, so an unknown outcome throws RollFailure only after a wait for the member.
+ */
+const defragmentMember = async (work, { member }, before) => {
+    const { driver } = work;
+    await driver.requireRoomToDefragment(member).catch((cause) => {
+        if (work.signal.aborted)
+            throw cancelledBefore(work, `${member} was touched`);
+        throw rollFailure(work, { what: 'it was not defragmented', ...causeFacts(cause), member, cause });
+    });
+    const view = await checkBeforeOutage(work, member, before);
+    const dbSize = findMember(view, member)?.status?.dbSize ?? 0;
+    enterPhase(work, member, 'defragment');
+    try {
+        await driver.defragment(member, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize), work.signal);
+    }
+    catch (cause) {
+        throw await explainInterruption(work, { member, dbSize, cause, view });
+    }
+    const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(work, member, view);
+    if (!verdict.ok) {
+        const what = cancelled
+            ? 'the run was cancelled before it was seen to be healthy again'
+            : 'it has not been healthy since it was defragmented';
+        throw rollFailure(work, { what, ...refusalFacts(verdict), member, inHand: true, cancelled });
+    }
+    const now = databaseSize(after, member) ?? dbSize;
+    work.rolled.push(member);
+    work.listener.defragmented?.({ member, before: dbSize, after: now });
+    await driver
+        .audit(member, `defragmented, from ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} to ${(0,cluster_sizes/* inMebibytes */.Ko)(now)}`)
+        .catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`));
+};
+/**
+ * Waits until all members but `except` are healthy, and returns that view. Throws RollFailure if they are not
+ * in time, if the member has become the leader again, or if the run is cancelled.
+ */
+const checkBeforeOutage = async (work, member, before, except = []) => {
+    const { driver, policy, task } = work;
+    const rest = judgeAllExcept(work, except);
+    const judge = (view, index) => {
+        const leads = voterNames(task).length > 1 && findLeader(view)?.name === member;
+        return leads
+            ? { ok: false, reason: 'it has become the leader again', member, final: true }
+            : rest(view, index);
+    };
+    const wait = { until: driver.now() + policy.timeoutMs, closely: [member] };
+    const { verdict, view, cancelled } = await waitFor(work, judge, wait);
+    if (cancelled)
+        throw cancelledBefore(work, `${member} was touched`);
+    if (verdict.ok)
+        return view ?? before;
+    throw rollFailure(work, { what: `${member} was not ${wordsForTask(task).done}`, ...refusalFacts(verdict) });
+};
+/**
+ * Waits, up to a time limit, until a defragmented member has stayed healthy for the soak time without a
+ * restart, and returns the verdict. `busyMs` extends the limit for a defragmentation that may still run.
+ */
+const waitUntilHealthyAgain = (work, member, before, busyMs = 0) => {
+    const seen = findMember(before, member);
+    const process = seen && { pid: seen.mainPid, restarts: seen.restarts };
+    const judge = steadyMemberCheck(work, { ...memberRequirements(work, member), process });
+    return soakMember(work, member, { judge, busyMs });
+};
+const explainInterruption = async (work, { member, dbSize, cause, view }) => {
+    const cancelled = work.cancelledAt !== undefined;
+    endPhase(work, false);
+    const waited = await waitUntilHealthyAgain(work, member, view, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize));
+    const now = databaseSize(waited.view, member);
+    const size = now === undefined ? '' : `, and its database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(now)} (${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} before)`;
+    endPhase(work, waited.verdict.ok);
+    return rollFailure(work, {
+        what: cancelled
+            ? 'the run was cancelled while it was being defragmented'
+            : 'its defragmentation may not have finished',
+        ...(cancelled ? {} : { why: (0,src_failure/* errorClause */.Y7)(cause) }),
+        member,
+        cause,
+        cancelled,
+        inHand: true,
+        state: waited.verdict.ok
+            ? `it is healthy${size}`
+            : waited.verdict.condition === 'same process'
+                ? waited.verdict.reason
+                : 'it is not healthy yet: if it is still defragmenting, it will respond again when that is done',
+    });
+};
+/** Returns the size of a member's database in bytes, if it responded. */
+const databaseSize = (view, member) => view && findMember(view, member)?.status?.dbSize;
+/**
+ * Returns the view of the cluster without database sizes and NOSPACE alarms, so that a full database does not
+ * block its own defragmentation. Other alarms are kept.
+ */
+const ignoringFullDatabases = (view) => ({
+    ...view,
+    alarms: view.alarms?.filter(({ alarm }) => alarm !== 'NOSPACE'),
+    members: view.members.map((member) => member.status ? { ...member, status: { ...member.status, dbSize: 0 } } : member),
+});
+/** The rules of a defragmentation: those of a roll, except that any unhealthy member blocks it. */
+const DEFRAGMENT_RULES = {
+    judgeMember: (view, want) => judgeMember(ignoringFullDatabases(view), want),
+    judgeCluster: (view, want) => judgeCluster(ignoringFullDatabases(view), want),
+    nextMember: (view, task, done, sick) => {
+        const next = nextMember(view, task, done, []);
+        return next.kind === 'next' && sick[0] ? { kind: 'blocked', ...sick[0] } : next;
+    },
+};
+/**
+ * Defragments members one at a time between gates, never while they lead, and the leader last. Needs
+ * `DEFRAGMENT_RULES`. Throws RollFailure; a new run continues from there.
+ */
+const defragmentEngine = defineEngine(async (work) => {
+    refuseDowntime(work);
+    await oneByOneWithSameData(work, 'before the first member was defragmented', (turn) => changeMemberWithChecks(work, turn, defragmentMember));
+    await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false);
+    await requireSameData(work, 'after the last member was defragmented');
+    return successResult(work);
+});
+
+// EXTERNAL MODULE: ./src/plan/state/moved-members.ts
+var moved_members = __webpack_require__(65644);
+// EXTERNAL MODULE: ./src/plan/state/unfinished-turns.ts
+var unfinished_turns = __webpack_require__(57341);
+// EXTERNAL MODULE: ./src/cluster/places.ts
+var cluster_places = __webpack_require__(48864);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
+// EXTERNAL MODULE: ./src/host/refusal.ts
+var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
+var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/dependents.ts
 /** The units that depend on a member's service. sh/lib/dependents.sh records and starts them. */
 
@@ -2094,6 +2639,7 @@ var dependents = __webpack_require__(13817);
 
 
 
+
 /**
  * Returns the hosts on which systemd units depend on etcd, each with those units. They include those that an
  * earlier run has stopped and not started again.
@@ -2105,7 +2651,7 @@ const hostsWithDependentUnits = ({ observed, hosts }) => hosts.flatMap(({ member
     return units.length + leftDown.length > 0 ? { site, units, leftDown } : [];
 });
 /** Returns the advice for units that a second run could not start either. */
-const adviceOnUnitsLeftDown = (serviceName) => `read the journal of each unit there (journalctl -u UNIT) and start it; if they may stay down, run there as root: rm ${cluster_places/* STATE_DIR */.e$}/${serviceName}/dependents-down`;
+const adviceOnUnitsLeftDown = (serviceName) => `read the journal of each unit there (${(0,advised_command/* shell */.vf) `journalctl -u UNIT`}) and start it; if they may stay down, run there as root: ${(0,advised_command/* shell */.vf) `rm ${cluster_places/* STATE_DIR */.e$}/${serviceName}/dependents-down`}`;
 const isRunningState = (state) => state === 'active' || state === 'reloading';
 /**
  * Starts the systemd units that depend on etcd on one host, and waits for them. Returns a clause for each
@@ -2165,10 +2711,292 @@ const resumeDependentsAfterStages = async (stages, context) => {
     if (hosts.length === 0)
         return;
     await context.part('Check the units that depend on etcd', async () => {
-        const down = await Promise.all(hosts.map(async (host) => (await startDependentUnits(context, host)).map((one) => `${host.site.member}: ${one}`)));
+        const down = await Promise.all(hosts.map(async (host) => (await startDependentUnits(context, host)).map((what) => ({ where: host.site.member, what }))));
         if (down.flat().length > 0)
-            throw new src_failure/* Failure */.HR({ ...DEPENDENTS_DOWN, state: 'etcd runs on those hosts', each: down.flat() });
+            throw new src_failure/* Failure */.HR({
+                ...DEPENDENTS_DOWN,
+                state: 'etcd runs on those hosts',
+                ...(0,src_failure/* listOfProblems */.wV)(down.flat()),
+            });
     });
+};
+
+// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
+var drop_in_text = __webpack_require__(50163);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/plan/checks/links.ts
+var links = __webpack_require__(19180);
+// EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
+var outdated_list = __webpack_require__(45612);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/recovery/start-elsewhere.ts
+var start_elsewhere = __webpack_require__(84422);
+// EXTERNAL MODULE: ./src/plan/release/crashes.ts
+var crashes = __webpack_require__(63582);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/state/hosts.ts
+var state_hosts = __webpack_require__(7234);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
+var risks = __webpack_require__(49689);
+;// CONCATENATED MODULE: ./src/apply/tasks.ts
+/** Turns the stages of a plan into tasks for the engine. */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+/** Checks whether a member has an unconfirmed change, and its last step toward TLS was that of the peers. */
+const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
+const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === true;
+const versionAfter = ({ desired: { release }, observed, plan }, member) => release.kept || isHeldBack(plan, member.name)
+    ? (0,versions/* servedVersion */.aw)((0,state_hosts/* hostOf */.w)(observed, member), observed.cluster)
+    : release.version;
+/** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
+const rollTask = ({ desired, observed, plan }) => {
+    const rolling = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
+    const { cluster } = observed;
+    // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
+    const moved = cluster === undefined ? (0,start_elsewhere/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
+    const addressChange = ({ name }) => {
+        const move = moved.find(({ member }) => member.name === name);
+        if (move === undefined || !rolling.includes(name))
+            return {};
+        const to = (0,moved_members/* peerUrlsAfterMove */.yr)(move);
+        return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } };
+    };
+    const upgradesFrom = plan.upgrade && (0,crashes/* versionBeforeUpgrade */.S)(plan.upgrade);
+    return {
+        members: desired.members.map((member) => ({
+            ...addressChange(member),
+            name: member.name,
+            votes: isVoter(observed, member),
+            mendsLinks: (0,links/* linksMendedBy */.cQ)(desired, observed, member),
+            version: versionAfter({ desired, observed, plan }, member),
+            quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
+            roll: rolling.includes(member.name),
+            unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
+            ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
+            ...outdatedListField(observed, member.name),
+            ...(upgradesFrom !== undefined &&
+                !rolling.includes(member.name) &&
+                restartsField(observed, member.name, plan)),
+        })),
+        upgradesFrom,
+        clusterId: cluster?.clusterId ?? '',
+        full: (0,risks/* fullDatabases */.MA)(observed),
+        minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
+    };
+};
+/**
+ * Builds the engine's task for confirming or reverting the unconfirmed changes of an earlier run. If the plan
+ * only brings back members that are stopped or whose certificates are rejected, the task gets the act
+ * `renew`: there may be no quorum to read the member list.
+ */
+const leftoversTask = (input) => {
+    const task = rollTask(input);
+    return {
+        ...task,
+        // `roll` gets a member rolled back. One that is held back must not keep new files for its next start.
+        members: task.members.map((member) => ({
+            ...member,
+            roll: member.roll || isHeldBack(input.plan, member.name),
+        })),
+        ...((0,plan/* bringsMembersBack */.U1)(input.plan) ? { act: 'renew' } : {}),
+    };
+};
+/**
+ * Builds the engine's task for renewing certificates. It requires no version, because a rolling restart may
+ * have upgraded the members since `observed` was read.
+ */
+const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
+    members: members.map((member) => {
+        const { name } = member;
+        const renewal = renewals.find((item) => item.member === name);
+        return {
+            name,
+            votes: isVoter(observed, member),
+            // Any version will do: the process must only stay the same, and a roll may have upgraded it.
+            version: '',
+            roll: renewal !== undefined,
+            cutOff: renewal?.cutOff ?? false,
+            unconfirmed: hasUnconfirmedChangeOn(observed, name),
+            ...outdatedListField(observed, name),
+        };
+    }),
+    act: 'renew',
+    leftOut: (observed.cluster?.members ?? [])
+        .filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
+        .map(({ id }) => id),
+    clusterId: observed.cluster?.clusterId ?? '',
+    full: (0,risks/* fullDatabases */.MA)(observed),
+    minorUpgrade: false,
+});
+/** Builds the engine's task for a defragmentation: all members, with `roll` on those in `items`. */
+const defragmentTask = ({ desired: { members }, observed }, items) => ({
+    members: members.map((member) => ({
+        name: member.name,
+        votes: isVoter(observed, member),
+        version: '',
+        roll: items.some((item) => item.member === member.name),
+        ...outdatedListField(observed, member.name),
+    })),
+    act: 'defragment',
+    clusterId: observed.cluster?.clusterId ?? '',
+    full: (0,risks/* fullDatabases */.MA)(observed),
+    minorUpgrade: false,
+});
+/**
+ * Builds the engine's task for adding or removing members, or moving their data. `moving` are the members
+ * that this is done to, and `staying` are all others.
+ */
+const memberTask = ({ desired, observed }, act, { staying, moving }) => {
+    const { version } = desired.release;
+    // Half-way through a change of release, new members get the oldest, and the others keep what they run.
+    const kept = observed.cluster?.statuses?.some((status) => status.version !== version) ? '' : version;
+    return {
+        members: [
+            ...staying.map((member) => ({
+                name: member.name,
+                votes: isVoter(observed, member),
+                version: kept,
+                roll: false,
+                ...outdatedListField(observed, member.name),
+            })),
+            ...moving.map(({ member, ...how }) => ({
+                name: member.name,
+                ...how,
+                votes: act !== 'join' && isVoter(observed, member),
+                version: act === 'join' ? version : kept,
+                roll: true,
+                // A joining member starts with empty data, so its member list cannot be outdated.
+                ...(act === 'join' ? {} : outdatedListField(observed, member.name)),
+            })),
+        ],
+        act,
+        clusterId: observed.cluster?.clusterId ?? '',
+        full: (0,risks/* fullDatabases */.MA)(observed),
+        minorUpgrade: false,
+    };
+};
+/** The plan has judged the restarts of an upgraded member up to now, and the engine watches for more. */
+const restartsField = (observed, name, { upgrade }) => upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
+    ? { restartsAtPlan: (0,state_hosts/* hostOf */.w)(observed, { name }).service.restarts }
+    : {};
+/** A member whose raft uses an outdated member list must not lead. */
+const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
+const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl))?.isLearner !== true;
+const hasUnconfirmedChangeOn = ({ hosts }, name) => hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true);
+
+;// CONCATENATED MODULE: ./src/apply/stages/finish-turns.ts
+
+
+
+
+
+
+
+
+/** Returns the members that have left the cluster in a turn that is unfinished. */
+const removedMembers = ({ observed }) => (0,unfinished_turns/* recordedTurns */.d)(observed).flatMap(({ member: name, act, removal }) => act === 'remove' && removal
+    ? (0,moved_members/* memberOfRow */.I6)({ id: removal.id, name, peerUrls: [], clientUrls: [removal.endpoint], isLearner: false })
+    : []);
+/**
+ * Completes the soak and `after-member` where an earlier run did not. `afterEach` takes the steps that only
+ * some operations have. Throws Failure.
+ */
+const finishTurns = (items, context, afterEach) => {
+    const { desired, observed } = context;
+    // The others may be what a later stage adds or repairs.
+    const asked = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => observed.cluster?.statuses?.some(({ member }) => member === name));
+    const task = defragmentTask({ desired: { ...desired, members: asked }, observed }, []);
+    const members = items.map(({ member }) => member);
+    const engine = defineEngine((work) => finishEarlierTurns(work, members, async (member) => afterEach?.(work, member)));
+    const isDefrag = desired.operation === 'defrag';
+    return context.runEngine(isDefrag ? task : { ...task, act: desired.operation === 'reboot' ? 'reboot' : 'restart' }, waitingForDependentUnits(context, engine), isDefrag ? DEFRAGMENT_RULES : ROLL_RULES, { asked, gone: removedMembers(context) });
+};
+
+// EXTERNAL MODULE: ./src/host/restore.ts
+var restore = __webpack_require__(30132);
+// EXTERNAL MODULE: ./src/host/roll.ts
+var roll = __webpack_require__(33411);
+;// CONCATENATED MODULE: ./src/host/temporary.ts
+/** Deletes the temporary files and directories that a power loss or a dead run has left. */
+
+
+
+/**
+ * Keeps the files and directories that are in use (sh/lib/temporary.sh lists them). The caller must hold the
+ * service's lock. Throws Failure.
+ */
+const removeTemporary = async (site, snapshotDir, { roots = roll/* ROOTS */.GH, locks = '/run/etcd-deploy' } = {}) => {
+    const { layout } = site;
+    const label = 'delete the temporary files of an earlier run';
+    const args = [(0,roll/* rollStateDir */.OL)(layout, roots), layout.binDir, layout.caDir, snapshotDir, locks];
+    await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['remove-temporary'], args, timeoutMs: 90_000 });
+};
+
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(87452);
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
+// EXTERNAL MODULE: ./src/apply/context.ts
+var apply_context = __webpack_require__(98655);
+;// CONCATENATED MODULE: ./src/host/loaded.ts
+/** The record of the files that a running member has loaded (sh/lib/loaded.sh). */
+
+
+
+/**
+ * Records the checksums of a running member's unit and of these files. Skips each that may have changed since
+ * it was loaded. Throws Failure.
+ */
+const recordLoadedFiles = async (site, paths) => {
+    const { serviceName } = site.layout;
+    await (0,refusal/* runScript */.j3)(site, {
+        label: 'record the checksums of the loaded files',
+        script: scripts.sh['record-loaded'],
+        args: [`${cluster_places/* STATE_DIR */.e$}/${serviceName}`, serviceName, cluster_places/* UNIT_DIR */.vC, ...paths],
+        timeoutMs: 15_000,
+    });
+};
+
+;// CONCATENATED MODULE: ./src/apply/record-loaded.ts
+
+
+
+
+/**
+ * Records which files the verified and the new members run with, so that later plans can compare contents
+ * instead of times. An error does not fail the run: without a record, the times decide.
+ */
+const recordWhatMembersLoaded = async (stages, context) => {
+    const running = (0,stage/* membersIn */.Jp)(stages, 'verify', 'join');
+    await Promise.all(context.hosts
+        .filter(({ site }) => running.includes(site.member))
+        .map(({ site }) => recordLoadedFiles(site, filesReadAtStart(site, context)).catch((error) => context.debug((0,src_failure/* errorSentence */.O8)(error)))));
+};
+const filesReadAtStart = ({ member, layout }, { observed }) => {
+    if (layout.adopted === undefined)
+        return [(0,cluster_places/* tlsFilePaths */.kT)(layout).ca];
+    const { ca, peerCa } = layout.adopted.files;
+    const config = observed.hosts.find((host) => host.member === member)?.adopted?.config?.path ?? '';
+    return [...new Set([ca.path, peerCa.path, config, (0,cluster_places/* overridePaths */.zY)(layout).config])].filter(Boolean);
 };
 
 // EXTERNAL MODULE: ./src/host/data.ts
@@ -2185,8 +3013,6 @@ var changes = __webpack_require__(51766);
 var retired_units = __webpack_require__(95747);
 // EXTERNAL MODULE: ./src/plan/state/bootstrap-marker.ts
 var bootstrap_marker = __webpack_require__(88738);
-// EXTERNAL MODULE: ./src/plan/state/hosts.ts
-var state_hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/observe/health/percentiles.ts
 var percentiles = __webpack_require__(17947);
 ;// CONCATENATED MODULE: ./src/apply/disk.ts
@@ -2266,8 +3092,6 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
     return stdout.trim() === 'accepted' ? { kind: 'accepted' } : { kind: 'refused', said: stderr };
 };
 
-// EXTERNAL MODULE: ./src/plan/stage.ts
-var stage = __webpack_require__(74445);
 ;// CONCATENATED MODULE: ./src/apply/release.ts
 
 
@@ -2426,8 +3250,6 @@ var tls = __webpack_require__(30979);
 var poll = __webpack_require__(99136);
 // EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var api_etcdctl = __webpack_require__(50322);
-// EXTERNAL MODULE: ./src/cluster/desired.ts
-var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
 ;// CONCATENATED MODULE: ./src/etcd/settings/initial-check.ts
@@ -2503,6 +3325,7 @@ const timeToJoin = ({ desired, observed }) => {
 
 
 
+
 /**
  * Runs a correction on a host, and throws Failure if the member accepted peer connections before but no
  * longer does. etcd reads its key at each handshake, so a wrong mode or owner breaks new connections.
@@ -2566,13 +3389,13 @@ const exitFailure = ({ member, site }, state) => new src_failure/* Failure */.HR
     what: `etcd did not start`,
     where: `${member.name} (${site.target})`,
     why: `systemd reports ${state.activeState}/${state.subState}, result ${state.result || 'unknown'}`,
-    next: `see the last lines of its journal (journalctl -u ${site.layout.serviceName}) in the log and fix the reported error`,
+    next: `see the last lines of its journal (${(0,advised_command/* shell */.vf) `journalctl -u ${site.layout.serviceName}`}) in the log and fix the reported error`,
     member: member.name,
 });
 const timeoutFailure = ({ member, site }, names, timeoutMs) => new src_failure/* Failure */.HR({
-    what: `etcd was started but did not join the cluster within ${(0,format/* formatDuration */.a3)(timeoutMs)}`,
+    what: `etcd was started but did not join the cluster within ${(0,format/* formatDuration */.a3)(timeoutMs)} (health-timeout)`,
     where: names,
-    next: `see the last lines of the journal (journalctl -u ${site.layout.serviceName}) in the log, and check that the peer port is open between the hosts`,
+    next: `see the last lines of the journal (${(0,advised_command/* shell */.vf) `journalctl -u ${site.layout.serviceName}`}) in the log, and check that the peer port is open between the hosts`,
     member: member.name,
 });
 
@@ -2823,7 +3646,7 @@ const readServiceState = ({ siteOf }, { name }) => {
 /** Returns undefined if the metrics are not available. */
 const readMetrics = async (hosts, member) => {
     const ask = metricsClientFor(hosts, member);
-    return ask && (0,loopback/* readMetricsPort */.V_)(ask, COMMAND_MS);
+    return ask && (0,loopback/* readMetricsPort */.V_)(ask, COMMAND_MS, { withStart: true });
 };
 /** Returns undefined if there is no session to the member's host. */
 const metricsClientFor = ({ siteOf, loopbackOf }, { name }) => {
@@ -2982,6 +3805,7 @@ const answerInTime = async (work) => {
 
 
 
+
 const start_POLL_INTERVAL_MS = 200;
 const start_ANSWER_MS = 3000;
 const KEEP_RUNNING = 'the members that were started keep running';
@@ -3083,7 +3907,7 @@ const startFailure = (ended, hasQuorum) => new src_failure/* Failure */.HR({
     why: ended[0]?.why,
     state: KEEP_RUNNING,
     ...thenRunAgain({
-        next: `read the last lines of its journal in the log (journalctl -u ${ended[0]?.host.site.layout.serviceName}) and fix the reported error`,
+        next: `read the last lines of its journal in the log (${(0,advised_command/* shell */.vf) `journalctl -u ${ended[0]?.host.site.layout.serviceName ?? 'UNIT'}`}) and fix the reported error`,
     }),
     member: ended[0]?.host.member.name,
 });
@@ -3092,7 +3916,7 @@ const noQuorumFailure = (context, hosts) => new src_failure/* Failure */.HR({
     where: (0,apply_context/* namesOfHosts */.Z2)(hosts),
     state: KEEP_RUNNING,
     ...thenRunAgain({
-        next: `read the last lines of the journal in the log (journalctl -u ${hosts[0]?.site.layout.serviceName}), and check that the peer port is open between the hosts`,
+        next: `read the last lines of the journal in the log (${(0,advised_command/* shell */.vf) `journalctl -u ${hosts[0]?.site.layout.serviceName ?? 'UNIT'}`}), and check that the peer port is open between the hosts`,
     }),
     member: hosts[0]?.member.name,
 });
@@ -3208,142 +4032,6 @@ const letOldMembersServe = async (context, started) => {
 
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
-;// CONCATENATED MODULE: ./src/engine/engine.ts
-
-
-
-
-
-
-
-
-
-const ROLL_RULES = { judgeMember: judgeMember, judgeCluster: judgeCluster, nextMember: nextMember };
-/**
- * Wraps a procedure as an `Engine`: creates the state, makes the first observation, and ends the last phase.
- */
-const defineEngine = (procedure) => async (task, policy, driver, signal, rules = ROLL_RULES, listener = {}) => {
-    const work = createState(task, policy, driver, signal, rules, listener);
-    try {
-        await identifyMembers(work);
-        const result = await procedure(work);
-        endPhase(work, true);
-        return result;
-    }
-    catch (error) {
-        endPhase(work, false);
-        throw error;
-    }
-};
-/**
- * Records the member IDs, which later observations must match, and transfers leadership away from a member
- * with an outdated member list. Waits for the member list only if the plan saw a quorum, and continues if no
- * member returns it. Throws RollFailure if no observation succeeds, if leadership cannot be transferred, or
- * if the run is cancelled.
- */
-const identifyMembers = async (work) => {
-    const { driver, policy, task, ids } = work;
-    enterPhase(work, '', 'look');
-    const recordIds = (view) => {
-        for (const { name } of task.members) {
-            const id = findMemberId(view, name);
-            if (id !== undefined)
-                ids.set(name, id);
-        }
-        return view.listed ? PASSED : notYet('no healthy member returned the member list');
-    };
-    // Without a quorum at planning time there is no point in waiting: only this change can restore it.
-    const wait = task.clusterId === '' ? 0 : policy.timeoutMs;
-    const { verdict, view, cancelled } = await waitFor(work, recordIds, { until: driver.now() + wait });
-    if (cancelled)
-        throw cancelledBefore(work, wordsForTask(task).began);
-    if (view)
-        await moveLeadershipIfOutdated(work, view);
-    if (!verdict.ok && !view)
-        throw rollFailure(work, { what: wordsForTask(task).cannot, why: verdict.reason });
-};
-/**
- * Waits until all members but `except` are healthy and, with `soak`, have stayed so. Otherwise throws
- * RollFailure with the message `what`.
- */
-const waitForCluster = async (work, except, what, soak = true) => {
-    const { driver, policy } = work;
-    enterPhase(work, '', 'whole cluster');
-    const until = driver.now() + policy.timeoutMs + policy.soakMs;
-    const wait = soak ? { until, steadyMs: policy.soakMs } : { until };
-    const { verdict, cancelled } = await waitFor(work, judgeAllExcept(work, except), wait);
-    if (cancelled)
-        throw cancelledBefore(work, 'the health check of the whole cluster had finished');
-    if (verdict.ok)
-        return;
-    throw rollFailure(work, { what, ...refusalFacts(verdict) });
-};
-const HASH_ATTEMPTS = 4;
-/**
- * Compares the HashKV of all members at one revision, with retries. Returns true if they match, and otherwise
- * throws RollFailure. Unless `compare` is `always`, returns false without comparing if a member is unhealthy
- * and the remaining changes may still repair it.
- */
-const requireSameData = async (work, when, compare = 'if all are healthy') => {
-    const { driver, policy } = work;
-    enterPhase(work, '', 'compare data');
-    let why = '';
-    let step;
-    for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
-        if (work.signal.aborted)
-            throw cancelledBefore(work, `the data was compared ${when}`);
-        if (attempt > 0)
-            await driver.sleep(policy.pollMs * attempt, work.signal);
-        try {
-            const { view } = await observe(work);
-            const sick = unhealthyMembers(work, view, undefined);
-            if (sick.length > 0 && remainingMembers(work).length > 0 && compare !== 'always') {
-                driver.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`);
-                return false;
-            }
-            const pace = (0,divergence/* hashPaceFor */.FG)(view.members.flatMap(({ status }) => status ?? []));
-            const hashes = await callKeepingCachedView(work, () => driver.hashKv(newestRevision(view), pace));
-            const verdict = judgeSameData(hashes, view);
-            if (verdict.ok)
-                return true;
-            why = describeRefusal(verdict);
-            if (verdict.final) {
-                step = divergence/* DIVERGED_STEP */.oJ;
-                break;
-            }
-        }
-        catch (error) {
-            why = (0,src_failure/* errorClause */.Y7)(error);
-        }
-    }
-    throw rollFailure(work, {
-        what: `could not verify that the members have the same data ${when}`,
-        why,
-        ...step,
-    });
-};
-/**
- * Like `oneByOne`, but compares the members' data first, or else as soon as all are healthy. Only a repair
- * goes ahead without that, and the listener is told. Throws RollFailure.
- */
-const oneByOneWithSameData = async (work, when, act) => {
-    let compared = await requireSameData(work, when);
-    await oneByOne(work, async (turn) => {
-        const { member, sick, whySick } = turn;
-        const order = `${member} goes first, whatever the plan's order, because it is unhealthy (${whySick})`;
-        if (sick.length === 0)
-            compared ||= await requireSameData(work, `before ${member} was touched`, 'always');
-        else if (compared)
-            work.driver.say(order);
-        else
-            work.listener.leftOut?.(`the members' data was not compared before the restart of ${member}: ${order}`);
-        await act(turn);
-        // A member that was down may come back with different data.
-        if (sick.length > 0)
-            compared = false;
-    });
-};
-
 ;// CONCATENATED MODULE: ./src/engine/swap.ts
 // The steps that a roll and a renewal share: start the revert timer, swap the files, and confirm them. What
 // happens between the swap and the confirmation is their own.
@@ -3418,11 +4106,11 @@ const stepOrRevert = async (work, pending, { phase, what, call, started = false 
  * Makes a member's new files final: stops the revert timer and writes the text `done` to the host's journal.
  * Throws RollFailure if the timer has fired already or the host does not respond.
  */
-const confirmSwap = async (work, pending, done) => {
+const confirmSwap = async (work, pending, confirmation) => {
     const { member, armedUntil } = pending;
     const words = swapWords(work);
     enterPhase(work, member, 'confirm');
-    const outcome = await sendConfirmation(work, pending, done);
+    const outcome = await sendConfirmation(work, pending, confirmation);
     if (outcome === 'confirmed')
         return;
     if (outcome === 'reverted') {
@@ -3495,7 +4183,7 @@ const renewMember = async (work, turn, prove) => {
     await verifyOrRollBack(work, turn, pending, prove);
     if (!wasCutOff(work, member))
         await soakOrRevert(work, turn, pending, view);
-    await confirmSwap(work, pending, 'certificate renewed, without a restart');
+    await confirmSwap(work, pending, { done: 'certificate renewed, without a restart', isSoaked: true });
     work.rolled.push(member);
     endPhase(work, true);
 };
@@ -3662,6 +4350,7 @@ const judgeRenewed = (work, view, index) => {
 
 
 
+
 /** The pause between attempts, each of which starts several processes on a host. */
 const members_RETRY_MS = 500;
 /**
@@ -3735,6 +4424,7 @@ const startLearnerAndCatchUp = async (work, member, { before, runs }) => {
             throw cancelledBefore(work, `${member} had caught up; ${STILL_A_LEARNER}`);
         if (hasExited(waited) && again < MAX_START_RETRIES)
             continue;
+        const isCopying = waited.verdict.condition === 'caught up';
         const why = await whyUnhealthy(work, member, waited.verdict.reason, waited.view);
         throw rollFailure(work, {
             what: 'it did not catch up with the others',
@@ -3742,6 +4432,7 @@ const startLearnerAndCatchUp = async (work, member, { before, runs }) => {
             why,
             shown: true,
             state: STILL_A_LEARNER,
+            ...(isCopying && waitLonger(`${member} was still copying the data`)),
         });
     }
 };
@@ -3815,15 +4506,8 @@ const joinMember = async (work, member, before, beforePromotion) => {
     return id;
 };
 const soakNewVoter = async (work, member) => {
-    const { driver, policy } = work;
-    enterPhase(work, member, 'join');
-    const { verdict, cancelled } = await waitFor(work, steadyMemberCheck(work, memberRequirements(work, member)), {
-        until: driver.now() + policy.timeoutMs + policy.soakMs,
-        steadyMs: policy.soakMs,
-        closely: [member],
-        onCancel: 'finish',
-        onPass: (at) => enterPhase(work, member, 'soak', at),
-    });
+    const judge = steadyMemberCheck(work, memberRequirements(work, member));
+    const { verdict, cancelled } = await soakMember(work, member, { judge });
     if (verdict.ok)
         return;
     if (cancelled)
@@ -3909,6 +4593,8 @@ const nextChange = (view, { members }, done, sick) => {
 const MEMBER_RULES = { ...ROLL_RULES, nextMember: nextChange };
 
 ;// CONCATENATED MODULE: ./src/engine/roll.ts
+
+
 
 
 
@@ -4027,6 +4713,12 @@ const checkBeforeRestart = async (work, turn, pending) => {
             why: describeRefusal(verdict),
             blames: verdict.member,
         });
+    const crash = crashStop(work, turn);
+    if (crash) {
+        const { why, blames, kinds, next, nextRun } = crash;
+        const failure = await revertAndExplain(work, pending, { ...trouble, why, blames });
+        throw failure.withFacts({ kinds, next, nextRun });
+    }
     if (voterNames(task).length > 1 &&
         view &&
         findLeader(view)?.name === turn.member &&
@@ -4064,13 +4756,17 @@ const gateAndConfirm = async (work, turn, pending, want) => {
     // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
     if (!isLast && !turn.sick.includes(member))
         await revertIfRegressed(work, pending);
-    const send = () => confirmSwap(work, pending, `rolled, serves ${targetVersion(work, member)}`);
+    const send = () => confirmSwap(work, pending, { done: `${roll_history/* ROLLED_ENTRY */.sh} ${targetVersion(work, member)}`, isSoaked: !isLast });
     await (isLast ? send() : callKeepingCachedView(work, send));
     if (!isLast)
         return noteConfirmed(work, member);
-    const wait = { until: driver.now() + policy.timeoutMs, steadyMs: policy.soakMs };
+    const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, steadyMs: policy.soakMs };
     const soaked = await waitFor(work, judge, { ...common, ...wait });
-    if (!soaked.verdict.ok && !soaked.cancelled) {
+    if (soaked.cancelled && !soaked.verdict.ok) {
+        work.rolled.push(member);
+        throw cancelledBefore(work, `the soak of ${member} was over`);
+    }
+    if (!soaked.verdict.ok) {
         const why = await whyUnhealthy(work, member, soaked.verdict.reason, soaked.view);
         throw rollFailure(work, {
             what: 'it did not stay healthy',
@@ -4100,7 +4796,7 @@ const revertReason = ({ verdict, cancelled, view }, timeoutMs) => {
     if (cancelled)
         return { what: 'the run was cancelled before it was confirmed', seen: view };
     const why = verdict.ok ? '' : verdict.reason;
-    const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s`;
+    const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s (health-timeout)`;
     return { what: `it did not become healthy after its restart${late}`, why, seen: view };
 };
 /**
@@ -4230,158 +4926,6 @@ const stageAdoptedPairs = async (context, { member, site }) => {
     const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]));
     await stagePairsInPlace(site, rights, [...distinct.values()]);
 };
-
-// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
-var drop_in_text = __webpack_require__(50163);
-// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
-var flags = __webpack_require__(25813);
-// EXTERNAL MODULE: ./src/plan/checks/links.ts
-var links = __webpack_require__(19180);
-// EXTERNAL MODULE: ./src/plan/members/outdated-list.ts
-var outdated_list = __webpack_require__(45612);
-// EXTERNAL MODULE: ./src/plan/plan.ts
-var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/recovery/start-elsewhere.ts
-var start_elsewhere = __webpack_require__(84422);
-// EXTERNAL MODULE: ./src/plan/state/member-list.ts
-var member_list = __webpack_require__(98872);
-// EXTERNAL MODULE: ./src/plan/state/moved-members.ts
-var moved_members = __webpack_require__(65644);
-// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
-var risks = __webpack_require__(49689);
-;// CONCATENATED MODULE: ./src/apply/tasks.ts
-/** Turns the stages of a plan into tasks for the engine. */
-
-
-
-
-
-
-
-
-
-
-
-/** Checks whether a member has an unconfirmed change, and its last step toward TLS was that of the peers. */
-const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
-/** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
-const rollTask = ({ desired, observed, plan }) => {
-    const rolling = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
-    const { cluster } = observed;
-    // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
-    const moved = cluster === undefined ? (0,start_elsewhere/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
-    const addressChange = ({ name }) => {
-        const move = moved.find(({ member }) => member.name === name);
-        if (move === undefined || !rolling.includes(name))
-            return {};
-        const to = (0,moved_members/* peerUrlsAfterMove */.yr)(move);
-        return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } };
-    };
-    return {
-        members: desired.members.map((member) => ({
-            ...addressChange(member),
-            name: member.name,
-            votes: isVoter(observed, member),
-            mendsLinks: (0,links/* linksMendedBy */.cQ)(desired, observed, member),
-            version: desired.release.version,
-            quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
-            roll: rolling.includes(member.name),
-            unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
-            ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
-            ...outdatedListField(observed, member.name),
-        })),
-        clusterId: cluster?.clusterId ?? '',
-        full: (0,risks/* fullDatabases */.MA)(observed),
-        minorUpgrade: plan.upgrade?.minor ?? false,
-    };
-};
-/**
- * Builds the engine's task for confirming or reverting the unconfirmed changes of an earlier run. If the plan
- * only brings back members that are stopped or whose certificates are rejected, the task gets the act
- * `renew`: there may be no quorum to read the member list.
- */
-const leftoversTask = (input) => ({
-    ...rollTask(input),
-    ...((0,plan/* bringsMembersBack */.U1)(input.plan) ? { act: 'renew' } : {}),
-});
-/**
- * Builds the engine's task for renewing certificates. It requires no version, because a rolling restart may
- * have upgraded the members since `observed` was read.
- */
-const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
-    members: members.map((member) => {
-        const { name } = member;
-        const renewal = renewals.find((item) => item.member === name);
-        return {
-            name,
-            votes: isVoter(observed, member),
-            // Any version will do: the process must only stay the same, and a roll may have upgraded it.
-            version: '',
-            roll: renewal !== undefined,
-            cutOff: renewal?.cutOff ?? false,
-            unconfirmed: hasUnconfirmedChangeOn(observed, name),
-            ...outdatedListField(observed, name),
-        };
-    }),
-    act: 'renew',
-    leftOut: (observed.cluster?.members ?? [])
-        .filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
-        .map(({ id }) => id),
-    clusterId: observed.cluster?.clusterId ?? '',
-    full: (0,risks/* fullDatabases */.MA)(observed),
-    minorUpgrade: false,
-});
-/** Builds the engine's task for a defragmentation: all members, with `roll` on those in `items`. */
-const defragmentTask = ({ desired: { members }, observed }, items) => ({
-    members: members.map((member) => ({
-        name: member.name,
-        votes: isVoter(observed, member),
-        version: '',
-        roll: items.some((item) => item.member === member.name),
-        ...outdatedListField(observed, member.name),
-    })),
-    act: 'defragment',
-    clusterId: observed.cluster?.clusterId ?? '',
-    full: (0,risks/* fullDatabases */.MA)(observed),
-    minorUpgrade: false,
-});
-/**
- * Builds the engine's task for adding or removing members, or moving their data. `moving` are the members
- * that this is done to, and `staying` are all others.
- */
-const memberTask = ({ desired, observed }, act, { staying, moving }) => {
-    const { version } = desired.release;
-    // Half-way through a change of release, new members get the oldest, and the others keep what they run.
-    const kept = observed.cluster?.statuses?.some((status) => status.version !== version) ? '' : version;
-    return {
-        members: [
-            ...staying.map((member) => ({
-                name: member.name,
-                votes: isVoter(observed, member),
-                version: kept,
-                roll: false,
-                ...outdatedListField(observed, member.name),
-            })),
-            ...moving.map(({ member, ...how }) => ({
-                name: member.name,
-                ...how,
-                votes: act !== 'join' && isVoter(observed, member),
-                version: act === 'join' ? version : kept,
-                roll: true,
-                // A joining member starts with empty data, so its member list cannot be outdated.
-                ...(act === 'join' ? {} : outdatedListField(observed, member.name)),
-            })),
-        ],
-        act,
-        clusterId: observed.cluster?.clusterId ?? '',
-        full: (0,risks/* fullDatabases */.MA)(observed),
-        minorUpgrade: false,
-    };
-};
-/** A member whose raft uses an outdated member list must not lead. */
-const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
-const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl))?.isLearner !== true;
-const hasUnconfirmedChangeOn = ({ hosts }, name) => hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true);
 
 // EXTERNAL MODULE: ./src/etcd/storage/database.ts
 var database = __webpack_require__(56555);
@@ -4666,6 +5210,7 @@ var current_member = __webpack_require__(68763);
 
 
 
+
 /*
  * Members of etcd 3.6 save raft snapshots when the cluster version goes down
  * (server/etcdserver/apply/apply.go, ClusterVersionSet). So this file enables a downgrade by one minor
@@ -4748,7 +5293,7 @@ const waitForEachMember = async (context, savers, { what, doing, check }) => {
         return;
     throw raftSnapshotFailure({
         where: namesOf(late),
-        why: `${why}, after ${(0,format/* formatDuration */.a3)(pollOptions.timeoutMs)}`,
+        why: `${why}, after ${(0,format/* formatDuration */.a3)(pollOptions.timeoutMs)} (health-timeout)`,
         ...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the journals of all members')),
         member: late[0]?.name,
     }).withFacts(what === undefined ? {} : { what });
@@ -4782,7 +5327,7 @@ const cancelDowngrade = async ({ desired: { health }, signal }, savers) => {
         what: 'a downgrade of the cluster is still enabled',
         why: `this action enabled it, and could not cancel it: ${why}`,
         state: 'the cluster keeps serving, but accepts no new members',
-        next: 'run again, which cancels it first, or run etcdctl downgrade cancel on a member',
+        next: `run again, which cancels it first, or run ${(0,advised_command/* shell */.vf) `etcdctl downgrade cancel`} on a member`,
         nextRun: {},
     });
 };
@@ -5021,7 +5566,7 @@ const awaitEndByLeader = async (context, members, isWhole) => {
     }
     throw new src_failure/* Failure */.HR({
         what: 'a downgrade of the cluster is still enabled',
-        why: `the leader has not ended it within ${(0,format/* formatDuration */.a3)(pollOptions.timeoutMs)}`,
+        why: `the leader has not ended it within ${(0,format/* formatDuration */.a3)(pollOptions.timeoutMs)} (health-timeout)`,
         state: 'the cluster keeps serving, but accepts no new members',
         ...(0,src_failure/* retryAfter */.P9)('run downgrade cancel with an etcdctl of 3.6'),
     });
@@ -5157,6 +5702,7 @@ const preloadDatabase = (site) => site
 
 
 
+
 const STATUS_TIMEOUT_MS = 3000;
 /**
  * Returns the queries for one member's status and key hash, run on the host of `site`. If that is the
@@ -5172,6 +5718,10 @@ const memberQueriesAt = ({ name, clientUrl }, site) => ({
         return (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)(access, revision)), clientUrl);
     },
 });
+/** Returns the queries for the listed members that are not in `reached`. They run on the host of `site`. */
+const queriesForUnreached = (cluster, reached, site) => cluster.members
+    .filter((row) => !reached.some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)))
+    .flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : memberQueriesAt({ name, clientUrl }, site));
 /**
  * Moves the members that did not answer in the last observation to the end, because each of them costs a
  * timeout.
@@ -5321,17 +5871,23 @@ const takePlannedSnapshots = async (items, context) => {
     }
 };
 /**
- * Compares the data of the member `name` with the other members' before its snapshot, and returns the result.
+ * Compares the data of a member with the other members' before its snapshot, and returns the result.
  * Throws Failure if they differ, even if that member is in the majority. A backup has already compared the
  * data during its observation, and gets that result instead.
  */
-const requireSameDataAsOthers = async ({ observed, hosts, plan }, name) => {
+const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { member: { name }, site: sourceSite }) => {
     if (observed.source)
         return observed.source;
     const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
-    const witnesses = hosts
-        .filter(({ member }) => !joining.includes(member.name))
-        .map(({ currentMember, site }) => memberQueriesAt(currentMember, site));
+    // After a restore, `observed` is about the cluster that is gone.
+    const cluster = desired.operation === 'restore' ? undefined : observed.cluster;
+    const reached = hosts.map(({ currentMember }) => currentMember);
+    const witnesses = [
+        ...hosts
+            .filter(({ member }) => !joining.includes(member.name))
+            .map(({ currentMember, site }) => memberQueriesAt(currentMember, site)),
+        ...(cluster ? queriesForUnreached(cluster, reached, sourceSite) : []),
+    ];
     const others = witnesses.filter((witness) => witness.name !== name);
     const compared = await compareSnapshotSource(witnesses.find((witness) => witness.name === name), answeringFirst(others, observed.cluster), { voters: witnesses.length });
     if (compared.kind !== 'differ')
@@ -5344,9 +5900,10 @@ const requireSameDataAsOthers = async ({ observed, hosts, plan }, name) => {
         kinds: ['data-diverged'],
     });
 };
-const takeAndLogSnapshot = async (context, { member, currentMember, site }, { deletes = [], keeps }) => {
+const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
     const { desired, say, live, startedAt } = context;
-    const compared = await requireSameDataAsOthers(context, member.name);
+    const { member, currentMember, site } = host;
+    const compared = await requireSameDataAsOthers(context, host);
     const access = { endpoint: currentMember.clientUrl };
     const answer = await readStatusOn(site, access);
     if (!answer.ok) {
@@ -5684,144 +6241,6 @@ const installTools = async (items, context) => {
 
 // EXTERNAL MODULE: ./src/cluster/status/alarms.ts
 var status_alarms = __webpack_require__(1991);
-;// CONCATENATED MODULE: ./src/engine/defragment.ts
-
-
-
-
-
-
-
-
-
-
-/**
- * Defragments one member that does not lead, between two health checks, and notes that in its journal. etcd
- * cannot cancel or revert this, so an unknown outcome throws RollFailure only after a wait for the member.
- */
-const defragmentMember = async (work, { member }, before) => {
-    const { driver } = work;
-    await driver.requireRoomToDefragment(member).catch((cause) => {
-        if (work.signal.aborted)
-            throw cancelledBefore(work, `${member} was touched`);
-        throw rollFailure(work, { what: 'it was not defragmented', ...causeFacts(cause), member, cause });
-    });
-    const view = await checkBeforeOutage(work, member, before);
-    const dbSize = findMember(view, member)?.status?.dbSize ?? 0;
-    enterPhase(work, member, 'defragment');
-    try {
-        await driver.defragment(member, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize), work.signal);
-    }
-    catch (cause) {
-        throw await explainInterruption(work, { member, dbSize, cause, view });
-    }
-    const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(work, member, view);
-    if (!verdict.ok) {
-        const what = cancelled
-            ? 'the run was cancelled before it was seen to be healthy again'
-            : 'it has not been healthy since it was defragmented';
-        throw rollFailure(work, { what, ...refusalFacts(verdict), member, inHand: true, cancelled });
-    }
-    const now = databaseSize(after, member) ?? dbSize;
-    work.rolled.push(member);
-    work.listener.defragmented?.({ member, before: dbSize, after: now });
-    await driver
-        .audit(member, `defragmented, from ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} to ${(0,cluster_sizes/* inMebibytes */.Ko)(now)}`)
-        .catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`));
-};
-/**
- * Waits until all members but `except` are healthy, and returns that view. Throws RollFailure if they are not
- * in time, if the member has become the leader again, or if the run is cancelled.
- */
-const checkBeforeOutage = async (work, member, before, except = []) => {
-    const { driver, policy, task } = work;
-    const rest = judgeAllExcept(work, except);
-    const judge = (view, index) => {
-        const leads = voterNames(task).length > 1 && findLeader(view)?.name === member;
-        return leads
-            ? { ok: false, reason: 'it has become the leader again', member, final: true }
-            : rest(view, index);
-    };
-    const wait = { until: driver.now() + policy.timeoutMs, closely: [member] };
-    const { verdict, view, cancelled } = await waitFor(work, judge, wait);
-    if (cancelled)
-        throw cancelledBefore(work, `${member} was touched`);
-    if (verdict.ok)
-        return view ?? before;
-    throw rollFailure(work, { what: `${member} was not ${wordsForTask(task).done}`, ...refusalFacts(verdict) });
-};
-/**
- * Waits, up to a time limit, until a defragmented member has stayed healthy for the soak time without a
- * restart, and returns the verdict. `busyMs` extends the limit for a defragmentation that may still run.
- */
-const waitUntilHealthyAgain = (work, member, before, busyMs = 0) => {
-    const { driver, policy } = work;
-    const seen = findMember(before, member);
-    const process = seen && { pid: seen.mainPid, restarts: seen.restarts };
-    enterPhase(work, member, 'join');
-    return waitFor(work, steadyMemberCheck(work, { ...memberRequirements(work, member), process }), {
-        until: driver.now() + busyMs + policy.timeoutMs + policy.soakMs,
-        steadyMs: policy.soakMs,
-        closely: [member],
-        onCancel: 'finish',
-        onPass: (at) => enterPhase(work, member, 'soak', at),
-    });
-};
-const explainInterruption = async (work, { member, dbSize, cause, view }) => {
-    const cancelled = work.cancelledAt !== undefined;
-    endPhase(work, false);
-    const waited = await waitUntilHealthyAgain(work, member, view, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize));
-    const now = databaseSize(waited.view, member);
-    const size = now === undefined ? '' : `, and its database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(now)} (${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} before)`;
-    endPhase(work, waited.verdict.ok);
-    return rollFailure(work, {
-        what: cancelled
-            ? 'the run was cancelled while it was being defragmented'
-            : 'its defragmentation may not have finished',
-        ...(cancelled ? {} : { why: (0,src_failure/* errorClause */.Y7)(cause) }),
-        member,
-        cause,
-        cancelled,
-        inHand: true,
-        state: waited.verdict.ok
-            ? `it is healthy${size}`
-            : waited.verdict.condition === 'same process'
-                ? waited.verdict.reason
-                : 'it is not healthy yet: if it is still defragmenting, it will respond again when that is done',
-    });
-};
-/** Returns the size of a member's database in bytes, if it responded. */
-const databaseSize = (view, member) => view && findMember(view, member)?.status?.dbSize;
-/**
- * Returns the view of the cluster without database sizes and NOSPACE alarms, so that a full database does not
- * block its own defragmentation. Other alarms are kept.
- */
-const ignoringFullDatabases = (view) => ({
-    ...view,
-    alarms: view.alarms?.filter(({ alarm }) => alarm !== 'NOSPACE'),
-    members: view.members.map((member) => member.status ? { ...member, status: { ...member.status, dbSize: 0 } } : member),
-});
-/** The rules of a defragmentation: those of a roll, except that any unhealthy member blocks it. */
-const DEFRAGMENT_RULES = {
-    judgeMember: (view, want) => judgeMember(ignoringFullDatabases(view), want),
-    judgeCluster: (view, want) => judgeCluster(ignoringFullDatabases(view), want),
-    nextMember: (view, task, done, sick) => {
-        const next = nextMember(view, task, done, []);
-        return next.kind === 'next' && sick[0] ? { kind: 'blocked', ...sick[0] } : next;
-    },
-};
-/**
- * Defragments members one at a time between gates, never while they lead, and the leader last. Needs
- * `DEFRAGMENT_RULES`. Throws RollFailure; a new run continues from there.
- */
-const defragmentEngine = defineEngine(async (work) => {
-    refuseDowntime(work);
-    await oneByOneWithSameData(work, 'before the first member was defragmented', (turn) => changeMemberWithChecks(work, turn, defragmentMember));
-    await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false);
-    await requireSameData(work, 'after the last member was defragmented');
-    return successResult(work);
-});
-
 // EXTERNAL MODULE: ./src/etcd/settings/quota.ts
 var settings_quota = __webpack_require__(97918);
 // EXTERNAL MODULE: ./src/observe/health/commit-probe.ts
@@ -5829,6 +6248,7 @@ var commit_probe = __webpack_require__(31613);
 // EXTERNAL MODULE: ./src/plan/state/database.ts
 var state_database = __webpack_require__(20460);
 ;// CONCATENATED MODULE: ./src/apply/stages/defrag.ts
+
 
 
 
@@ -5925,7 +6345,7 @@ const disarmNoSpaceAlarm = async (items, context) => {
     say('the alarm NOSPACE is disarmed, and a key was written: the cluster accepts writes again');
 };
 const RUN_HEALTH = {
-    next: 'run operation: health, which explains that alarm',
+    next: 'run the health operation, which explains that alarm',
     nextRun: (0,src_failure/* runOf */.ng)('health'),
 };
 const disarmFailure = (facts) => new src_failure/* Failure */.HR({
@@ -5939,7 +6359,7 @@ const stillFullFailure = (name, { dbSize, dbSizeInUse, quota }) => disarmFailure
     ...(dbSizeInUse < quota / 2
         ? src_failure/* RESUME */.IY
         : {
-            next: 'delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run etcdctl alarm disarm and ' +
+            next: `delete keys that are not needed (deletes still work) and run again; if all are needed, stop the clients that write, run ${(0,advised_command/* shell */.vf) `etcdctl alarm disarm`} and ` +
                 'deploy with a larger --quota-backend-bytes in etcd-args',
             nextRun: {},
         }),
@@ -6339,7 +6759,7 @@ const tryPutTransaction = async ({ etcdctl, where }, puts) => {
         return 'tooLarge';
     const why = (0,src_text/* visibleLine */.P8)((0,replies/* etcdctlError */.W3)(result));
     const step = (0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? {
-        next: 'check the cluster with operation: health, then run again to write the rest',
+        next: 'check the cluster with the health operation, then run again to write the rest',
         nextRun: (0,src_failure/* runOf */.ng)('health'),
     };
     throw new src_failure/* Failure */.HR({ what: 'cannot write the keys', where, why, ...step });
@@ -6406,13 +6826,17 @@ const writeKeys = async (items, context) => {
 var observe_raft_members = __webpack_require__(87503);
 // EXTERNAL MODULE: ./src/host/connections.ts
 var connections = __webpack_require__(29403);
+// EXTERNAL MODULE: ./src/host/turn-marker.ts
+var turn_marker = __webpack_require__(66538);
 ;// CONCATENATED MODULE: ./src/host/revert.ts
 
 
 
 
 
-const SEE_JOURNAL = 'see the journal of that host (journalctl -t etcd-deploy)';
+
+
+const SEE_JOURNAL = `see the journal of that host (${(0,advised_command/* shell */.vf) `journalctl -t etcd-deploy`})`;
 /**
  * Saves the member's current files in `previous/`, readable only by root, and starts the revert timer on its
  * host. Unless the change is confirmed within `seconds`, the host restores the files and restarts the service
@@ -6447,13 +6871,13 @@ const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
 };
 /**
  * Confirms a change: removes the revert timer, the saved files and the staged files. Then writes `line`,
- * unless it is empty, to the host's journal.
+ * unless it is empty, to the host's journal. The marker file of `turn` is written before the confirmation.
  *
  * Returns `reverted` if the host has already reverted the change. Otherwise returns `confirmed`, even if no
  * timer was set, so the call can be repeated. Throws Failure, also while a revert is in progress.
  */
-const disarmRevert = async (site, line = '', roots = roll/* ROOTS */.GH) => {
-    const args = [...revertArguments(site.layout, roots), line];
+const disarmRevert = async (site, line = '', roots = roll/* ROOTS */.GH, turn) => {
+    const args = [...revertArguments(site.layout, roots), line, turn ? (0,turn_marker/* turnMarkerText */.PI)(turn) : ''];
     const { stdout } = await (0,refusal/* runScript */.j3)(site, {
         ...stateFolderCommand('confirm the change', scripts.sh.disarm, args),
         failures: {
@@ -6483,7 +6907,7 @@ const revertNow = async (site, roots = roll/* ROOTS */.GH) => {
             ...(0,roll/* lockFailures */.x2)(state),
             21: {
                 why: stderr.trim().split('\n').slice(-3).join(' / ') || 'its script ended with an error',
-                next: `fix that error: the host keeps retrying by itself (systemctl status ${(0,roll/* revertUnit */.vr)(layout.serviceName)}-again)`,
+                next: `fix that error: the host keeps retrying by itself (${(0,advised_command/* shell */.vf) `systemctl status ${(0,roll/* revertUnit */.vr)(layout.serviceName)}-again`})`,
             },
         }),
     });
@@ -6563,9 +6987,12 @@ const deleteBaseline = async (site) => {
 
 // EXTERNAL MODULE: ./src/observe/health/client-port.ts + 1 modules
 var health_client_port = __webpack_require__(21744);
+// EXTERNAL MODULE: ./src/health/signal.ts
+var signal = __webpack_require__(34144);
 // EXTERNAL MODULE: ./src/observe/health/host-signals.ts
 var host_signals = __webpack_require__(90605);
 ;// CONCATENATED MODULE: ./src/apply/health-hosts.ts
+
 
 
 
@@ -6589,7 +7016,7 @@ const readHostForGate = async (site) => {
         };
     }
     catch (error) {
-        return { signals: { host: { ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) } } };
+        return { signals: { host: (0,signal/* unexpectedGap */.wu)((0,src_failure/* errorClause */.Y7)(error)) } };
     }
 };
 /** Implements the engine's `HealthHosts` over SSH. `memberOf` returns a member at its current address. */
@@ -6742,7 +7169,7 @@ const observeMemberOnce = async (hosts, member, asked, close) => {
         readMetrics(hosts, member),
     ]);
     const service = state.ok ? state.value : undefined;
-    const { peers, clusterVersion } = reported ?? {};
+    const { peers, clusterVersion, startedAt } = reported ?? {};
     return {
         why: state.ok ? '' : state.reason,
         clusterVersion,
@@ -6757,6 +7184,7 @@ const observeMemberOnce = async (hosts, member, asked, close) => {
             status: status.ok ? status.value : undefined,
             reason: status.ok ? '' : status.reason,
             ...(peers === undefined ? {} : { peers }),
+            ...(startedAt !== undefined && { startedAt }),
         },
     };
 };
@@ -6899,7 +7327,7 @@ const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure *
  * Implements the engine's ClusterDriver on real hosts over SSH. Files to swap in must already be staged on
  * each host. All calls throw Failure.
  */
-const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, writeGap, lastWords, say, }) => {
+const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, turns, writeGap, lastWords, say, }) => {
     const byName = new Map(sites.map((site) => [site.member, site]));
     const siteOf = (name) => {
         const site = byName.get(name);
@@ -6955,10 +7383,10 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
         swap: (name) => (0,roll/* swapStaged */.Ev)(siteOf(name)),
         restart: (name) => (0,service/* restartService */.PE)(siteOf(name)).finally(() => onRestarted(name)),
         noteRestart: onRestarted,
-        disarm: async (name, done) => {
+        disarm: async (name, done, turn) => {
             const site = siteOf(name);
             const line = done === undefined ? '' : (0,service/* auditLine */.kk)(site, auditEntry(done));
-            const outcome = await disarmRevert(site, line);
+            const outcome = await disarmRevert(site, line, roll/* ROOTS */.GH, turn);
             if (outcome === 'reverted')
                 onReverted(name);
             return outcome;
@@ -6986,6 +7414,7 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
         },
         health: sshHealthHosts(sites, memberOf),
         lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(exit_reason/* NO_EXIT_REASON */.yc),
+        turns,
         hook: (when, name) => hook(when, memberOf(name)),
         audit: (name, what) => (0,service/* writeAuditEntry */.v3)(siteOf(name), auditEntry(what)),
         writeGap,
@@ -7037,7 +7466,7 @@ const completeStoredMemberLists = async (items, context) => {
             what: 'the members in its database still differ from the member list',
             where: (0,apply_context/* namesOfHosts */.Z2)(pending),
             state: 'no member was restarted',
-            next: 'run operation: restart, then run this again',
+            next: 'run the restart operation, then run this again',
             nextRun: (0,src_failure/* runOf */.ng)('restart'),
         });
     }
@@ -7447,6 +7876,8 @@ const removeOldData = (items, context) => {
 };
 
 ;// CONCATENATED MODULE: ./src/host/move.ts
+/** Moves a member's data under its revert timer (sh/lib/move.sh). */
+
 
 
 
@@ -7472,7 +7903,7 @@ const moveData = async (site, move, roots = roll/* ROOTS */.GH) => {
     await (0,files/* putFiles */.po)(site, [{ path: `${state}/next/moves`, mode: '600', owner: 'root', group: 'root', content }]);
     await armRevert(site, Math.ceil((timeForMove(move) + TIMER_SLACK_MS) / 1000), roots);
     const seconds = String(Math.ceil(move.startMs / 1000));
-    const next = `see the last lines of its journal (journalctl -u ${serviceName}) in the log and fix the reported error`;
+    const next = `see the last lines of its journal (${(0,advised_command/* shell */.vf) `journalctl -u ${serviceName}`}) in the log and fix the reported error`;
     const { stdout } = await (0,refusal/* runScript */.j3)(site, {
         label: 'move the data of the member',
         script: scripts.sh['move-data'],
@@ -7507,7 +7938,7 @@ const settleMove = async (site, limits, roots = roll/* ROOTS */.GH) => {
             ...(0,roll/* lockFailures */.x2)(state),
             21: {
                 why: 'the data could not be brought back to its old directory',
-                next: 'fix what journalctl -t etcd-deploy reports on that host, such as a disk that is full or not mounted; if ' +
+                next: `fix what ${(0,advised_command/* shell */.vf) `journalctl -t etcd-deploy`} reports on that host, such as a disk that is full or not mounted; if ` +
                     `the disk with the data is permanently lost, delete ${state}/previous/move-* to have the member replaced`,
             },
         },
@@ -7638,6 +8069,8 @@ const waitForMemberAfterUndo = (context, host) => {
 
 
 
+
+
 /** The rules of a roll, except that a restart repairs nothing: any unhealthy member blocks it. */
 const RESTART_RULES = { ...ROLL_RULES, nextMember: DEFRAGMENT_RULES.nextMember };
 /**
@@ -7683,12 +8116,12 @@ const restartAsItIs = (hosts) => async (work, { member, sick }, before) => {
     await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid);
     work.rolled.push(member);
     await driver
-        .audit(member, `${done}, and healthy again`)
+        .audit(member, isReboot ? 'rebooted, and healthy again' : roll_history/* RESTARTED_ENTRY */.W3)
         .catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
 /** Waits until a member has stayed healthy in another process than `notPid`. Otherwise throws RollFailure. */
 const requireHealthyAgain = async (work, member, notPid) => {
-    const { driver, policy, task } = work;
+    const { policy, task } = work;
     const check = steadyMemberCheck(work, { ...memberRequirements(work, member), notPid });
     const judge = (view, index) => {
         const verdict = check(view, index);
@@ -7696,20 +8129,13 @@ const requireHealthyAgain = async (work, member, notPid) => {
         const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart');
         return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict;
     };
-    enterPhase(work, member, 'join');
-    const { verdict, view, cancelled } = await waitFor(work, judge, {
-        until: driver.now() + policy.timeoutMs + policy.soakMs,
-        steadyMs: policy.soakMs,
-        closely: [member],
-        onCancel: 'finish',
-        onPass: (at) => enterPhase(work, member, 'soak', at),
-    });
+    const { verdict, view, cancelled } = await soakMember(work, member, { judge });
     const stop = { member, inHand: true, shown: true, cancelled };
     if (cancelled)
         throw rollFailure(work, { ...stop, what: 'the run was cancelled before it was seen to be healthy again' });
     if (verdict.ok)
         return;
-    const late = verdict.final ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)}`;
+    const late = verdict.final ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
     throw rollFailure(work, {
         ...stop,
         what: `it did not become healthy after its ${wordsForTask(task).act}${late}`,
@@ -7722,8 +8148,7 @@ const requireHealthyAgain = async (work, member, notPid) => {
 /**
  * A unit that ran before and does not run now stops the run, because the same would happen on the next host.
  */
-const finishAndCloseTurn = async (work, hosts, member) => {
-    await finishTurn(work, member);
+const closeRestartTurn = async (work, hosts, member) => {
     enterPhase(work, member, 'other services');
     const stop = { what: 'its progress marker could not be written', member, shown: true };
     const down = await callOrStop(work, stop, () => hosts.closeTurn(member));
@@ -7747,24 +8172,18 @@ const restartEngine = (hosts) => defineEngine(async (work) => {
     refuseDowntime(work);
     await oneByOneWithSameData(work, `before the first ${act}`, async (turn) => {
         const { member } = turn;
-        await runBeforeHook(work, member);
+        await beginTurn(work, member);
         const stop = { what: `it was not ${done} after before-member`, member, shown: true };
         if (await callOrStop(work, stop, () => hosts.isDue(member)))
             await actBetweenGates(work, turn, restartAsItIs(hosts));
         else
             work.rolled.push(member);
-        await finishAndCloseTurn(work, hosts, member);
+        await finishTurn(work, member);
+        await closeRestartTurn(work, hosts, member);
     });
     await waitForCluster(work, [], 'all members are done, but the cluster is not healthy', false);
     await requireSameData(work, `after the last ${act}`);
     return successResult(work);
-});
-/** Returns the engine that ends the turns of `members`, which an earlier run has restarted. */
-const finishTurnsEngine = (hosts, members) => defineEngine(async (work) => {
-    await waitForCluster(work, [], 'the cluster is not healthy, so the work of an earlier run remains unfinished');
-    await requireNoEarlierRegression(work, { unfinished: members });
-    for (const member of members)
-        await finishAndCloseTurn(work, hosts, member);
 });
 
 ;// CONCATENATED MODULE: ./src/host/restarts.ts
@@ -8028,6 +8447,7 @@ const isHeldByOther = (error) => error instanceof lock/* LockedByOther */._;
 
 
 
+
 /** Enough for a hung leader to try a leadership transfer, which times out after 7 s by default. */
 const HUNG_STOP_SECONDS = 10;
 const restartTask = (context, items) => {
@@ -8106,12 +8526,11 @@ const restartHosts = (context, items, spared) => {
         },
     };
 };
-/** Runs `after-member`, and checks the other units, where an earlier run did not. Throws Failure. */
-const finishEarlierTurns = (items, context) => {
-    const members = items.map(({ member }) => member);
-    const engine = finishTurnsEngine(restartHosts(context, [], new Set()), members);
-    return context.runEngine(restartTask(context, []), waitingForDependentUnits(context, engine), RESTART_RULES);
-};
+/** Finishes the turns of an earlier run, including the check of other services. Throws Failure. */
+const finishRestartTurns = (items, context) => finishTurns(items, context, async (work, member) => {
+    if ((0,restart_turns/* hasOpenRestartTurn */.pK)(context.observed, member))
+        await closeRestartTurn(work, restartHosts(context, [], new Set()), member);
+});
 /** Restarts members, or reboots their hosts, one at a time between health checks. Throws Failure. */
 const restartInTurn = async (items, context) => {
     const spared = new Set();
@@ -8168,6 +8587,7 @@ var other_services = __webpack_require__(81771);
 // EXTERNAL MODULE: ./src/plan/restore/old-cluster.ts
 var old_cluster = __webpack_require__(22552);
 ;// CONCATENATED MODULE: ./src/plan/restore/hosts.ts
+/** Decides which release and files the hosts of a restore get, and checks that they can take the data. */
 
 
 
@@ -8225,8 +8645,7 @@ const releaseFindings = (version, { minor }, isAdopted = false) => {
         ? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
         : `set version to ${release}`;
     const remedy = (better) => advice(upgrade_rules/* BEST_PATCH */.Gd[better] ?? better) +
-        // This action has no digest of 3.4, but people install another tool's etcd themselves.
-        (isAdopted && better === '3.5' && minor === '3.4'
+        (better === '3.5' && minor === '3.4'
             ? `; ${upgrade_rules/* BEST_PATCH */.Gd[minor]} would do too, but 3.4 is at its end of life`
             : '');
     const about = (0,plan/* aboutInput */.qj)('version');
@@ -8416,7 +8835,7 @@ const restoreFolderFindings = ({ desired, observed, traces }, member) => {
         ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
             kind: 'not-writable',
             problem: `the user ${serviceUser} cannot write to ${path}`,
-            next: `mount its disk, or run install -d -m 700 -o ${serviceUser} ${(0,src_text/* shellWord */.r7)(path)} there`,
+            next: `mount its disk, or run ${(0,advised_command/* shell */.vf) `install -d -m 700 -o ${serviceUser} ${path}`} there`,
         })),
     ];
 };
@@ -9456,15 +9875,20 @@ const requireLogins = async (hosts, context) => {
         return { name: member.name, ...result };
     }));
     signal.throwIfAborted();
-    const lending = tried.flatMap(({ name, lendsName }) => lendsName ? `${name}: ${SERVES_WITHOUT_LOGIN}` : []);
-    const each = [
-        ...tried.flatMap(({ name, problems }) => problems.map((problem) => `${name}: ${problem}`)),
+    const lending = tried.flatMap(({ name, lendsName }) => lendsName ? { where: name, what: SERVES_WITHOUT_LOGIN } : []);
+    const failed = [
+        ...tried.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
         // A cluster that was open in this way before must still be able to change its passwords.
         ...((0,stage/* membersIn */.Jp)(context.plan.stages, 'authentication').length > 0 ? lending : []),
     ];
-    if (each.length > 0) {
+    if (failed.length > 0) {
         const step = (0,src_failure/* retryAfter */.P9)("look for the cause in these members' settings and journals");
-        throw new src_failure/* Failure */.HR({ what: 'not every login works as declared', ...step, each, kinds: ['login-failed'] });
+        throw new src_failure/* Failure */.HR({
+            what: 'not every login works as declared',
+            ...step,
+            ...(0,src_failure/* listOfProblems */.wV)(failed),
+            kinds: ['login-failed'],
+        });
     }
     const untried = tried.filter(({ gatewayUntried }) => gatewayUntried !== undefined);
     if (untried.length > 0) {
@@ -9472,8 +9896,8 @@ const requireLogins = async (hosts, context) => {
         context.warn(`passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0].gatewayUntried}`);
     }
     const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ');
-    for (const warning of lending)
-        context.warn(warning);
+    for (const { where, what } of lending)
+        context.warn(`${where}: ${what}`);
     const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : '';
     context.say(`logins and permissions are as declared on ${(0,src_text/* count */.U9)(hosts.length, 'member')}: ${who}${but}`);
 };
@@ -9545,6 +9969,8 @@ const confirmSwitch = async (context, host) => {
 
 
 
+
+
 /** Time limit for cleaning up after a cancel. A silent host must not use up the time for the report. */
 const CLEANUP_AFTER_CANCEL_MS = 1200;
 /**
@@ -9564,7 +9990,7 @@ const clearStagedOnFailure = async ({ cleanupSites, signal }, work) => {
 const verify = (_, context) => context.verify();
 const AROUND_TURNS = {
     'cancel-downgrade': cancelLeftDowngrade,
-    'finish-turns': finishEarlierTurns,
+    'finish-turns': finishRestartTurns,
     'save-snapshots': saveRaftSnapshots,
     verify,
     'forget-turns': forgetTurns,
@@ -9589,6 +10015,7 @@ const EXECUTORS = {
         tools: installTools,
         certificates: renewCertificatesBeforeRoll,
         start: startStoppedMembers,
+        'finish-turns': finishTurns,
         'cancel-downgrade': cancelLeftDowngrade,
         'save-snapshots': saveRaftSnapshots,
         'member-rows': completeStoredMemberLists,
@@ -9615,6 +10042,7 @@ const EXECUTORS = {
     },
     backup: { snapshot: takePlannedSnapshots, 'remove-old-data': removeOldData },
     defrag: {
+        'finish-turns': finishTurns,
         compact: compactHistory,
         defragment: defragment,
         disarm: disarmNoSpaceAlarm,
@@ -9654,9 +10082,11 @@ const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
         ];
     }));
 };
+const STARTS_MEMBERS = ['deploy', 'restart', 'reboot', 'restore'];
 /**
- * Carries out the stages in their operation's order, then starts the units that were stopped with etcd. Marks
- * the run as changed before a stage that touches a member. Throws Failure if a stage fails.
+ * Carries out the stages in their operation's order, then starts the units that were stopped with etcd, and
+ * records which files the members have loaded. Marks the run as changed before a stage that touches a member.
+ * Throws Failure if a stage fails.
  */
 const carryOut = async (operation, stages, context) => {
     // The chapters below let only the stages of this operation through.
@@ -9673,6 +10103,8 @@ const carryOut = async (operation, stages, context) => {
             await carryOutChapter(chapter, planned, context, execute);
     }
     await resumeDependentsAfterStages(stages, context);
+    if (STARTS_MEMBERS.includes(operation))
+        await recordWhatMembersLoaded(stages, context);
 };
 /**
  * Carries out the planned stages of one chapter (stages that share a log group), in parallel if the chapter
@@ -9697,7 +10129,56 @@ var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(6728);
+var make_plan = __webpack_require__(80358);
+;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
+
+
+/**
+ * Returns a function that gives each engine of a step access to the marker files. They share what is known
+ * about the files, because the hosts are not observed again in between.
+ */
+const sshTurnMarkers = ({ desired, observed, sites }) => {
+    const unfinished = new Map((0,unfinished_turns/* recordedTurns */.d)(observed).map((turn) => [turn.member, turn]));
+    const put = (turn, marker) => {
+        const site = sites.find(({ member }) => member === turn.host);
+        // If the turn renames the service, the next run may find the member under either name.
+        const former = observed.hosts.find(({ member }) => member === turn.host)?.adopted?.layout.serviceName;
+        const services = new Set([site.layout.serviceName, former ?? site.layout.serviceName]);
+        return (0,turn_marker/* putTurnMarker */.TK)(site, [...services].map((service) => (0,turn_marker/* turnMarkerPath */.$O)(service, turn)), marker);
+    };
+    /** Returns a host that stays in the cluster and whose member answers, or else any that stays. */
+    const hostThatStays = (leaving) => {
+        const staying = desired.members.map(({ name }) => name).filter((name) => name !== leaving);
+        const answers = (name) => observed.cluster?.statuses?.some(({ member }) => member === name);
+        return staying.find(answers) ?? staying[0] ?? leaving;
+    };
+    return ({ task, members }) => {
+        const withPlace = (turn) => {
+            const earlier = unfinished.get(turn.member);
+            if (earlier?.removal)
+                return { ...turn, host: earlier.host, removal: earlier.removal };
+            const id = task.members.find(({ name }) => name === turn.member)?.leaves;
+            if (id === undefined)
+                return { ...turn, host: turn.member };
+            const endpoint = members.find(({ name }) => name === turn.member)?.clientUrl ?? '';
+            return { ...turn, host: hostThatStays(turn.member), removal: { id, endpoint } };
+        };
+        return {
+            unfinished,
+            save: async (turn) => {
+                const placed = withPlace(turn);
+                await put(placed, placed);
+                unfinished.set(turn.member, placed);
+            },
+            noteSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
+            delete: async (member) => {
+                await put(unfinished.get(member), undefined);
+                unfinished.delete(member);
+            },
+        };
+    };
+};
+
 ;// CONCATENATED MODULE: ./src/report/turn.ts
 
 
@@ -9790,8 +10271,6 @@ const revertClauses = ({ span, at }) => {
 
 // EXTERNAL MODULE: ./src/runner/files.ts
 var runner_files = __webpack_require__(40869);
-// EXTERNAL MODULE: ./src/runner/shell.ts
-var shell = __webpack_require__(40924);
 // EXTERNAL MODULE: ./src/run/certificates/client-tls.ts
 var client_tls = __webpack_require__(51055);
 // EXTERNAL MODULE: ./src/run/ending/why-it-failed.ts
@@ -10069,6 +10548,65 @@ const canaryOrLogReason = (run, start) => {
     return undefined;
 };
 
+// EXTERNAL MODULE: ./src/runner/shell.ts
+var shell = __webpack_require__(40924);
+;// CONCATENATED MODULE: ./src/run/context/hooks.ts
+
+const HOOK_MS = 600_000;
+const STEPS = {
+    roll: 'roll',
+    renew: 'roll',
+    restart: 'roll',
+    reboot: 'reboot',
+    defragment: 'defrag',
+    join: 'join',
+    remove: 'remove',
+    move: 'move',
+};
+const hookStepOf = (act = 'roll') => STEPS[act];
+/** Returns whether the hook is set. Throws Failure if it fails or runs for more than ten minutes. */
+const runMemberHook = async (run, when, member, about) => {
+    const { beforeMember, afterMember } = run.inputs.desired.roll;
+    const command = when === 'before' ? beforeMember : afterMember;
+    if (command === '')
+        return false;
+    await (0,shell/* runHook */.DB)(command, {
+        name: `${when}-member`,
+        member: member.name,
+        endpoint: member.clientUrl,
+        ...about,
+        timeoutMs: HOOK_MS,
+        log: (line) => run.ci.info(line),
+        signal: run.signal,
+    });
+    return true;
+};
+const installedVersion = ({ hosts }, name) => hosts.find(({ member }) => member === name)?.binaries.etcd?.version;
+/** Returns the values of `ETCD_DEPLOY_STEP` and `ETCD_DEPLOY_VERSION` for a member's turn. */
+const turnVariables = (name, { observed, task, unfinished }) => {
+    const planned = task.members.find((member) => member.name === name && member.roll);
+    // A member that this task does not change finishes an earlier turn, which may be another operation's.
+    const act = (planned ? undefined : unfinished.get(name)?.act) ?? task.act;
+    const step = hookStepOf(act);
+    if (act === 'remove')
+        return { step, version: '' };
+    const running = observed.cluster?.statuses?.find(({ member }) => member === name)?.version;
+    const installed = installedVersion(observed, name);
+    // A member that is started again gets the installed binary, which may be newer than its process.
+    const isStarted = planned !== undefined && act !== 'defragment';
+    return {
+        step,
+        version: planned?.version || (isStarted ? installed || running : running || installed) || '',
+    };
+};
+const runTurnHook = (run, when, member, turn) => runMemberHook(run, when, member, turnVariables(member.name, turn));
+/** A deploy runs these hooks only to cancel a restore, which leaves each member on its installed release. */
+const runRestoreHook = (run, when, member, observed) => {
+    const { operation, release } = run.inputs.desired;
+    const version = (operation === 'restore' && release.version) || installedVersion(observed, member.name) || '';
+    return runMemberHook(run, when, member, { step: 'restore', version });
+};
+
 // EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/pki/new-ca.ts
@@ -10163,6 +10701,7 @@ const archiveFor = async (run, machine, version) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/context/context.ts
+
 
 
 
@@ -10302,22 +10841,11 @@ const CANCEL_GRACE_MS = 3000;
  * reporting.
  */
 const CANARY_STOP_MS = 1200;
-const HOOK_MS = 600_000;
-const STEPS = {
-    roll: 'roll',
-    renew: 'roll',
-    restart: 'roll',
-    reboot: 'reboot',
-    defragment: 'defrag',
-    join: 'join',
-    remove: 'remove',
-    move: 'move',
-};
 /**
  * Runs an engine on the real hosts, with the user's member hooks, and records its progress. The canary
  * measures writes unless it is off, there is no quorum, or a database is nearly full. Throws RollFailure.
  */
-const runEngine = async (run, { cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [] }, task, engine, rules = ROLL_RULES) => {
+const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [], }, task, engine, rules = ROLL_RULES) => {
     const { desired } = run.inputs;
     const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member));
     const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, all);
@@ -10344,7 +10872,8 @@ const runEngine = async (run, { cleanupSites: all, undone = [], memberCas, reque
             gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
             loopbackOf: (name) => loopbacks.get(name),
             run: { url: run.place.runUrl, actor: run.place.actor },
-            hook: (when, member) => runMemberHook(run, when, member, STEPS[task.act ?? 'roll']),
+            turns,
+            hook: (when, member) => runTurnHook(run, when, member, { observed, task, unfinished: turns.unfinished }),
             writeGap: () => canary?.gap(),
             lastWords: (site) => (0,why_it_failed/* showLastStart */._6)(run, site),
             say: (line) => run.ci.info(line),
@@ -10356,7 +10885,7 @@ const runEngine = async (run, { cleanupSites: all, undone = [], memberCas, reque
         return await engine({ ...task, undone }, rollPolicy(run), { ...driver, swap }, run.signal, rules, recorder.listener);
     }
     catch (error) {
-        if (error instanceof RollFailure && STEPS[task.act ?? 'roll'] === 'roll')
+        if (error instanceof RollFailure && hookStepOf(task.act) === 'roll')
             run.progress.roll = error.result;
         throw error;
     }
@@ -10397,28 +10926,9 @@ const rollPolicy = ({ inputs: { desired }, signal }) => ({
         return (0,abort/* mustHurry */.AA)(signal) ? CANCEL_GRACE_MS : Math.max(CANCEL_GRACE_MS, desired.health.timeoutMs);
     },
     allowDowntime: desired.roll.allowDowntime,
+    hasBeforeHook: desired.roll.beforeMember !== '',
     hasAfterHook: desired.roll.afterMember !== '',
 });
-/**
- * Runs the user's command `before-member` or `after-member` on the runner, and returns whether that input is
- * set. Throws Failure if the command fails or runs for more than ten minutes.
- */
-const runMemberHook = async (run, when, member, step) => {
-    const { beforeMember, afterMember } = run.inputs.desired.roll;
-    const command = when === 'before' ? beforeMember : afterMember;
-    if (command === '')
-        return false;
-    await (0,shell/* runHook */.DB)(command, {
-        name: `${when}-member`,
-        member: member.name,
-        endpoint: member.clientUrl,
-        step,
-        timeoutMs: HOOK_MS,
-        log: (line) => run.ci.info(line),
-        signal: run.signal,
-    });
-    return true;
-};
 /** Throws Error for a plan that writes no units. */
 const plannedUnit = ({ units }, { name }) => {
     const unit = units.find(({ member }) => member === name);
@@ -10453,6 +10963,7 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
     };
     const memberCas = observed.hosts.map(({ files }) => files.ca?.text ?? '');
     const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(inputs.desired, observed.hosts);
+    const turnMarkersFor = sshTurnMarkers({ desired: inputs.desired, observed, sites: cleanupSites });
     const hosts = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs.desired).flatMap((member) => {
         const site = sites.find((candidate) => candidate.member === member.name);
         const host = observed.hosts.find((candidate) => candidate.member === member.name);
@@ -10473,12 +10984,13 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
         plan,
         unchangedState,
         materials: makeMaterials(run),
-        restoreHook: (when, member) => runMemberHook(run, when, member, 'restore'),
+        restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
         seal: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
         runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
             const narrowed = (0,run_run/* runFor */.PJ)(run, { ...inputs.desired, members });
             const places = members.filter((member) => placeOf(member) !== member).map(placeOf);
-            return runEngine(narrowed, { cleanupSites, undone, memberCas, requestMs, places, gone }, task, engine, rules);
+            const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] });
+            return runEngine(narrowed, { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone }, task, engine, rules);
         },
         keep: {
             snapshot: (taken) => {
@@ -10915,8 +11427,8 @@ const withGivenDirectories = (found, asked) => ({
 
 // EXTERNAL MODULE: ./src/run/observation.ts
 var observation = __webpack_require__(14975);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 2 modules
-var run_sessions = __webpack_require__(15648);
+// EXTERNAL MODULE: ./src/run/sessions.ts + 3 modules
+var run_sessions = __webpack_require__(80304);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: external "node:os"
@@ -11500,7 +12012,13 @@ const openSnapshotFile = async (file) => {
     }
 };
 
+// EXTERNAL MODULE: ./src/plan/steps/refused-digest.ts
+var refused_digest = __webpack_require__(57732);
+// EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
+var expected_plan = __webpack_require__(12346);
 ;// CONCATENATED MODULE: ./src/run/deploy/show-plan.ts
+
+
 
 
 /**
@@ -11515,9 +12033,10 @@ const showPlan = (run, observed, plan) => run.part('Plan', () => {
     run.progress.recorded = undefined;
     if (plan.kind === 'blocked')
         throw (0,blocked/* blockedFailure */.Lg)(plan);
-    if (desired.mode === 'do')
-        (0,blocked/* requireExpectedDigest */.Km)(digest, desired);
-    return Promise.resolve(plan);
+    const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
+    if (!approved)
+        throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, desired);
+    return Promise.resolve(approved);
 });
 
 // EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
@@ -11744,7 +12263,6 @@ var backup_snapshots = __webpack_require__(38941);
 
 
 
-
 /**
  * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
  * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if `expect-plan`
@@ -11784,12 +12302,10 @@ const withSourceCompared = async (run, sites, observed) => {
     const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
     if (agreeing && cluster.divergence?.shownBy === 'hashes')
         return { ...observed, source: { kind: 'same', members: agreeing } };
-    const beyond = cluster.members
-        .filter((row) => !reached.some(({ member }) => (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) === row))
-        .flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : { member: { name, clientUrl }, site: source.site });
-    const others = [...reached.filter((one) => one !== source), ...beyond]
-        .filter(({ member }) => agreeing?.includes(member.name) ?? true)
-        .map(({ member, site }) => memberQueriesAt(member, site));
+    const others = [
+        ...reached.filter((one) => one !== source).map(({ member, site }) => memberQueriesAt(member, site)),
+        ...queriesForUnreached(cluster, reached.map(({ member }) => member), source.site),
+    ].filter((other) => agreeing?.includes(other.name) ?? true);
     const compared = await compareSnapshotSource(memberQueriesAt(source.member, source.site), answeringFirst(others, cluster), { voters: (0,status_answers/* countVoters */.Tu)(cluster.members) });
     if (compared.kind !== 'differ')
         return { ...observed, source: compared };
@@ -12449,8 +12965,8 @@ const measureDatabase = async (site, { dbSize = LARGE_DATABASE }, onRows) => {
     return value ? { ok: true, value } : { ok: false, reason: 'the read was interrupted' };
 };
 
-// EXTERNAL MODULE: ./src/run/health/check.ts
-var check = __webpack_require__(14816);
+// EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
+var check = __webpack_require__(94517);
 // EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
 var host_collector = __webpack_require__(45591);
 ;// CONCATENATED MODULE: ./src/run/health/diagnose.ts
@@ -12581,7 +13097,7 @@ const diagnose = (asked) => (0,run_sessions/* withLocatedMembers */.uA)(asked, a
         throw new src_failure/* Failure */.HR({
             what: 'there is nothing to diagnose',
             why: 'no member answers, and no database could be read',
-            next: 'check hosts, and run operation: health, which shows how to recover the members',
+            next: 'check hosts, and run the health operation, which shows how to recover the members',
             nextRun: (0,src_failure/* runOf */.ng)('health'),
             each: [...each, ...unchecked],
             problems,
@@ -12874,7 +13390,7 @@ const refusalOfWrites = (desired, observed) => {
     ];
     return (0,blocked/* blockedIfAny */.mV)(REFUSED, findings);
 };
-const NOTHING_IN_LATEST = 'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (operation snapshots lists them)';
+const NOTHING_IN_LATEST = 'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (the snapshots operation lists them)';
 /**
  * Plans `restore-keys` from the comparison of a snapshot with a cluster that `refusalOfWrites` has accepted.
  * The plan is blocked if a prefix is ambiguous, no prefix has keys, or the keys could exceed a quota.
@@ -12969,7 +13485,7 @@ const keysOverQuotaFindings = (observed, surveys) => {
             kind: 'keys-exceed-quota',
             about: (0,plan/* aboutMembers */.zp)(member),
             problem: `the keys need up to ${(0,cluster_sizes/* inMebibytes */.Ko)(need)}, and its database has ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} of its quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`,
-            next: 'run operation: defrag, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
+            next: 'run the defrag operation, raise --quota-backend-bytes in etcd-args, or restore fewer keys',
         };
     });
 };
@@ -13470,6 +13986,8 @@ var data_history = __webpack_require__(1907);
 var other_etcds_neighbours = __webpack_require__(54374);
 // EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
 var common_name = __webpack_require__(77251);
+// EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
+var empty_hosts = __webpack_require__(32354);
 // EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
 var networks = __webpack_require__(91455);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
@@ -13720,6 +14238,7 @@ const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
 
 
 
+
 const refusalOfRestore = (findings) => (0,blocked/* blockedIfAny */.mV)('the snapshot cannot be restored now', findings);
 /**
  * Returns `situation` with `desired` set to the restored cluster's release and token, and the flags that its
@@ -13769,7 +14288,7 @@ const planRestore = (situation, proven, now) => {
     const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
     const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
     const effects = clientEffects(proven.clients, situation.asked, isServing);
-    return {
+    const plan = {
         ...readyRestorePlan(situation, hosts, {
             sha256: snapshot.sha256,
             revokesLeases: situation.asked.leases === 'revoke',
@@ -13785,6 +14304,7 @@ const planRestore = (situation, proven, now) => {
         notes: [...lossNotes(situation, proven, now), ...inputNotes(situation, hosts)],
         warnings: restoreWarnings(situation, proven),
     };
+    return (0,empty_hosts/* blockEmptyHosts */.k)(plan, desired);
 };
 /**
  * Returns the stages and units of a restore as a ready plan without a summary. If members are missing
@@ -14198,6 +14718,8 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 
 
 
+
+
 /** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
 const restore_restore = async (asked) => {
     const choose = await prepareSource(asked);
@@ -14278,11 +14800,12 @@ const refuseRestoreOnFindings = (situation, findings) => {
  * neither this plan nor the restore in `continued` with the same settings.
  */
 const publishAndCheckApproval = (situation, plan, continued) => situation.run.part('Plan', () => {
-    const { mode, expectPlan } = situation.desired;
+    const { run, observed, desired } = situation;
+    const { expectPlan } = desired;
     const published = publishRestorePlan(situation, plan);
     const isStillApproved = expectPlan === continued?.digest && [undefined, situation.settings].includes(continued.settings);
-    if (mode === 'do' && !isStillApproved)
-        (0,blocked/* requireExpectedDigest */.Km)(published.digest, situation.desired);
+    if (!isStillApproved && !(0,expected_plan/* approvedPlan */.X)(run, observed, { plan: published.plan, target: desired }))
+        throw (0,refused_digest/* refusedDigestFailure */.r)(published.plan, published.digest, desired);
     return Promise.resolve({ ...published, digest: expectPlan || published.digest });
 });
 const keepRestoreForReport = ({ progress }, record) => {
@@ -14428,4 +14951,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e9a03bb947452f2410678bf384a7f57aedb69aa5a94467f77541dc81faa4b50f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -736,6 +736,8 @@ var words = __webpack_require__(31603);
 var git = __webpack_require__(71243);
 // EXTERNAL MODULE: ./src/inputs/looks-secret.ts
 var looks_secret = __webpack_require__(77190);
+// EXTERNAL MODULE: ./src/inputs/empty-items.ts
+var empty_items = __webpack_require__(75705);
 // EXTERNAL MODULE: ./src/inputs/list.ts
 var list = __webpack_require__(34233);
 // EXTERNAL MODULE: ./src/inputs/parse-host.ts
@@ -855,6 +857,7 @@ const askWave = async ({ flags }, others, dialog) => {
 };
 
 ;// CONCATENATED MODULE: ./src/init/request.ts
+
 
 
 
@@ -1065,6 +1068,10 @@ const checkHostsAnswer = (text) => {
         throw faultsFailure('hosts', faults);
     if (values.length === 0)
         throw new src_failure/* Failure */.HR({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' });
+    // The file that init writes would no longer show them.
+    const empty = (0,empty_items/* describeEmptyItems */.nQ)('hosts', text);
+    if (empty !== undefined)
+        throw new src_failure/* Failure */.HR({ what: `hosts is incomplete: ${empty}`, next: empty_items/* EMPTY_ITEM_ADVICE */.B2 });
     const twice = values.find(({ address }, index) => values.findIndex((one) => one.address === address) < index);
     if (twice)
         throw new src_failure/* Failure */.HR({ what: `${twice.address} is listed more than once` });
@@ -1180,6 +1187,8 @@ const checkKeysDir = (folder, workflowPath) => {
     });
 };
 
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
 // EXTERNAL MODULE: external "node:crypto"
@@ -1285,7 +1294,7 @@ const terminalSteps = (request, findings, clusters) => {
         ...(isFound ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
         ...commands.map((name) => `--${name}=${request.given[name]}`),
     ];
-    const command = (operation) => `  ${['etcd-deploy', operation, ...words].map(src_text/* shellWord */.r7).join(' ')}`;
+    const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...words]}`}`;
     const forSudo = request.given['sudo-password'] && !request.inputFiles['sudo-password']
         ? [
             `The sudo password was not stored. Set ${(0,table/* variableOf */.Qn)('sudo-password')}, or add --sudo-password @FILE.`,
@@ -1310,8 +1319,8 @@ const storeSecretsCommands = ({ environment, keysDir, inputFiles }, inputs, writ
         (input === 'ssh-private-key' ? undefined : inputFiles[input]) ??
         `${PLACEHOLDER}${input}`;
     const fill = (name, secrets) => [
-        `gh api --silent --method PUT 'repos/{owner}/{repo}/environments/${name}'`,
-        ...secrets.map((input) => `gh secret set ${(0,table/* variableOf */.Qn)(input, '')} --env ${name} <${(0,src_text/* shellWord */.r7)(sourceFile(input))}`),
+        (0,advised_command/* shell */.vf) `gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
+        ...secrets.map((input) => (0,advised_command/* shell */.vf) `gh secret set ${(0,table/* variableOf */.Qn)(input, '')} --env ${name} <${sourceFile(input)}`),
     ];
     return [
         ...fill(environment, secretInputs(inputs, 'changes')),
@@ -1346,13 +1355,11 @@ const authorizeKeyCommands = ({ keysDir, inputFiles }, { desired, inputs }) => {
         ].flatMap((option) => (option ? ['-o', option] : []));
         const publicKey = keyFile(`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
         // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
-        const line = ['ssh-copy-id', '-f', '-i', publicKey, ...options, `${user}@${host}`]
-            .map(src_text/* shellWord */.r7)
-            .join(' ');
-        return isAwkward ? `(cd ${(0,src_text/* singleQuoted */.f3)(keysDir)} && ${line})` : line;
+        const args = ['-f', '-i', publicKey, ...options, `${user}@${host}`];
+        return isAwkward ? (0,advised_command/* shell */.vf) `(cd ${keysDir} && ssh-copy-id ${args})` : (0,advised_command/* shell */.vf) `ssh-copy-id ${args}`;
     };
     return [
-        'mkdir -p ~/.ssh',
+        (0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
         ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
         ...desired.members.map(({ ssh }) => command(ssh, jumps)),
     ];
@@ -1373,7 +1380,7 @@ var new_ca = __webpack_require__(9731);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(6728);
+var make_plan = __webpack_require__(80358);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
@@ -1724,7 +1731,7 @@ const detectClusterInputs = async (given, sessions, around) => {
     if (gaps.length > 0)
         dialog.print(['No input can describe this:', ...gaps].join('\n  - '));
     const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts };
-    const [version = '', ...others] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.a)(host, observed.cluster)));
+    const [version = '', ...others] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.aw)(host, observed.cluster)));
     const isOneVersion = others.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
     if (needed['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
         return { isRunning: true, inputs: needed, ...(isOneVersion && { version }) };
@@ -1767,11 +1774,10 @@ const parseAfterLogin = (parse) => {
     catch (cause) {
         if (!(cause instanceof src_failure/* Failure */.HR))
             throw cause;
-        const [, ...each] = (0,src_failure/* withoutStop */.f6)(cause.message).split('\n- ');
         throw new src_failure/* Failure */.HR({
             what: 'a deploy would reject the inputs for these hosts',
             next: 'set other values with flags',
-            each,
+            each: cause.facts.whatInParts?.items ?? cause.facts.each,
             cause,
         });
     }
@@ -1910,7 +1916,7 @@ const firstRunLines = ({ isNewCluster, plan }) => {
 
 
 
-/** The names of the files in a folder of keys, as docs/secrets.md has them. */
+/** The names of the files in a folder of keys, as docs/manual-setup.md has them. */
 const KEY_FILE_NAMES = {
     'ssh-private-key': 'etcd-deploy',
     'ssh-certificate': 'etcd-deploy-cert.pub',
@@ -1970,15 +1976,17 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 /* harmony export */   M: function() { return /* binding */ knownHostsFor; },
 /* harmony export */   g: function() { return /* binding */ logInConfirmingHostKeys; }
 /* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40924);
-/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52335);
-/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2673);
-/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52354);
-/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(96451);
-/* harmony import */ var _ssh_trouble_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14537);
-/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(67024);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40924);
+/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52335);
+/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62979);
+/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
+/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
+/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
+/* harmony import */ var _ssh_trouble_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14537);
+/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
+
 
 
 
@@ -2001,16 +2009,16 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, di
         certificate: secrets.sshCertificate,
         agentSocket: env['SSH_AUTH_SOCK'],
     };
-    const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_1__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_1__/* .environmentWithCredentials */ .O8)(env) });
+    const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .environmentWithCredentials */ .O8)(env) });
     const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
     let { sudoPassword } = secrets;
     // Created outside the loop, so that no host gets a wrong password twice.
-    let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__/* .createSudoLogins */ .o)(sudoPassword);
+    let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
     let { knownHosts } = ssh;
     let keyType = 'ed25519';
     for (;;) {
         try {
-            const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_4__/* .openAll */ .kr)(members, {
+            const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAll */ .kr)(members, {
                 auth,
                 sudoLogins,
                 proxy,
@@ -2018,7 +2026,7 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, di
                 hostKeyChecking: 'strict',
                 jumps: ssh.jumps,
                 onGreeting: (greeting) => {
-                    if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .lacksEd25519 */ .GZ)(greeting))
+                    if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .lacksEd25519 */ .GZ)(greeting))
                         keyType = 'ecdsa';
                 },
             });
@@ -2036,25 +2044,25 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, di
                 knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n');
                 continue;
             }
-            if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_5__/* .isSudoPasswordRequired */ .ek)(error))
+            if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .isSudoPasswordRequired */ .ek)(error))
                 throw error;
             sudoPassword = await askSudoPassword(dialog);
             if (sudoPassword === '')
                 throw error;
             keepSecret(sudoPassword);
-            sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__/* .createSudoLogins */ .o)(sudoPassword);
+            sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
         }
     }
 };
 /** Returns an empty password if there is no terminal. */
-const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_8__/* .askQuestion */ .e$)(dialog, {
+const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
     text: 'Password for sudo on the hosts (it is not stored)',
     kind: 'secret',
     suggested: '',
     check: () => undefined,
 });
-const unknownKeysIn = (error) => (0,_ssh_trouble_js__WEBPACK_IMPORTED_MODULE_7__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
-const SHOW_FINGERPRINTS = 'cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -';
+const unknownKeysIn = (error) => (0,_ssh_trouble_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
     dialog.print('These host keys are not known yet:');
     for (const { line, key } of keys)
@@ -2062,21 +2070,21 @@ const confirmKeys = async (keys, dialog) => {
     dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`);
     if (dialog.prompt === undefined) {
         dialog.print(['Their lines for known_hosts:', ...keys.map(({ line }) => line)].join('\n'));
-        throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
             what: 'host keys cannot be confirmed without a terminal',
             next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
         });
     }
-    const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_8__/* .askQuestion */ .e$)(dialog, {
+    const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
         text: 'Do all of them match? (yes/no)',
         suggested: '',
         check: (text) => {
             if (!/^(?:yes|no?)$/i.test(text))
-                throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({ what: 'type yes or no' });
+                throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: 'type yes or no' });
         },
     });
     if (answer.toLowerCase() !== 'yes')
-        throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
             what: 'the host keys were not confirmed',
             next: 'check the addresses, and find out who answers there',
         });
@@ -2086,12 +2094,12 @@ const confirmKeys = async (keys, dialog) => {
  * targets.
  */
 const knownHostsFor = (targets, knownHosts) => {
-    const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .parseKnownHosts */ .uJ)(knownHosts);
+    const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseKnownHosts */ .uJ)(knownHosts);
     const lines = targets.flatMap(({ host, port }) => {
-        const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsName */ .on)(host, 22)));
+        const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, 22)));
         return listed
-            .filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
-            .map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
+            .filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
+            .map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
     });
     return [...new Set(lines)].join('');
 };
@@ -2120,8 +2128,8 @@ const VALID_DAYS = 3650;
 /** keyCertSign and cRLSign are bits 5 and 6 (RFC 5280 4.2.1.3). */
 const CA_KEY_USAGE = 0b0000_0110;
 /**
- * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/secrets.md creates with
- * openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
+ * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/manual-setup.md creates
+ * with openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
  * machine's.
  */
 const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
@@ -2143,4 +2151,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e9a03bb947452f2410678bf384a7f57aedb69aa5a94467f77541dc81faa4b50f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');

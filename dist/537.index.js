@@ -21,17 +21,24 @@ var source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(6728);
+var make_plan = __webpack_require__(80358);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
 var record = __webpack_require__(75406);
+// EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
+var approval = __webpack_require__(51610);
+// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
+var steps_deletions = __webpack_require__(5516);
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var steps_digest = __webpack_require__(29453);
 // EXTERNAL MODULE: ./src/plan/warnings/host-notices.ts
 var host_notices = __webpack_require__(50479);
+// EXTERNAL MODULE: ./src/report/publish.ts + 2 modules
+var publish = __webpack_require__(59834);
 ;// CONCATENATED MODULE: ./src/report/compare-plans.ts
 /** Compares two plans in their JSON form by what they do. */
+
 /** Text for people, which any release may reword. */
 const WORDING = [
     'summary',
@@ -55,7 +62,7 @@ const comparePlans = (reported, replayed) => {
     const differences = [];
     const unreported = new Set();
     const compare = (was, is, path) => {
-        if (!isObjectOrArray(was) || !isObjectOrArray(is) || Array.isArray(was) !== Array.isArray(is)) {
+        if (!(0,publish/* isObjectOrArray */.Ev)(was) || !(0,publish/* isObjectOrArray */.Ev)(is) || Array.isArray(was) !== Array.isArray(is)) {
             if (was !== is)
                 differences.push(`${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`);
             return;
@@ -71,7 +78,7 @@ const comparePlans = (reported, replayed) => {
     return { differences, unreported: [...unreported] };
 };
 const substanceOf = (value) => {
-    if (!isObjectOrArray(value))
+    if (!(0,publish/* isObjectOrArray */.Ev)(value))
         return value;
     if (Array.isArray(value))
         return value.map(substanceOf);
@@ -79,14 +86,18 @@ const substanceOf = (value) => {
         .filter(([name, inner]) => inner !== undefined && !WORDING.includes(name) && !DERIVED.includes(name))
         .map(([name, inner]) => [name, substanceOf(inner)]));
 };
-const isObjectOrArray = (value) => typeof value === 'object' && value !== null;
 const jsonOrMissing = (value) => (value === undefined ? 'missing' : JSON.stringify(value));
 
 // EXTERNAL MODULE: ./src/report/json.ts
 var json = __webpack_require__(32794);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
+// EXTERNAL MODULE: ./src/report/recorded.ts
+var report_recorded = __webpack_require__(35156);
 ;// CONCATENATED MODULE: ./src/report/replay.ts
+
+
+
 
 
 
@@ -111,22 +122,25 @@ const replay = (text) => {
     }
 };
 const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
-    const { now, hides } = recorded;
-    const [asked, observed] = [(0,record/* recordedInputs */.KQ)(recorded), (0,record/* fromRecordedObservation */.B_)(recorded.observed)];
+    const facts = (0,report_recorded/* factsOf */.x)(recorded);
+    const { now, hides } = facts;
+    const [asked, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
     const made = (0,make_plan/* planRun */.nY)(asked, observed, { now: new Date(now) });
-    const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(made.plan, observed.hosts));
+    // An approved run may have deleted less than it could.
+    const approved = digest ? limitedByDigest(digest, made, asked, observed) : undefined;
+    const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approved ?? made.plan, asked, observed));
     const again = (0,steps_digest/* planDigest */.Gb)(made.plan, made.target, { asked, hosts: observed.hosts });
     const { differences, unreported } = comparePlans(plan, (0,json/* planJson */.iY)(shown));
     const same = differences.length === 0;
     return {
         same,
         lines: [
-            ...(0,lines/* planLines */.HN)(shown),
+            ...(0,lines/* planLines */.HN)(shown, asked),
             ...(same
                 ? ['The plan is the same as in the report.']
                 : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
             ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
-            ...(again === (digest ?? '')
+            ...(approved || again === (digest ?? '')
                 ? []
                 : [
                     `The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
@@ -134,6 +148,12 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
             ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
         ],
     };
+};
+const limitedByDigest = (digest, { plan, target }, asked, observed) => {
+    if (plan.kind === 'blocked')
+        return undefined;
+    const deletions = (0,approval/* approvedDeletions */.n)(digest, { plan, target }, asked, observed);
+    return deletions && (0,steps_deletions/* limitedTo */.sp)(plan, deletions);
 };
 const parseReport = (text) => {
     let report;
@@ -208,7 +228,7 @@ const readReport = (path) => {
 
 /***/ }),
 
-/***/ 67054:
+/***/ 9668:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -237,13 +257,13 @@ var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(6728);
+var make_plan = __webpack_require__(80358);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
-var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(87452);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
@@ -312,10 +332,195 @@ var credentials = __webpack_require__(82759);
 var decide = __webpack_require__(32384);
 // EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
-// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
-var in_force = __webpack_require__(87357);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/health/finding.ts
+var finding = __webpack_require__(91071);
+// EXTERNAL MODULE: ./src/cluster/roll/history.ts
+var roll_history = __webpack_require__(2544);
+// EXTERNAL MODULE: ./src/host/refusal.ts
+var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
+var scripts = __webpack_require__(57568);
+;// CONCATENATED MODULE: ./src/host/start-history.ts
+/** Reads from a host's journal whether its member has crashed since etcd-deploy last restarted it. */
+
+
+
+
+/** systemd's message IDs (src/systemd/sd-messages.h). */
+const STARTING = '7d4958e842da4a758f6c1cdc7b36dcc5';
+const STARTED = '39f53479d3a045ac8e11786248231fbf';
+const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f69';
+const FAILURE_RESULT = 'd9b373ed55a64feb8242e02dbe79a49c';
+const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3';
+/** Throws Failure. */
+const readMemberHistory = async (site, version) => {
+    const what = 'cannot check whether etcd has crashed since its upgrade';
+    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
+        label: 'read the history of the service',
+        script: scripts.sh['start-history'],
+        args: [site.layout.serviceName],
+        timeoutMs: 40_000,
+        what,
+    });
+    const history = parseMemberHistory(stdout, { member: site.member, version });
+    if (history)
+        return history;
+    throw new failure/* Failure */.HR({ what, where: site.member, why: 'the output of its host is incomplete', ...failure/* RETRY */.p6 });
+};
+/**
+ * Returns undefined if the output is incomplete. Both sources have gaps, so the larger count applies: a
+ * reboot resets systemd's counter, and the journal may be rotated or kept only in memory.
+ */
+const parseMemberHistory = (output, subject) => {
+    const [header, ...entries] = output.split(/^(?=__REALTIME_TIMESTAMP=)/m).map(parseFields);
+    const nowMs = Number(header?.get('NOW')) * 1000;
+    if (!Number.isFinite(nowMs) || !(entries.at(-1) ?? header)?.has('END'))
+        return undefined;
+    const agoMs = (index) => Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0;
+    const { upgradedAt, restartedAt } = findOwnEntries(entries, subject);
+    const exits = unexpectedExits(entries);
+    const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined;
+    const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
+    const sinceRestart = exits.filter(({ index }) => restartedAt !== undefined && index > restartedAt);
+    const isCrash = ({ isFailedStart }) => !isFailedStart;
+    const crashes = Math.max((counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length, sinceRestart.filter(isCrash).length);
+    const last = crashes > 0 ? exits.findLast(isCrash) : undefined;
+    return {
+        ...subject,
+        ...(upgradedAt !== undefined && { upgradedAgoMs: agoMs(upgradedAt) }),
+        ...((counter !== undefined || crashes > 0) && { crashes }),
+        ...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
+        ...(restartedAt === undefined && { isPartial: true }),
+    };
+};
+const parseFields = (text) => new Map(text.split('\n').map((line) => {
+    const [name = '', ...value] = line.split('=');
+    return [name, value.join('=')];
+}));
+/** Finds the audit entries of the member's upgrade to its version, and of its latest restart since then. */
+const findOwnEntries = (entries, { member, version }) => {
+    let found = {};
+    entries.forEach((fields, index) => {
+        const says = (what) => `${fields.get('MESSAGE')} `.startsWith(`${member}: ${what} `);
+        if (says(`${roll_history/* ROLLED_ENTRY */.sh} ${version}`))
+            found = { upgradedAt: found.upgradedAt ?? index, restartedAt: index };
+        else if (says(roll_history/* ROLLED_ENTRY */.sh))
+            found = {};
+        else if (says(roll_history/* RESTARTED_ENTRY */.W3))
+            found = { ...found, restartedAt: index };
+    });
+    return found;
+};
+const unexpectedExits = (entries) => {
+    const exits = new Map();
+    const [starting, stopping] = [new Set(), new Set()];
+    entries.forEach((fields, index) => {
+        const [message, id = `unknown ${index}`] = [fields.get('MESSAGE_ID'), fields.get('INVOCATION_ID')];
+        const isRestarted = message === RESTART_SCHEDULED;
+        if (message === STARTING)
+            starting.add(id);
+        else if (message === STARTED && fields.get('JOB_RESULT') !== 'failed')
+            starting.delete(id);
+        else if (message === STOPPING)
+            stopping.add(id);
+        else if (isRestarted || (message === FAILURE_RESULT && !stopping.has(id))) {
+            const result = /^[a-z-]+$/.exec(fields.get('UNIT_RESULT') ?? '')?.[0] ?? '';
+            exits.set(id, { index, result, isFailedStart: starting.has(id), ...exits.get(id), isRestarted });
+        }
+    });
+    return [...exits.values()];
+};
+
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+// EXTERNAL MODULE: ./src/report/upgrade-evidence.ts
+var upgrade_evidence = __webpack_require__(92694);
+// EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
+var check = __webpack_require__(94517);
+// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
+var host_collector = __webpack_require__(45591);
+;// CONCATENATED MODULE: ./src/run/deploy/upgrade-evidence.ts
+/** Gathers how the upgraded members have fared, while an upgrade is unfinished. */
+
+
+
+
+
+
+
+
+
+
+
+/**
+ * Adds the history of each member that runs a later version than another member, or that `done`, the previous
+ * step of this run, has upgraded. Otherwise it asks no host.
+ */
+const withHistories = async (observed, sites, done) => {
+    const members = memberVersions(observed);
+    const upgraded = members.filter(({ version }) => version === done?.upgrade?.to || members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)));
+    const histories = await Promise.all(upgraded.flatMap(({ member, version }) => sites
+        .filter((site) => site.member === member)
+        .map((site) => readMemberHistory(site, version).catch((error) => ({
+        member,
+        version,
+        unread: (0,failure/* errorClause */.Y7)(error),
+    })))));
+    return histories.length === 0 ? observed : { ...observed, histories };
+};
+const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* servedVersion */.aw)(host, cluster) }));
+/** Checks the health once, and shows it with the histories. None of this is part of the plan's digest. */
+const showUpgradeEvidence = async (run, sites, observed) => {
+    const { histories } = observed;
+    if (histories === undefined)
+        return;
+    const { desired } = run.inputs;
+    const members = membersAsTheyAre(desired, observed);
+    const once = (0,run_run/* runFor */.PJ)(run, {
+        ...desired,
+        members,
+        operation: 'health',
+        mode: 'do',
+        health: { ...desired.health, timeoutMs: 0 },
+    });
+    const health = await (0,check/* assessHealth */.XH)(once, (0,host_collector/* hostCollector */.k)(once, sites.filter(({ member }) => members.some(({ name }) => name === member)))).then(({ verdict }) => verdict, (error) => (0,failure/* errorClause */.Y7)(error));
+    run.signal.throwIfAborted();
+    const evidence = memberVersions(observed).map(({ member, version }) => ({
+        member,
+        version,
+        history: histories.find((history) => history.member === member),
+        ...(typeof health === 'string' ? { findings: [`not checked: ${health}`] } : healthOf(member, health)),
+    }));
+    run.progress.upgradeEvidence = evidence;
+    for (const line of (0,upgrade_evidence/* evidenceLines */.p)(evidence))
+        run.ci.info(line);
+};
+/** The check is about the present cluster. The inputs may also ask for other members, addresses or ports. */
+const membersAsTheyAre = (desired, { hosts, cluster }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
+    const host = hosts.find((candidate) => candidate.member === member.name);
+    const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
+    return isListed ? (host ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member) : [];
+});
+const healthOf = (member, { findings, endpoints }) => {
+    const endpoint = endpoints.find(({ name }) => name === member);
+    if (endpoint === undefined)
+        return { findings: ['not checked: it is not in the member list'] };
+    return {
+        findings: findings
+            // That warning only says that the upgrade is unfinished.
+            .filter(({ kind }) => kind !== 'cluster-version')
+            .filter(({ members }) => members.length === 0 || members.includes(member))
+            .map(finding/* causeWithEvidence */.tw),
+        latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
+    };
+};
+
+// EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
+var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
 // EXTERNAL MODULE: ./src/host/connections.ts
@@ -440,6 +645,7 @@ const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, o
 
 
 
+
 /** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
 const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
 /**
@@ -531,7 +737,10 @@ const progressGuard = () => {
  * it needs. Changes no host and holds no lock: changes of another run show in the digest. Throws Failure if
  * the operation would refuse, or end with an unhealthy cluster.
  */
-const showDeployPlan = (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => void (await showPlanOf(await observe())));
+const showDeployPlan = (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => {
+    const seen = await observe();
+    recordRemaining(seen.run, (await showPlanOf(seen)).plan);
+});
 const showPlanOf = async ({ run, sites, observed }) => {
     requireCaInputs(run, observed);
     const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed));
@@ -545,6 +754,10 @@ const showPlanOf = async ({ run, sites, observed }) => {
             run.ci.warning(warning);
     await checkReleases(run, decided.plan, { observed, next: [], state: (0,blocked/* describeStateBeforeStep */.OE)() });
     return decided;
+};
+const recordRemaining = ({ inputs, progress }, { remaining = [], openEnd }) => {
+    if (inputs.desired.operation === 'deploy' && openEnd === undefined)
+        progress.remaining = remaining;
 };
 /**
  * Shows the plan of a deploy. If the plan leaves nothing to do on any host, so that no lock is needed,
@@ -602,7 +815,8 @@ const deploy = (asked, withObserver = observation/* withCluster */.Bq) => withOb
         if (decided.target.isFinal) {
             await end.close();
             await requireTlsAsAsked(stepRun, sites, observed);
-            return (0,client_files/* issueClientCertificates */.d)(stepRun, sites);
+            await (0,client_files/* issueClientCertificates */.d)(stepRun, sites);
+            return recordRemaining(run, decided.plan);
         }
         done = decided;
     }
@@ -639,7 +853,11 @@ const decideFirstStep = async (run, sites, observed) => {
         ? (0,decide/* decideNextStep */.Ay)(run, { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) })
         : (0,decide/* decideNextStep */.Ay)(run, observed, undefined, planned);
 };
-const decideAndLogClients = async (run, sites, observed, done) => {
+const decideAndLogClients = async (run, sites, seen, done) => {
+    const { operation, mode } = run.inputs.desired;
+    const observed = operation === 'deploy' ? await withHistories(seen, sites, done?.plan) : seen;
+    if (mode === 'plan')
+        await showUpgradeEvidence(run, sites, observed);
     const decided = done ? (0,decide/* decideNextStep */.Ay)(run, observed, done) : await decideFirstStep(run, sites, observed);
     const unknown = done ? undefined : unknownAboutClients(run, observed, decided.plan);
     if (unknown !== undefined)
@@ -682,7 +900,7 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
     const started = (0,_plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__/* .startedByDeploy */ .EP)(desired, observed, startedAt);
     if (started.length > 0) {
         return {
-            next: `operation deploy starts ${started.join(', ')} with the data that is there`,
+            next: `the deploy operation starts ${started.join(', ')} with the data that is there`,
             nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy'),
         };
     }
@@ -701,4 +919,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e9a03bb947452f2410678bf384a7f57aedb69aa5a94467f77541dc81faa4b50f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -140,7 +140,7 @@ const writeNewFiles = (files, changed) => {
 
 
 
-/** The names of the files in a folder of keys, as docs/secrets.md has them. */
+/** The names of the files in a folder of keys, as docs/manual-setup.md has them. */
 const KEY_FILE_NAMES = {
     'ssh-private-key': 'etcd-deploy',
     'ssh-certificate': 'etcd-deploy-cert.pub',
@@ -200,15 +200,17 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 /* harmony export */   M: function() { return /* binding */ knownHostsFor; },
 /* harmony export */   g: function() { return /* binding */ logInConfirmingHostKeys; }
 /* harmony export */ });
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(40924);
-/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52335);
-/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62979);
-/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2673);
-/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52354);
-/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(96451);
-/* harmony import */ var _ssh_trouble_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14537);
-/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(67024);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _runner_shell_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(40924);
+/* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52335);
+/* harmony import */ var _ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(62979);
+/* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
+/* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
+/* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
+/* harmony import */ var _ssh_trouble_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14537);
+/* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
+
 
 
 
@@ -231,16 +233,16 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, di
         certificate: secrets.sshCertificate,
         agentSocket: env['SSH_AUTH_SOCK'],
     };
-    const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_1__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_1__/* .environmentWithCredentials */ .O8)(env) });
+    const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .environmentWithCredentials */ .O8)(env) });
     const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
     let { sudoPassword } = secrets;
     // Created outside the loop, so that no host gets a wrong password twice.
-    let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__/* .createSudoLogins */ .o)(sudoPassword);
+    let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
     let { knownHosts } = ssh;
     let keyType = 'ed25519';
     for (;;) {
         try {
-            const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_4__/* .openAll */ .kr)(members, {
+            const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAll */ .kr)(members, {
                 auth,
                 sudoLogins,
                 proxy,
@@ -248,7 +250,7 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, di
                 hostKeyChecking: 'strict',
                 jumps: ssh.jumps,
                 onGreeting: (greeting) => {
-                    if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .lacksEd25519 */ .GZ)(greeting))
+                    if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .lacksEd25519 */ .GZ)(greeting))
                         keyType = 'ecdsa';
                 },
             });
@@ -266,25 +268,25 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, di
                 knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n');
                 continue;
             }
-            if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_5__/* .isSudoPasswordRequired */ .ek)(error))
+            if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .isSudoPasswordRequired */ .ek)(error))
                 throw error;
             sudoPassword = await askSudoPassword(dialog);
             if (sudoPassword === '')
                 throw error;
             keepSecret(sudoPassword);
-            sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_6__/* .createSudoLogins */ .o)(sudoPassword);
+            sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
         }
     }
 };
 /** Returns an empty password if there is no terminal. */
-const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_8__/* .askQuestion */ .e$)(dialog, {
+const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
     text: 'Password for sudo on the hosts (it is not stored)',
     kind: 'secret',
     suggested: '',
     check: () => undefined,
 });
-const unknownKeysIn = (error) => (0,_ssh_trouble_js__WEBPACK_IMPORTED_MODULE_7__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
-const SHOW_FINGERPRINTS = 'cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -';
+const unknownKeysIn = (error) => (0,_ssh_trouble_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
     dialog.print('These host keys are not known yet:');
     for (const { line, key } of keys)
@@ -292,21 +294,21 @@ const confirmKeys = async (keys, dialog) => {
     dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`);
     if (dialog.prompt === undefined) {
         dialog.print(['Their lines for known_hosts:', ...keys.map(({ line }) => line)].join('\n'));
-        throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
             what: 'host keys cannot be confirmed without a terminal',
             next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
         });
     }
-    const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_8__/* .askQuestion */ .e$)(dialog, {
+    const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
         text: 'Do all of them match? (yes/no)',
         suggested: '',
         check: (text) => {
             if (!/^(?:yes|no?)$/i.test(text))
-                throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({ what: 'type yes or no' });
+                throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: 'type yes or no' });
         },
     });
     if (answer.toLowerCase() !== 'yes')
-        throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
             what: 'the host keys were not confirmed',
             next: 'check the addresses, and find out who answers there',
         });
@@ -316,12 +318,12 @@ const confirmKeys = async (keys, dialog) => {
  * targets.
  */
 const knownHostsFor = (targets, knownHosts) => {
-    const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .parseKnownHosts */ .uJ)(knownHosts);
+    const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseKnownHosts */ .uJ)(knownHosts);
     const lines = targets.flatMap(({ host, port }) => {
-        const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsName */ .on)(host, 22)));
+        const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, 22)));
         return listed
-            .filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
-            .map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
+            .filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
+            .map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
     });
     return [...new Set(lines)].join('');
 };
@@ -371,10 +373,14 @@ const readClusterId = async (site, { clientUrl }) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Dn: function() { return /* binding */ hasLayout; },
 /* harmony export */   NF: function() { return /* binding */ withAdoptedFacts; },
+/* harmony export */   mD: function() { return /* binding */ withRecordedChanges; },
 /* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
 /* harmony export */ });
+/* harmony import */ var _cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80945);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
+/** Completes the facts of members that were found, with those that the facts script must not read as root. */
+
 
 
 /**
@@ -382,11 +388,22 @@ const readClusterId = async (site, { clientUrl }) => {
  * worked it out. Only then may root read the member's data.
  */
 const hasLayout = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
+/** Replaces what the times of an adopted member's files suggest with what their checksums show, if known. */
+const withRecordedChanges = (host, record) => {
+    const { configChangedSince, ...adopted } = host.adopted;
+    const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
+    const isConfigChanged = record.get(host.configInUse) ?? configChangedSince;
+    return {
+        ...host,
+        adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
+        caChangedSince: (0,_cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+    };
+};
 /**
  * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
  * `unitHolds`, and removes that unit from `dormantEtcd`.
  */
-const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, ...facts }) => {
+const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
     const { layout } = facts.adopted;
     const quotaBytes = layout.adopted?.quotaBytes;
     return {
@@ -438,8 +455,8 @@ __webpack_require__.d(__webpack_exports__, {
   performDescribed: function() { return /* binding */ performDescribed; }
 });
 
-// EXTERNAL MODULE: ./src/run/operations.ts + 6 modules
-var operations = __webpack_require__(57155);
+// EXTERNAL MODULE: ./src/run/operations.ts + 7 modules
+var operations = __webpack_require__(66160);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
@@ -452,6 +469,8 @@ var blocked = __webpack_require__(81199);
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/retention.ts
 var retention = __webpack_require__(51789);
+// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
+var overview = __webpack_require__(8729);
 // EXTERNAL MODULE: ./src/run/lazy.ts
 var lazy = __webpack_require__(33543);
 // EXTERNAL MODULE: ./src/time/abort.ts
@@ -459,6 +478,7 @@ var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/approval.ts
+
 
 
 
@@ -536,7 +556,8 @@ const deletesMoreThanUsual = ({ stages }, { recorded }, given) => {
  * Asks whether to carry out a plan, and throws Failure unless the answer is yes. Where `confirm` is needed
  * and not given, the person types its value instead.
  */
-const requireApproval = async (asked, { summary, needsConfirm }, { prompt, clusterName }) => {
+const requireApproval = async (asked, shown, { prompt, clusterName }) => {
+    const { summary, needsConfirm } = shown;
     const state = (0,blocked/* describeStateBeforeStep */.OE)();
     const toType = confirmOf(asked) === '' ? (needsConfirm ?? (asked.destroy && clusterName)) : undefined;
     if (prompt === undefined) {
@@ -551,7 +572,9 @@ const requireApproval = async (asked, { summary, needsConfirm }, { prompt, clust
     const ask = (question) => prompt(question).catch(() => {
         throw refusal('the question was cancelled');
     });
-    const plan = `\nPlan for ${clusterName}: ${summary}.\n`;
+    // The overview may have scrolled out of sight.
+    const irreversible = (0,overview/* irreversibleChanges */._j)(shown).map((change) => `Cannot be undone: ${change}.\n`);
+    const plan = `\nPlan for ${clusterName}: ${summary}.\n${irreversible.join('')}`;
     if (toType === undefined) {
         if (!(await (0,question/* askYesOrNo */.v)(ask, `${plan}Do this?`)))
             throw refusal('the answer was no');
@@ -685,6 +708,8 @@ var place = __webpack_require__(59252);
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/report/redact.ts
 var redact = __webpack_require__(20649);
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/health/rules/serving.ts
 var serving = __webpack_require__(62806);
 // EXTERNAL MODULE: ./src/host/as-member.ts
@@ -701,9 +726,11 @@ var for_queries = __webpack_require__(90254);
 var search = __webpack_require__(47434);
 // EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
 var runner_tools = __webpack_require__(63840);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 2 modules
-var sessions = __webpack_require__(15648);
+// EXTERNAL MODULE: ./src/run/sessions.ts + 3 modules
+var sessions = __webpack_require__(80304);
 ;// CONCATENATED MODULE: ./src/run/etcdctl.ts
+/** Runs a user's own etcdctl command against the cluster. */
+
 
 
 
@@ -784,7 +811,7 @@ const requireExpectedCluster = async ({ inputs: { desired } }, etcdctl, endpoint
             ? `this is cluster ${other}, and expect-cluster-id is ${expected}`
             : 'the ID of the cluster cannot be checked',
         state: 'the command was not run',
-        next: other ? 'check the addresses, and expect-cluster-id' : 'run etcd-deploy status',
+        next: other ? 'check the addresses, and expect-cluster-id' : `run ${(0,advised_command/* shell */.vf) `etcd-deploy status`}`,
         ...(other === undefined && { each: answers.flatMap((answer) => (answer.ok ? [] : answer.reason)) }),
     });
 };
@@ -909,6 +936,8 @@ var abort = __webpack_require__(2343);
 var ssh = __webpack_require__(18043);
 // EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/remembered.ts
 var remembered = __webpack_require__(2334);
 // EXTERNAL MODULE: ./src/failure.ts
@@ -927,6 +956,7 @@ var wire = __webpack_require__(63529);
 var ssh_config = __webpack_require__(14345);
 ;// CONCATENATED MODULE: ./src/terminal/identities.ts
 /** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when needed. */
+
 
 
 
@@ -1046,7 +1076,7 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, inTurn) => {
         return { ...file, key: check.key, publicKey: check.key.key.getPublicSSH() };
     if (!isEncrypted)
         return { ...file, problem: `cannot be used (${check.problem})` };
-    file.problem = `is encrypted, and needs its passphrase or "ssh-add ${file.name}"`;
+    file.problem = `is encrypted, and needs its passphrase or "${(0,advised_command/* shell */.vf) `ssh-add ${path}`}"`;
     if (prompt === undefined)
         return file;
     const encrypted = text;
@@ -1586,10 +1616,12 @@ const promptingAmidWork = (ci, prompt) => {
 /* harmony import */ var node_fs__WEBPACK_IMPORTED_MODULE_2___default = /*#__PURE__*/__webpack_require__.n(node_fs__WEBPACK_IMPORTED_MODULE_2__);
 /* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48161);
 /* harmony import */ var node_os__WEBPACK_IMPORTED_MODULE_3___default = /*#__PURE__*/__webpack_require__.n(node_os__WEBPACK_IMPORTED_MODULE_3__);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
-/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(39039);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81367);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
+/* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39039);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
 /** What ~/.ssh/config says about a host. OpenSSH itself reads it, with patterns, `Match` and `Include`. */
+
 
 
 
@@ -1618,9 +1650,9 @@ const askOpenSsh = ([program, ...words], env) => new Promise((resolve, reject) =
         if (error?.code === 'ENOENT')
             return resolve(undefined);
         if (error) {
-            const why = error.killed ? `ssh -G took more than ${TIMEOUT_MS / 1000} s` : (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .visibleLine */ .P8)(stderr);
-            const next = `correct it, until "ssh -G ${words.at(-1)}" works`;
-            return reject(new _failure_js__WEBPACK_IMPORTED_MODULE_4__/* .Failure */ .HR({ what: `ssh cannot read ${SSH_CONFIG}`, why, next }));
+            const why = error.killed ? `ssh -G took more than ${TIMEOUT_MS / 1000} s` : (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .visibleLine */ .P8)(stderr);
+            const next = `correct it, until "${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_4__/* .shell */ .vf) `ssh -G ${words.slice(-1)}`}" works`;
+            return reject(new _failure_js__WEBPACK_IMPORTED_MODULE_5__/* .Failure */ .HR({ what: `ssh cannot read ${SSH_CONFIG}`, why, next }));
         }
         const options = new Map();
         for (const line of stdout.split('\n')) {
@@ -1656,7 +1688,7 @@ const setsUser = async (config, words, env) => {
  */
 const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, usualUser) => {
     const account = localAccount();
-    const [home, config] = [(0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__/* .expandTilde */ .X)('~', env), (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__/* .expandTilde */ .X)(SSH_CONFIG, env)];
+    const [home, config] = [(0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)('~', env), (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(SSH_CONFIG, env)];
     const hasConfig = (0,node_fs__WEBPACK_IMPORTED_MODULE_2__.existsSync)(config);
     const words = [
         '-G',
@@ -1689,7 +1721,7 @@ const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, usualUser
         k: hostKeyAlias ?? host,
         n: host,
     };
-    const pathOf = (written) => (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__/* .expandTilde */ .X)(written, env).replace(/%(.)|\$\{(\w{1,99})\}/g, (whole, token, variable) => (token === undefined ? env[variable] : tokens[token]) ?? whole);
+    const pathOf = (written) => (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(written, env).replace(/%(.)|\$\{(\w{1,99})\}/g, (whole, token, variable) => (token === undefined ? env[variable] : tokens[token]) ?? whole);
     // ssh prints these in one line, with the account's home for `~`, and a path may have blanks.
     const knownHostsFiles = (options ? ['UserKnownHostsFile', 'GlobalKnownHostsFile'] : [])
         .flatMap((name) => one(name)?.split(/ (?=[/~])/) ?? [])
@@ -1740,10 +1772,10 @@ const agentSocketOf = (option = 'SSH_AUTH_SOCK', env) => {
     if (option === 'none')
         return undefined;
     const variable = option === 'SSH_AUTH_SOCK' ? option : option.startsWith('$') ? option.slice(1) : undefined;
-    return variable === undefined ? (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__/* .expandTilde */ .X)(option, env) : env[variable] || undefined;
+    return variable === undefined ? (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(option, env) : env[variable] || undefined;
 };
 const withTilde = (path, env) => {
-    const home = (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_5__/* .expandTilde */ .X)('~', env);
+    const home = (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)('~', env);
     return path.startsWith(`${home}/`) ? `~${path.slice(home.length)}` : path;
 };
 
@@ -1807,7 +1839,7 @@ const findRoute = async (read, env) => {
     const areAsWritten = (written, stops) => written.length === stops.length && written.every((login, at) => isAsWritten(login, stops[at]));
     const texts = {
         ...(!areAsWritten(logins, hosts) && {
-            hosts: lines.values.map(({ text }, at) => withLogin(text, hosts[at].target)).join('\n'),
+            hosts: replaceItems(read('hosts'), lines.values.map(({ text }, at) => withLogin(text, hosts[at].target))),
         }),
         ...(!areAsWritten(givenJumps.values, jumps) && {
             'ssh-jump': jumps.map(({ target }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)(target)).join('\n'),
@@ -1815,6 +1847,13 @@ const findRoute = async (read, env) => {
         ...(approach.command !== '' && { 'ssh-proxy-command': approach.command }),
     };
     return { stops: [...jumps, ...hosts], texts };
+};
+/** Keeps the list's empty items in their places, so that they are still reported. */
+const replaceItems = (list, replacements) => {
+    let next = 0;
+    return (0,_inputs_list_js__WEBPACK_IMPORTED_MODULE_2__/* .itemsWithEmpty */ .m4)(list)
+        .map((item) => (item === '' ? _inputs_list_js__WEBPACK_IMPORTED_MODULE_2__/* .EMPTY_ITEM */ .E9 : replacements[next++]))
+        .join('\n');
 };
 const withLogin = (line, target) => {
     const [address, ...words] = line.split(/\s/).filter((word) => word !== '' && !/^ssh=/i.test(word));
@@ -1901,4 +1940,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e9a03bb947452f2410678bf384a7f57aedb69aa5a94467f77541dc81faa4b50f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -149,10 +149,10 @@ const askWithoutTls = async (session, sockets) => {
  * hooks' commands, and possible secrets in units, arguments and variables. Private keys are never read.
  */
 const recordFacts = (desired, observed, now) => {
-    const { roll, operation, mode, ...others } = desired;
+    const { roll, operation, mode, ...others } = withoutSecrets(desired);
     const shown = {
         desired: {
-            ...withoutSecrets(others),
+            ...others,
             operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationWord */ .MW)({ operation, mode }),
             roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
         },
@@ -217,6 +217,160 @@ const hideSecretsInArguments = (words) => words.map((word, at) => {
 
 /***/ }),
 
+/***/ 51610:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  n: function() { return /* binding */ approvedDeletions; }
+});
+
+// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
+var deletions = __webpack_require__(5516);
+// EXTERNAL MODULE: ./src/plan/steps/digest-format.ts
+var digest_format = __webpack_require__(47443);
+// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
+var steps_digest = __webpack_require__(29453);
+// EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
+var text_diff = __webpack_require__(29529);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
+var canonical_json = __webpack_require__(77552);
+;// CONCATENATED MODULE: ./src/plan/steps/plain-digest.ts
+
+
+
+
+
+/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
+const MAX_DELETIONS = 1000;
+/** Trying more for every subset of the members would hold up a refusal for seconds. */
+const USUAL_DELETIONS = 10;
+/** Returns the deletions that `digest` approves; undefined if it is not that of `facts`. */
+const deletionsInPlainDigest = (digest, plan, facts, observed) => {
+    const planned = (0,deletions/* deletionsOf */.Ne)(plan);
+    const upTo = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
+        ? [planned.snapshots, ...Array(most + 1).keys()]
+        : [0];
+    for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
+        const counts = upTo(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS);
+        for (const oldData of (0,deletions/* earlierRemovals */.gW)(planned.oldData, observed)) {
+            const stages = (0,steps_digest/* workFingerprint */.Y3)(withHousekeeping((0,steps_digest/* digestedStages */.ns)(plan), members, oldData));
+            const [head, tail] = (0,canonical_json/* canonicalJson */.d)({ ...facts, stages, deletions: 0 }).split('"deletions":0,');
+            const snapshots = counts.find((n) => (0,text_diff/* sha256 */.sc)(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest);
+            if (snapshots !== undefined)
+                return { snapshots, oldData };
+        }
+    }
+    return undefined;
+};
+/**
+ * Lists who may have had the stage `member-rows`, which a member also gets if its database is too busy to be
+ * read. The two likely choices come first: the present one, and nobody.
+ */
+const memberRowsChoices = (plan, { upgrade }) => [
+    (0,stage/* membersIn */.Jp)(plan.stages, 'member-rows'),
+    ...(plan.upgrade?.minor && upgrade?.rows
+        ? upgrade.rows.reduce((subsets, { member }) => [...subsets, ...subsets.map((subset) => [...subset, member])], [[]])
+        : []),
+];
+const withHousekeeping = (work, members, oldData) => {
+    const at = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging');
+    const stages = [
+        ...work.toSpliced(at, 0, {
+            kind: 'member-rows',
+            items: members.map((member) => ({ member, reason: '' })),
+        }),
+        { kind: 'remove-old-data', items: oldData },
+    ];
+    return stages.filter(({ items }) => items.length > 0);
+};
+
+;// CONCATENATED MODULE: ./src/plan/steps/approval.ts
+
+
+
+
+/** Returns what a plan may delete under the approval `digest`; undefined if that approves other work. */
+const approvedDeletions = (digest, { plan, target }, asked, observed) => {
+    const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { asked, hosts: observed.hosts });
+    const work = (0,steps_digest/* workHash */.uc)(facts, asked);
+    // One plain digest in 65,536 has a valid checksum by chance.
+    const parts = digest === work ? undefined : (0,digest_format/* parseDigest */.m)(digest);
+    if (parts?.work !== (0,digest_format/* fitted */.$5)('work', work))
+        return deletionsInPlainDigest(digest, plan, facts, observed);
+    const oldData = (0,deletions/* earlierRemovals */.gW)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* fitted */.$5)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
+    // Nothing matches if another backup has deleted some of the approved directories.
+    return { snapshots: parseInt(parts.snapshots, 16), oldData: oldData ?? [] };
+};
+
+
+/***/ }),
+
+/***/ 57732:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   r: function() { return /* binding */ refusedDigestFailure; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _digest_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47443);
+
+
+
+
+/** Explains why `expect-plan` does not approve a plan whose own digest is `digest`. */
+const refusedDigestFailure = (plan, digest, asked) => {
+    const [approved, present] = [(0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(asked.expectPlan), (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(digest)];
+    const isDone = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan).every(({ kind }) => kind === 'verify');
+    const inputs = approved && present ? changedInputs(approved, present) : [];
+    const cause = approved === undefined || present === undefined
+        ? UNKNOWN_CAUSE
+        : describeCause(inputs, approved.release !== present.release, asked);
+    const again = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .planAgain */ .Gj)(asked.operation);
+    const condition = inputs.length > 0 ? "use the approved plan's inputs, or " : isDone ? 'if you expected changes, ' : '';
+    return new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+        what: 'the plan is not the one that expect-plan names',
+        why: [
+            ...(isDone ? ['nothing is left to do with these inputs'] : []),
+            cause,
+            `this plan has the digest ${digest}, expect-plan is ${asked.expectPlan}`,
+        ].join('; '),
+        state: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStateBeforeStep */ .OE)(),
+        ...again,
+        next: `${condition}${again.next}`,
+        kinds: [_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAN_NOT_APPROVED */ .mB],
+    });
+};
+const UNKNOWN_CAUSE = 'expect-plan is mistyped or comes from etcd-deploy 1.1.0 or earlier, so it does not show whether the inputs, the cluster or the update of etcd-deploy changed the plan';
+const INPUT_PARTS = [
+    ['version', 'version'],
+    ['hosts', 'hosts'],
+    ['otherInputs', 'an input other than version and hosts'],
+];
+const changedInputs = (approved, present) => INPUT_PARTS.filter(([part]) => approved[part] !== present[part]).map(([, name]) => name);
+const describeCause = (inputs, isOtherRelease, asked) => {
+    const release = 'another release of etcd-deploy made the approved plan';
+    if (inputs.length > 0)
+        return `the inputs differ from those of the approved plan (${inputs.join(', ')})${isOtherRelease ? `, and ${release}` : ''}`;
+    // The digest has no hash of these, although they affect the plan.
+    const changed = asked.restore
+        ? 'the cluster or the snapshot'
+        : asked.users?.some(({ usesPassword }) => usesPassword)
+            ? 'the cluster or user-passwords'
+            : 'the cluster';
+    return isOtherRelease
+        ? `the inputs are the same, but ${release}, so either the update or a change of ${changed} has altered the plan`
+        : `${changed} has changed since the approval, for example because an earlier run did some or all of the work`;
+};
+
+
+/***/ }),
+
 /***/ 50479:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -224,34 +378,63 @@ const hideSecretsInArguments = (words) => words.map((word, at) => {
 /* harmony export */   m: function() { return /* binding */ withHostNotices; }
 /* harmony export */ });
 /* unused harmony export healthBaselineWarnings */
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
-/* harmony import */ var _dependents_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13817);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
+/* harmony import */ var _dependents_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13817);
+/* harmony import */ var _unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67645);
+/** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
+
 
 
 
 
 /** Warns of each marker file that can stop these stages. Only the run compares the health with that file. */
 const healthBaselineWarnings = (stages, hosts) => {
-    const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
+    const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
     if (firstGate < 0)
         return [];
-    const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
+    const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
     return hosts.flatMap(({ member, service: { healthBaselineFile } }) => healthBaselineFile && !discarded.includes(member)
-        ? `${member}: an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: rm ${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .visibleLine */ .P8)(healthBaselineFile, 1000)}`
+        ? `${member}: an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`
         : []);
 };
-const withBaselineWarnings = (plan, hosts) => {
+const withMarkerWarnings = (plan, asked, observed) => {
     if (plan.kind === 'blocked')
         return plan;
-    const warnings = healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), hosts);
+    const warnings = [
+        ...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .unfinishedTurnWarnings */ .g)(asked, observed),
+        ...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .allStages */ .Dk)(plan), observed.hosts),
+    ];
     if (warnings.length === 0)
         return plan;
     const warnInFirst = (step, index = 0) => index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step;
     return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) };
 };
-const withHostNotices = (plan, hosts) => withBaselineWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_3__/* .withDependentEffects */ .QI)(plan, hosts), hosts);
+const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_2__/* .withDependentEffects */ .QI)(plan, observed.hosts), asked, observed);
+
+
+/***/ }),
+
+/***/ 67645:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   g: function() { return /* binding */ unfinishedTurnWarnings; }
+/* harmony export */ });
+/* harmony import */ var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(61077);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87452);
+/* harmony import */ var _state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57341);
+
+
+
+const adviceWithoutHook = (turn) => (0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .waitsForHook */ .ju)(turn)
+    ? 'this run has no after-member, so run again with that hook, or with the command true as after-member if the member is back in service'
+    : 'this run has no after-member, so it ends that turn without the hook';
+/** Warns of each member whose `after-member` an earlier run has left out, if the operation runs hooks. */
+const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .recordedTurns */ .d)(observed)
+    .filter(({ needsHook }) => needsHook && (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .stageKindsOf */ .r$)(desired.operation).includes('finish-turns'))
+    .map((turn) => `${(0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnfinishedTurn */ .CJ)(turn)}; ${(0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAfterHook */ .a)(desired) ? 'no other healthy member is changed until it does' : adviceWithoutHook(turn)}`);
 
 
 /***/ }),
@@ -330,7 +513,7 @@ var etcd = __webpack_require__(16911);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(6728);
+var make_plan = __webpack_require__(80358);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -341,10 +524,8 @@ var upgrade = __webpack_require__(77449);
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/steps/compare.ts
 var compare = __webpack_require__(41744);
-// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
-var steps_digest = __webpack_require__(29453);
-// EXTERNAL MODULE: ./src/plan/users/plan-users.ts + 2 modules
-var plan_users = __webpack_require__(28112);
+// EXTERNAL MODULE: ./src/plan/steps/refused-digest.ts
+var refused_digest = __webpack_require__(57732);
 // EXTERNAL MODULE: ./src/plan/warnings/host-notices.ts
 var host_notices = __webpack_require__(50479);
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
@@ -464,12 +645,17 @@ const withOrigins = (plan, { asked, observed, origins }) => {
     return { ...noted(plan), ...(steps && { steps: steps.map((step, at) => (at === 0 ? noted(step) : step)) }) };
 };
 
+// EXTERNAL MODULE: ./src/plan/warnings/unfinished-turns.ts
+var unfinished_turns = __webpack_require__(67645);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
 // EXTERNAL MODULE: ./src/report/steps.ts
 var report_steps = __webpack_require__(70021);
+// EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
+var expected_plan = __webpack_require__(12346);
 ;// CONCATENATED MODULE: ./src/run/deploy/decide.ts
 /** Plans the next step of a run, shows it, and checks it against what was approved. */
+
 
 
 
@@ -510,12 +696,11 @@ const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) 
         return decision;
     }
     if (done === undefined) {
-        const digest = publishPlan(run, observed, planned);
-        const isApproved = () => (0,steps_digest/* isApprovedBy */.TI)(asked.expectPlan, plan, target, observed, asked) ||
-            isApprovedWithoutPasswords(run, observed);
-        if (asked.mode === 'do' && asked.expectPlan !== '' && !isApproved())
-            (0,blocked/* requireExpectedDigest */.Km)(digest, asked);
-        return { ...decision, isPublished: true };
+        const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
+        const digest = publishPlan(run, observed, { ...planned, plan: approved ?? plan });
+        if (!approved)
+            throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, asked);
+        return { ...decision, plan: approved, isPublished: true };
     }
     const step = (0,make_plan/* firstStep */.VB)(plan, target);
     const comparison = (0,compare/* compareWithShown */.X)(step, done.remaining);
@@ -531,14 +716,6 @@ const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) 
         throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, done.plan);
     return { ...decision, isPublished: true };
 };
-/** Checks whether `expect-plan` names the plan made without `user-passwords`, which sets any password. */
-const isApprovedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
-    const blind = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
-    if (blind === undefined)
-        return false;
-    const { plan, target } = (0,make_plan/* planRun */.nY)(desired, blind, { now: startedAt });
-    return plan.kind === 'ready' && (0,steps_digest/* isApprovedBy */.TI)(desired.expectPlan, plan, target, blind, desired);
-};
 const printNextStep = ({ ci }, step) => {
     if (step.stages.length === 0)
         return ci.info(step.summary);
@@ -553,9 +730,10 @@ const printNextStep = ({ ci }, step) => {
  * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
  * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
  */
-const publishPlan = ({ ci, inputs, progress, startedAt }, observed, planned) => {
+const publishPlan = (run, observed, planned) => {
+    const { ci, inputs, progress, startedAt } = run;
     const [{ target }, { desired: asked, origins }] = [planned, inputs];
-    const plan = withOrigins((0,host_notices/* withHostNotices */.m)(planned.plan, observed.hosts), { asked, observed, origins });
+    const plan = withOrigins((0,host_notices/* withHostNotices */.m)(planned.plan, asked, observed), { asked, observed, origins });
     progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
     progress.recorded = (0,record/* recordFacts */.rO)(asked, observed, startedAt);
     for (const line of planned.logLines)
@@ -566,19 +744,120 @@ const publishPlan = ({ ci, inputs, progress, startedAt }, observed, planned) => 
     const advice = asked.release.version === '' ? (0,etcd/* releaseWarning */.SN)(target.release.version) : undefined;
     if (advice !== undefined)
         ci.warning(advice);
-    if (plan.kind === 'blocked')
+    if (plan.kind === 'blocked') {
+        for (const warning of (0,unfinished_turns/* unfinishedTurnWarnings */.g)(asked, observed))
+            ci.warning(warning);
         return '';
+    }
     const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info;
-    for (const line of (0,lines/* planLines */.HN)(plan).slice(asked.mode === 'plan' ? 1 : 0))
+    if (asked.mode !== 'plan')
+        print(plan.summary);
+    for (const line of (0,lines/* overviewLines */.rt)(plan, asked))
         print(line);
     // A deploy gives the warnings of a later step when it gets there.
     const steps = asked.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
     for (const warning of (0,report_steps/* mergeSentences */.r2)(steps.flatMap(({ warnings = [] }) => warnings)))
         ci.warning(warning);
-    const digest = (0,steps_digest/* planDigest */.Gb)(plan, target, { asked, hosts: observed.hosts });
+    for (const line of (0,lines/* planDetailLines */.WV)(plan))
+        print(line);
+    const digest = (0,expected_plan/* digestOfRun */.R)(run, observed, { plan, target });
     progress.planDigest = digest;
     print(`plan digest: ${digest}`);
     return digest;
+};
+
+
+/***/ }),
+
+/***/ 12346:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  X: function() { return /* binding */ approvedPlan; },
+  R: function() { return /* binding */ digestOfRun; }
+});
+
+// EXTERNAL MODULE: ./package.json
+var package_0 = __webpack_require__(8330);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
+var make_plan = __webpack_require__(80358);
+// EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
+var approval = __webpack_require__(51610);
+// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
+var steps_deletions = __webpack_require__(5516);
+// EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
+var canonical_json = __webpack_require__(77552);
+;// CONCATENATED MODULE: ./src/plan/steps/digest-origin.ts
+
+/**
+ * `given` is the request before any omitted input is taken from the cluster, so that a change of the cluster
+ * never looks like a change of the inputs. `release` is the version of etcd-deploy.
+ */
+const digestOrigin = (given, release) => ({
+    release: (0,canonical_json/* hashOf */.q)(release),
+    version: (0,canonical_json/* hashOf */.q)(given.release.version),
+    hosts: (0,canonical_json/* hashOf */.q)([given.members.map(hostLine), given.leaving?.map(hostLine)]),
+    otherInputs: (0,canonical_json/* hashOf */.q)(otherInputs(given)),
+});
+const hostLine = ({ name, address, peer, listen }) => ({ name, address, peer, listen });
+/** Selects the inputs that can change a plan. docs/plan-digest.md lists those that cannot. */
+const otherInputs = (given) => {
+    const { release, etcd, certificates, snapshot, restore } = given;
+    return {
+        operation: given.operation,
+        archives: [release.archiveSha256, release.downloadBaseUrl],
+        etcd: { ...etcd, clusterState: undefined },
+        certificates: { ...certificates, issuerPem: undefined, clients: undefined },
+        snapshot: { ...snapshot, download: undefined, encryptTo: undefined, verify: undefined },
+        // A file on the runner may have another path in each job.
+        restoreFrom: restore?.from.kind === 'file' ? 'file' : restore?.from,
+        restore: [restore?.keys, restore?.overwrite, restore?.leases, given.cancelRestore],
+        layout: [given.layout, given.leftOut, given.ownLayout, given.moveData],
+        access: [given.tls, given.users, given.authentication],
+        members: [given.prune, given.force?.member],
+        removals: [given.removeOldDataMs, given.destroy?.removeData],
+        reboot: given.reboot?.when,
+        defrag: given.defrag,
+        stopAfter: given.stopAfter,
+    };
+};
+
+// EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
+var digest = __webpack_require__(29453);
+// EXTERNAL MODULE: ./src/plan/users/plan-users.ts + 2 modules
+var plan_users = __webpack_require__(28112);
+;// CONCATENATED MODULE: ./src/run/deploy/expected-plan.ts
+
+
+
+
+
+
+
+const digestOfRun = ({ inputs, given }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { asked: inputs.desired, hosts }, digestOrigin(given, package_0/* version */.rE));
+/**
+ * Returns the plan without any deletions beyond those that `expect-plan` approves; undefined if it approves
+ * other work. A run that only plans, or has no `expect-plan`, gets its whole plan.
+ */
+const approvedPlan = (run, observed, planned) => {
+    const { desired } = run.inputs;
+    if (desired.mode === 'plan' || desired.expectPlan === '')
+        return planned.plan;
+    const deletions = (0,approval/* approvedDeletions */.n)(desired.expectPlan, planned, desired, observed) ??
+        approvedWithoutPasswords(run, observed);
+    return deletions && (0,steps_deletions/* limitedTo */.sp)(planned.plan, deletions);
+};
+/** Tries the plan that a job without `user-passwords` makes, which sets any password. */
+const approvedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
+    const blind = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
+    if (blind === undefined)
+        return undefined;
+    const { plan, target } = (0,make_plan/* planRun */.nY)(desired, blind, { now: startedAt });
+    return plan.kind === 'ready'
+        ? (0,approval/* approvedDeletions */.n)(desired.expectPlan, { plan, target }, desired, blind)
+        : undefined;
 };
 
 
@@ -608,12 +887,12 @@ var loopback = __webpack_require__(34567);
 var plan_kind = __webpack_require__(93095);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
-var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(87452);
 // EXTERNAL MODULE: ./src/run/certificates/expiry.ts
 var expiry = __webpack_require__(26615);
-// EXTERNAL MODULE: ./src/run/health/check.ts
-var check = __webpack_require__(14816);
+// EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
+var check = __webpack_require__(94517);
 // EXTERNAL MODULE: ./src/run/health/client-collector.ts
 var client_collector = __webpack_require__(19699);
 // EXTERNAL MODULE: ./src/run/health/commit-latency.ts + 1 modules
@@ -674,7 +953,7 @@ const requirePeerLinks = async (run, sites, first) => {
     if (dead.length === 0)
         return;
     throw new failure/* Failure */.HR({
-        what: `not every member can reach every other one after ${(0,format/* formatDuration */.a3)(timeoutMs)}`,
+        what: `not every member can reach every other one after ${(0,format/* formatDuration */.a3)(timeoutMs)} (health-timeout)`,
         why: dead.map(peer_links/* describeDeadLink */.u5).join('; '),
         state: 'every endpoint is healthy, but some will not be if another member goes down',
         next: peer_links/* DEAD_LINK_ADVICE */.Fo,
@@ -793,12 +1072,12 @@ const requireSettingsInForce = ({ ci, progress }, effects) => {
  * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
  * the members' data, so that the final check can skip its own. Otherwise returns undefined.
  */
-const rollComparison = ({ progress }, { stages }) => {
+const rollComparison = ({ progress, inputs }, { stages }) => {
     const last = progress.phases?.at(-1);
     return (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0 &&
         last?.phase === 'compare data' &&
         last.ok
-        ? {}
+        ? { matching: inputs.desired.members.map(({ name }) => name) }
         : undefined;
 };
 /**
@@ -811,7 +1090,7 @@ const readWhilePlanning = async (run, sites, { cluster, hosts }, recentReads) =>
     const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length);
     if (operation !== 'deploy' || !isComplete)
         return undefined;
-    const probe = (0,health_probe/* withReadsAhead */.Xi)((0,client_collector/* withQueryTimeout */.As)(run, (0,client_collector/* probeFromHosts */.GG)(run, sites)), recentReads);
+    const probe = (0,health_probe/* withReadsAhead */.Xi)((0,client_collector/* probeFromHosts */.G)(run, sites), recentReads);
     // Planning blocks the event loop, so the commands must be sent first.
     await (0,promises_.setImmediate)();
     return probe;
@@ -846,13 +1125,13 @@ const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads })
             // `close` gets the error. If the verdict fails, nothing awaits this promise.
             certificates.catch(() => undefined);
         };
-        const collector = (0,client_collector/* clientCollector */.fJ)(run, (0,client_collector/* probeFromHosts */.GG)(run, sites), {
+        const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
             ...(plan.stages.length === 0
                 ? { first: earlyProbe, compared: (0,data/* observedComparison */.KQ)(observed) }
                 : { compared: rollComparison(run, plan) }),
             details: async ({ verdict }) => {
                 startOtherReads(verdict);
-                return { atOdds: await (0,raft_members/* findRaftMismatches */.N)(verdict, sites) };
+                return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
             },
         });
         const earlyReads = plan.stages.length === 0 ? timeReads?.() : undefined;
@@ -863,7 +1142,7 @@ const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads })
             ...collector,
             earlyReads,
             // After early reads, a second set of connections is needed only if the first probe fails.
-            timeReads: earlyReads ? (members) => openTimer()(members) : openTimer(),
+            timeReads: earlyReads ? (...args) => openTimer()(...args) : openTimer(),
         });
         // If no member was started or got a new certificate, the plan has already warned about missing links.
         if ((0,plan_kind/* touchesMembers */.Zt)(plan))
@@ -895,17 +1174,17 @@ const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads })
 /* unused harmony export clusterLines */
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(51286);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(8174);
-/* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(88512);
-/* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(68763);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56622);
-/* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(67443);
-/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(38470);
-/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(33680);
-/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19240);
-/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(15648);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8174);
+/* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88512);
+/* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
+/* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(67443);
+/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38470);
+/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(33680);
+/* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19240);
+/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80304);
 
 
 
@@ -927,31 +1206,31 @@ const withCluster = (asked, work) => {
     const { operation, mode } = asked.inputs.desired;
     // Only the service and its files show whether a member would start again.
     if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(operation)) {
-        return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_10__/* .withLocatedMembers */ .uA)(asked, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
+        return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocatedMembers */ .uA)(asked, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
     }
-    return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_10__/* .withSessions */ .sH)(asked, (sessions, cleanupSessions) => {
-        const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFinder */ .P)(asked, sessions);
+    return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withSessions */ .sH)(asked, (sessions, cleanupSessions) => {
+        const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .newMemberFinder */ .P)(asked, sessions);
         const observeCluster = () => asked.part(TITLE, async () => {
             const { desired, ...found } = await find();
             const { sites, recentReads, timeReads } = found;
-            const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_3__/* .withUsersSeen */ .Y$)(desired, found, asked.inputs.secrets.userPasswords);
+            const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withUsersSeen */ .Y$)(desired, found, asked.inputs.secrets.userPasswords);
             logHosts(asked, observed);
             logCluster(asked, observed);
             return {
-                run: (0,_run_js__WEBPACK_IMPORTED_MODULE_9__/* .runFor */ .PJ)(asked, desired),
+                run: (0,_run_js__WEBPACK_IMPORTED_MODULE_10__/* .runFor */ .PJ)(asked, desired),
                 sites,
-                cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_8__/* .overSessions */ .ok)(sites, cleanupSessions),
+                cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .overSessions */ .ok)(sites, cleanupSessions),
                 observed,
                 recentReads,
                 timeReads,
             };
         });
-        const guess = { run: asked, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_8__/* .locatedByInputs */ .r1)(asked.inputs.desired, sessions).sites };
+        const guess = { run: asked, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locatedByInputs */ .r1)(asked.inputs.desired, sessions).sites };
         return mode === 'plan' ? work(observeCluster) : workLocked(guess, observeCluster, work);
     });
 };
 const TITLE = 'Inspect the hosts';
-const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_8__/* .locksOf */ .aZ)({ desired: run.inputs.desired, sites });
+const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locksOf */ .aZ)({ desired: run.inputs.desired, sites });
 /** The names are joined so that two sets of locks can be compared. */
 const lockNames = (lockable) => requiredLocks(lockable)
     .map(({ serviceName }) => serviceName)
@@ -963,13 +1242,13 @@ const lockNames = (lockable) => requiredLocks(lockable)
  */
 const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
     const state = { wasLocked: false };
-    const better = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_10__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
+    const better = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
         state.wasLocked = true;
         const first = await observeCluster();
         if (lockNames(first) !== lockNames(guess))
             return first;
         const unused = [first];
-        await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_6__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => unused.pop() ?? observeCluster()));
+        await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => unused.pop() ?? observeCluster()));
         return undefined;
     }).catch(async (error) => {
         // If only a port names the cluster, the lock that was refused may be that of another one.
@@ -985,15 +1264,15 @@ const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
         return;
     if (isFirstGuess)
         return workLocked(better, observeCluster, work, false);
-    throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+    throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
         what: 'the service that runs the members changed during this run',
         state: 'this run changed nothing',
-        ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .retryWithOtherInputs */ .OC)('set service-name'),
+        ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryWithOtherInputs */ .OC)('set service-name'),
     });
 };
 /** Observes hosts whose members are already located, logs a summary of the observation, and returns it. */
 const observeHosts = (run, sites) => run.part(TITLE, async () => {
-    const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_2__/* .observe */ .lB)(run.inputs.desired, sites);
+    const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_3__/* .observe */ .lB)(run.inputs.desired, sites);
     // Found members were described when they were found.
     if (!sites.some(({ discovery }) => discovery))
         logHosts(run, observed);
@@ -1008,7 +1287,7 @@ const logHosts = ({ ci }, { hosts }) => {
         const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
         const runs = runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
         const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS;
-        const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
+        const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
         const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`;
         if (runs && !isSkewed)
             ci.debug(line);
@@ -1027,7 +1306,7 @@ const logCluster = ({ ci, progress }, observed) => {
 };
 /** Returns a line for each member that told nothing, and one for the cluster. A refusal is an answer. */
 const clusterLines = ({ cluster, silent = [], }) => {
-    const refusing = silent.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_11__/* .authenticationRefusal */ .dz)(reason) !== undefined);
+    const refusing = silent.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(reason) !== undefined);
     const without = refusing.length > 0 ? 'the cluster denies access to this action' : 'no cluster answers';
     return [
         ...silent.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
@@ -1036,8 +1315,8 @@ const clusterLines = ({ cluster, silent = [], }) => {
 };
 const describeMissingData = (host) => host.moving
     ? 'its data is being moved'
-    : (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .holdsDataOfUnit */ .g8)(host)
-        ? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
+    : (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .holdsDataOfUnit */ .g8)(host)
+        ? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
         : 'no data';
 const summarizeHost = (host) => {
     const { machine, service, binaries, hasMemberData, adopted, runBy } = host;
@@ -1057,4 +1336,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e9a03bb947452f2410678bf384a7f57aedb69aa5a94467f77541dc81faa4b50f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -35,8 +35,8 @@ var inputs_read = __webpack_require__(57446);
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/report/markdown.ts
 var markdown = __webpack_require__(54285);
-// EXTERNAL MODULE: ./src/report/outputs.ts
-var report_outputs = __webpack_require__(65468);
+// EXTERNAL MODULE: ./src/report/outputs.ts + 1 modules
+var report_outputs = __webpack_require__(69326);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: external "node:fs"
@@ -1066,4 +1066,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e9a03bb947452f2410678bf384a7f57aedb69aa5a94467f77541dc81faa4b50f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');

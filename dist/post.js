@@ -3485,10 +3485,10 @@ const splitOnce = (line, separator) => {
     const at = line.indexOf(separator);
     return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)];
 };
-/** Quotes a word for a shell command that is shown as advice. */
-const singleQuoted = (word) => `'${word.replaceAll("'", "'\\''")}'`;
+/** Quotes a word for a command that is shown. A line end becomes a label, to keep the command on one line. */
+const singleQuoted = (word) => `'${word.replaceAll("'", "'\\''").replaceAll('\n', codePointLabel('\n'))}'`;
 /** Like `singleQuoted`, but leaves a word as it is if a shell would. */
-const shellWord = (word) => /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word);
+const text_shellWord = (word) => /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word);
 
 ;// CONCATENATED MODULE: ./src/ci/log.ts
 
@@ -3704,7 +3704,65 @@ const AT_TERMINAL = '_ETCD_DEPLOY_AT_TERMINAL';
 /** Checks whether a person started the CLI from a terminal, even if some of its streams are redirected. */
 const isStartedAtTerminal = (env) => !isInCi(env) && (env[AT_TERMINAL] === 'true' || [0, 1, 2].some(external_node_tty_namespaceObject.isatty));
 
+;// CONCATENATED MODULE: ./src/advised-command.ts
+/** Shell commands that messages advise. docs/develop/decisions.md explains the design. */
+
+/**
+ * Every command that this process has built. Messages are joined and passed on as plain strings, so the
+ * layout looks commands up here. A marker inside the text could be forged by a host.
+ */
+const built = new Set();
+const remember = (command) => {
+    // The second form is what reaches the word wrapping.
+    built.add(command).add(inert(command));
+    return command;
+};
+/**
+ * Builds a command for a message: shell`systemctl start ${unit}`. The literal parts are shell syntax. Each
+ * value is quoted as one argument, and a list as one argument for each item.
+ */
+const shell = (syntax, ...values) => remember(String.raw({ raw: syntax }, ...values.map((value) => [value].flat().map(String).map(shellWord).join(' '))));
+/** Joins commands from `shell` into one that stops at the first failure. */
+const inSequence = (...commands) => remember(commands.join(' && '));
+/** Splits a message into our commands and the prose around them. Joining the pieces restores it. */
+const splitAtCommands = (message) => {
+    const commands = commandsIn(message).sort((a, b) => b.length - a.length);
+    if (commands.length === 0)
+        return [{ text: message, isCommand: false }];
+    const anyCommand = commands.map((command) => command.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|');
+    return message
+        .split(new RegExp(`(?<![\\w/-])(${anyCommand})(?![\\w/-])`))
+        .map((text, index) => ({ text, isCommand: index % 2 === 1 }))
+        .filter(({ text }) => text !== '');
+};
+const commandsIn = (message) => [...built].filter((command) => message.includes(command));
+/** Splits a text at single spaces, but keeps each command together, so that it can be copied. */
+const unbreakableUnits = (text) => {
+    const units = [];
+    for (const piece of splitAtCommands(text)) {
+        const [first, ...others] = piece.isCommand ? [piece.text] : piece.text.split(/ (?! )/);
+        units.push(`${units.pop() ?? ''}${first}`, ...others);
+    }
+    return units;
+};
+const advised_command_endsWithCommand = (message) => splitAtCommands(message).at(-1)?.isCommand === true;
+/** Appends a punctuation mark, unless it would become part of a command's last argument. */
+const punctuate = (message, mark) => advised_command_endsWithCommand(message) ? message : `${message}${mark}`;
+/** Applies `edit` to the prose of a message, and leaves its commands as they are. */
+const editProse = (message, edit) => splitAtCommands(message)
+    .map(({ text, isCommand }) => (isCommand ? text : edit(text)))
+    .join('');
+/** Applies `mask` to a whole message. A command that had a secret in it is still treated as a command. */
+const maskMessage = (message, mask) => {
+    const masked = mask(message);
+    if (masked !== message)
+        for (const command of commandsIn(message))
+            remember(mask(command));
+    return masked;
+};
+
 ;// CONCATENATED MODULE: ./src/failure.ts
+
 /** The next step of a failure whose items each have their own. */
 const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again';
 /** Returns an error and everything that caused it, including each error of an AggregateError. */
@@ -3715,8 +3773,10 @@ const errorChain = (error) => error instanceof Error
 const RUN_AGAIN = 'run again: the next run continues from here';
 const RESUME = { next: RUN_AGAIN, nextRun: {}, fixFirst: '' };
 const RETRY = { next: 'run again', nextRun: {}, fixFirst: '' };
+/** Joins two steps. After a command, a comma would become part of its last argument. */
+const andThen = (first, second) => `${first}${endsWithCommand(first) ? ';' : ','} then ${second}`;
 const retryAfter = (fix) => ({
-    next: `${fix}, then run again`,
+    next: andThen(fix, 'run again'),
     nextRun: {},
     fixFirst: fix,
 });
@@ -3776,7 +3836,7 @@ const listOfProblems = (items) => {
 };
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
 /** Removes the final full stop, so that a sentence can be part of another. */
-const withoutStop = (sentence) => sentence.replace(/\.$/, '');
+const withoutStop = (sentence) => endsWithCommand(sentence) ? sentence : sentence.replace(/\.$/, '');
 /** Returns "WHAT: WHY" of a Failure, or another error's message, for quoting in another failure. */
 const failure_errorClause = (error) => {
     if (!(error instanceof failure_Failure))
@@ -3799,7 +3859,7 @@ const failureLines = (failure) => {
     const { next } = failure;
     const sentence = `${failureHead(failure)}${next ? `; ${next}` : ''}`;
     return [
-        `${sentence}${items.length > 0 ? ':' : sentence.endsWith('?') ? '' : '.'}`,
+        punctuate(sentence, items.length > 0 ? ':' : sentence.endsWith('?') ? '' : '.'),
         ...items.map((text) => `- ${text}`),
     ];
 };
@@ -3880,6 +3940,7 @@ const FILES = {
     outputs: 'etcd-deploy.env',
     summary: 'etcd-deploy-summary.md',
     testReport: 'etcd-deploy-junit.xml',
+    metrics: 'etcd-deploy.prom',
 };
 /**
  * Returns a `Ci` that reports through files and the exit status. It cannot mask secrets, so callers must
@@ -3907,13 +3968,16 @@ const fileCi = (log, { folder, form, setFailed }) => {
         mask: () => { },
         state: () => { },
         output: (name, value) => {
-            outputs.set(name, value);
+            // The metrics need their line ends, so they get a file of their own.
+            outputs.set(name, name === 'metrics' ? '' : value);
             const { text, leftOut } = formatDotenv(outputs, form);
             for (const left of leftOut) {
                 logOnce(left, () => log.notice(`${FILES.outputs} omits ${left}, because the file would be too large; the other result files have it`));
             }
             try {
                 write(FILES.outputs, text);
+                if (name === 'metrics' && value !== '')
+                    write(FILES.metrics, value);
             }
             catch (error) {
                 // This error must not hide the result of the run.
@@ -3932,8 +3996,8 @@ const fileCi = (log, { folder, form, setFailed }) => {
 /** `startedAt` is the run's start time in ISO 8601 format. */
 const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`;
 /**
- * Checks whether a folder has an earlier run's outputs, summary or JUnit file, which this run should then
- * replace. JSON reports do not count: one may have been copied there for inspection.
+ * Checks whether a folder has an earlier run's result files, which this run should then replace. JSON reports
+ * do not count: one may have been copied there for inspection.
  */
 const holdsResults = (folder) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name)));
 const isResultFileName = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);

@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 979;
-exports.ids = [979];
+exports.id = 677;
+exports.ids = [677];
 exports.modules = {
 
 /***/ 1907:
@@ -468,6 +468,7 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
     return {
         host,
         results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchRows */ .e1)(stdout)),
+        recordedChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .extractRecordedChanges */ .rE)(stdout),
         logHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .extractWalHead */ .KI)(stdout),
         raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_6__/* .extractRaftSnapshot */ .tc)(stdout),
     };
@@ -482,10 +483,14 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Dn: function() { return /* binding */ hasLayout; },
 /* harmony export */   NF: function() { return /* binding */ withAdoptedFacts; },
+/* harmony export */   mD: function() { return /* binding */ withRecordedChanges; },
 /* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
 /* harmony export */ });
+/* harmony import */ var _cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80945);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
+/** Completes the facts of members that were found, with those that the facts script must not read as root. */
+
 
 
 /**
@@ -493,11 +498,22 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
  * worked it out. Only then may root read the member's data.
  */
 const hasLayout = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
+/** Replaces what the times of an adopted member's files suggest with what their checksums show, if known. */
+const withRecordedChanges = (host, record) => {
+    const { configChangedSince, ...adopted } = host.adopted;
+    const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
+    const isConfigChanged = record.get(host.configInUse) ?? configChangedSince;
+    return {
+        ...host,
+        adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
+        caChangedSince: (0,_cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+    };
+};
 /**
  * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
  * `unitHolds`, and removes that unit from `dormantEtcd`.
  */
-const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, ...facts }) => {
+const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
     const { layout } = facts.adopted;
     const quotaBytes = layout.adopted?.quotaBytes;
     return {
@@ -721,7 +737,7 @@ const observeData = async (members) => {
     const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]));
     const granted = new Set();
     const askAll = (group, question) => Promise.all(group.map(({ name }) => (0,ask/* askEndpoint */.Nn)(routeFromOwnHost(hostsByName.get(name)), question)));
-    const { divergence, unknown } = await (0,observe_data/* compareData */.E5)(members.map(({ seen, status }) => ({ name: seen.member.name, status })), {
+    const dataCompared = await (0,observe_data/* compareData */.E5)(members.map(({ seen, status }) => ({ name: seen.member.name, status })), {
         statuses: (group) => askAll(group, ask/* STATUS */.XQ),
         hashes: async (group, revision) => {
             const answers = await askAll(group, (0,ask/* hashAt */.Il)(revision));
@@ -731,8 +747,10 @@ const observeData = async (members) => {
             return answers;
         },
     });
+    const { divergence, unknown } = dataCompared;
     return {
         data: {
+            dataCompared,
             ...(divergence === undefined ? {} : { divergence }),
             ...(unknown === undefined ? {} : { dataUnknown: unknown }),
         },
@@ -1230,7 +1248,9 @@ const observeHost = async (desired, member, sites, adopted) => {
         handshake,
         metrics,
         ...facts,
-        host: adopted ? (0,discovered/* withAdoptedFacts */.NF)(facts.host, adopted) : await (0,discovered/* withDiscoveredFacts */.uh)(site, facts.host),
+        host: adopted
+            ? (0,discovered/* withAdoptedFacts */.NF)(facts.host, (0,discovered/* withRecordedChanges */.mD)(adopted, facts.recordedChanges))
+            : await (0,discovered/* withDiscoveredFacts */.uh)(site, facts.host),
         ...(await retryAtCurrentAddress(member, site, facts)),
     };
     return { ...seen, results: await resultsAfterElection(seen) };
@@ -1618,7 +1638,7 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7126);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16169);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
@@ -1689,6 +1709,8 @@ const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([ch
  * the next restart that an input asks for.
  */
 const inputsAskForNewDropIn = (desired, { asked, unasked }) => dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
+    // An upgrade that stopped after an intermediate release is undone by setting that release.
+    (asked.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
     asked.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, input));
 /**
  * Returns the etcd settings that an adopted member has once the inputs are applied, under the names that they
@@ -1740,7 +1762,7 @@ const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__
 const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved = [] }) => {
     const { release } = desired;
     const status = cluster?.statuses?.find((one) => one.member === member.name);
-    const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .servedVersion */ .a)(host, cluster);
+    const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .servedVersion */ .aw)(host, cluster);
     const { asked, unasked } = planAskedAndUnaskedDropIns(desired, member, host, version || release.version);
     const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
     const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { asked, unasked }) ? undefined : asked;
@@ -2023,7 +2045,7 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 /* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(87380);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(31317);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(87452);
 /* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(88738);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
 /* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49689);
@@ -2188,7 +2210,7 @@ const destroyedNotes = ({ hosts }) => {
     const destroyed = (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_17__/* .firstDestroyedMember */ .O)(hosts);
     return destroyed
         ? [
-            `cluster ${destroyed.clusterId}, with its data in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .visibleLine */ .P8)(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas operation restore brings it back`,
+            `cluster ${destroyed.clusterId}, with its data in ${(0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .visibleLine */ .P8)(destroyed.dataDir)}, was destroyed on these hosts: the new one is empty and has none of its settings, whereas the restore operation brings it back`,
         ]
         : [];
 };
@@ -2212,18 +2234,18 @@ const hasFormedCluster = (desired, observed) => observed.cluster !== undefined |
 /* harmony export */   YC: function() { return /* binding */ hasRetiredUnit; },
 /* harmony export */   mH: function() { return /* binding */ FINDING_KINDS; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
 /* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87380);
-/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(88738);
+/* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(88738);
 /* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98872);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
-/* harmony import */ var _unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(35171);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
+/* harmony import */ var _unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(35171);
 
 
 
@@ -2254,18 +2276,18 @@ const hasRetiredUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_M
  * not ours.
  */
 const layoutInUnit = (desired, host) => {
-    const present = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .presentMemberOn */ .pX)({}, host);
+    const present = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .presentMemberOn */ .pX)({}, host);
     if (present === undefined)
         return desired.layout;
     const { isLogInWalDir, ...layout } = desired.layout;
-    return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_7__/* .keptDirectories */ .WG)({ ...desired, leftOut: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .KEPT_INPUTS */ .fe }, [present]) };
+    return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .keptDirectories */ .WG)({ ...desired, leftOut: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .KEPT_INPUTS */ .fe }, [present]) };
 };
 /** Classifies a member's host by its traces of etcd: data, marker, unit, processes and peer port. */
 const evidenceOf = (desired, observed, member) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
     const { dataDir } = desired.layout;
     const marker = host.bootstrapMarker;
-    const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_10__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_10__/* .bootstrapMarker */ .Zn)(desired));
+    const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .bootstrapMarker */ .Zn)(desired));
     const evidence = (kind, clause, next) => ({
         member: member.name,
         kind,
@@ -2277,7 +2299,7 @@ const evidenceOf = (desired, observed, member) => {
             return evidence('member', `holds the data of an etcd member in ${dataDir}`);
         if (hasOurMarker)
             return evidence('started', `holds data of this bootstrap, which was not finished, in ${dataDir}`);
-        const asked = (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_10__/* .describeMarker */ .M4)(marker);
+        const asked = (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .describeMarker */ .M4)(marker);
         return evidence('other-bootstrap', `holds data in ${dataDir} from an unfinished bootstrap that was started with ${asked}`);
     }
     const { process, adopted } = host;
@@ -2296,7 +2318,7 @@ const evidenceOf = (desired, observed, member) => {
     }
     // Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
     const { cluster } = observed;
-    const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listedAt */ .PL)(cluster, member.peerUrl);
     const gone = hasLeft ? undefined : describeLostLog(desired, member, host);
     if (gone !== undefined)
         return evidence('lost', gone);
@@ -2351,7 +2373,7 @@ const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
  * candidates, and may add running ones.
  */
 const dormantEvidence = (desired, observed, member, others = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOthers */ .n$) => {
-    const found = others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+    const found = others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
     const [first] = found;
     return first === undefined
         ? undefined
@@ -2416,10 +2438,11 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 /* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
+/* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(55409);
 /* harmony import */ var _foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
@@ -2427,6 +2450,7 @@ const usesRequestedDirectories = (desired, member, settings) => {
  * members allow both names, get certificates with the new name, and then allow only the new name. Each
  * observation shows which step is next.
  */
+
 
 
 
@@ -2520,7 +2544,7 @@ const explainNameStep = (plan, { kind }, asked) => {
     if (plan.kind === 'blocked')
         return plan;
     const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject));
-    if (kind === 'admit' && plan.stages.length === 0) {
+    if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .hasNoOwnWork */ .ts)(plan)) {
         const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
         const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
         return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(NAMES_REFUSED, {
@@ -2558,13 +2582,13 @@ const peerNameFindings = (desired, { hosts }) => {
     const isLeftToUs = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
     const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name), {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name), {
             kind: 'peer-name-not-allowed',
             about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
             problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
             ...(canBeWritten ? toAllow(desired, name) : toAllow(desired, '', OPENS)),
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
             kind: 'peer-name-missing',
             about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
             problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
@@ -2581,13 +2605,13 @@ const theirPeerNameFindings = (desired, members) => {
     const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== next);
     const limit = [...members.flatMap(allowedOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, next));
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(refused.length > 0, {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(refused.length > 0, {
             kind: 'peer-name-not-allowed',
             about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
             problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
             next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isRenamed && limit !== undefined, {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isRenamed && limit !== undefined, {
             kind: 'peer-name-not-allowed',
             about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
             problem: `has ${describeName(next)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
@@ -2600,7 +2624,7 @@ const nameListFindings = (asked, target) => {
     const { version } = target.release;
     const allowed = target.layouts ? '' : allowedBy(target);
     const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .takesNameList */ .wP)(version), {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .takesNameList */ .wP)(version), {
         kind: 'peer-name-list',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('version'),
         problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
@@ -2618,7 +2642,7 @@ const clientNameFindings = (desired, { hosts }) => {
     const members = hostsOfMembers(hosts);
     const asked = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) : allowedBy(desired);
     const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)];
-    const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .singlesOut */ .Uu)(allowed, name)));
+    const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .singlesOut */ .Uu)(allowed, name)));
     return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
         kind: 'client-named-like-members',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
@@ -2791,39 +2815,228 @@ const isDownWithForeignCa = (host, hosts) => {
 
 /***/ }),
 
-/***/ 2646:
+/***/ 76903:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   A: function() { return /* binding */ planChange; }
-/* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(96556);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52851);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(61067);
-/* harmony import */ var _certificates_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(22618);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42204);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
-/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(76481);
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(77913);
-/* harmony import */ var _plan_kind_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93095);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(59854);
-/* harmony import */ var _release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(55310);
-/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77449);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(74445);
-/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(58699);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(31317);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(56266);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(98872);
-/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(49689);
-/* harmony import */ var _member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(74080);
-/* harmony import */ var _quorum_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(23623);
-/* harmony import */ var _summary_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(66844);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  A: function() { return /* binding */ planChange; }
+});
+
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
+// EXTERNAL MODULE: ./src/cluster/desired.ts
+var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/observed-host.ts
+var observed_host = __webpack_require__(49427);
+// EXTERNAL MODULE: ./src/cluster/observed.ts
+var cluster_observed = __webpack_require__(96556);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/plan/adopted/differences.ts
+var differences = __webpack_require__(52851);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/certificates/ca-summary.ts
+var ca_summary = __webpack_require__(61067);
+// EXTERNAL MODULE: ./src/plan/certificates/trust.ts
+var certificates_trust = __webpack_require__(22618);
+// EXTERNAL MODULE: ./src/plan/checks/environment.ts
+var checks_environment = __webpack_require__(42204);
+// EXTERNAL MODULE: ./src/plan/checks/links.ts
+var links = __webpack_require__(19180);
+// EXTERNAL MODULE: ./src/plan/checks/surplus-members.ts
+var surplus_members = __webpack_require__(76481);
+// EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
+var text_diff = __webpack_require__(29529);
+// EXTERNAL MODULE: ./src/plan/findings.ts
+var plan_findings = __webpack_require__(77913);
+// EXTERNAL MODULE: ./src/plan/plan-kind.ts
+var plan_kind = __webpack_require__(93095);
+// EXTERNAL MODULE: ./src/plan/plan.ts
+var plan = __webpack_require__(48720);
+// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
+var downgrade = __webpack_require__(59854);
+// EXTERNAL MODULE: ./src/plan/release/raft-snapshots.ts
+var raft_snapshots = __webpack_require__(55310);
+// EXTERNAL MODULE: ./src/plan/release/upgrade.ts
+var release_upgrade = __webpack_require__(77449);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/plan/stages/change.ts
+var stages_change = __webpack_require__(58699);
+// EXTERNAL MODULE: ./src/plan/stages/finish-turns.ts
+var finish_turns = __webpack_require__(96265);
+// EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
+var planned_work = __webpack_require__(32459);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(87452);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var adopted = __webpack_require__(56266);
+// EXTERNAL MODULE: ./src/plan/state/member-list.ts
+var member_list = __webpack_require__(98872);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+// EXTERNAL MODULE: ./src/etcd/flags/flags.ts
+var flags = __webpack_require__(25813);
+// EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
+var catalogue = __webpack_require__(15927);
+;// CONCATENATED MODULE: ./src/etcd/releases/known-changes.ts
+/** Changes in etcd's behavior that clients or operators notice after an upgrade with the same settings. */
+
+
+const ifUnset = (name) => ({
+    clusters: `\`--${name}\` is not set`,
+    test: ({ setting }) => setting(name) === undefined,
+});
+const KNOWN_CHANGES = [
+    {
+        since: ['3.4.42', '3.5.28', '3.6.9'],
+        shownIn: 'warnings',
+        effect: 'a cluster with authentication refuses the member list and lease renewals without a login, and compaction without the root role; this locks out Patroni before 4.1.1, so update such clients first',
+        only: { clusters: 'Authentication is enabled', test: ({ authentication }) => authentication !== false },
+        source: 'etcd CHANGELOG-3.4, -3.5 and -3.6 (CVE-2026-33413) and commit f936af2c0; Patroni release notes, 4.1.1',
+    },
+    {
+        since: ['3.5.0'],
+        shownIn: 'clientEffects',
+        effect: 'the metrics `etcd_debugging_mvcc_db_total_size_in_bytes` and `etcd_debugging_mvcc_{put,delete,txn}_total` exist only without `_debugging`; update dashboards and alerts',
+        source: 'etcd.io docs/v3.6/upgrades/upgrade_3_5; server/mvcc/metrics.go of 3.5.0',
+    },
+    {
+        since: ['3.5.0'],
+        shownIn: 'notes',
+        effect: 'members write their log as JSON',
+        only: { clusters: '`--logger` is not `zap`', test: ({ setting }) => setting('logger') !== 'zap' },
+        source: 'etcd CHANGELOG-3.5, 3.5.0, Breaking Changes',
+    },
+    {
+        since: ['3.5.0'],
+        shownIn: 'notes',
+        effect: '`--pre-vote` is on by default, so a member that reconnects no longer forces an election',
+        only: ifUnset('pre-vote'),
+        source: 'etcd CHANGELOG-3.5, 3.5.0, Breaking Changes',
+    },
+    {
+        since: ['3.6.0'],
+        shownIn: 'warnings',
+        effect: '`auto-compaction-retention` in a configuration file takes effect without `auto-compaction-mode`, so members begin to discard old revisions, which cannot be undone; to keep them, add `--auto-compaction-retention=0` to `etcd-args`',
+        only: {
+            clusters: 'A configuration file has a retention and no mode',
+            test: ({ usesConfigFile, setting }) => usesConfigFile &&
+                Number(setting('auto-compaction-retention')) > 0 &&
+                setting('auto-compaction-mode') === undefined,
+        },
+        source: 'NewConfig and parseCompactionRetention in server/embed of 3.5 and 3.6',
+    },
+    {
+        since: ['3.6.0'],
+        shownIn: 'clientEffects',
+        effect: 'errors of the JSON gateway have a `message` field but no `error` field, which Patroni before 4.1.1 needs to recognize them',
+        only: {
+            clusters: 'The JSON gateway is enabled',
+            test: ({ setting }) => !(0,catalogue/* isGoFalse */.MS)(setting('enable-grpc-gateway') ?? ''),
+        },
+        source: 'grpc-gateway v2 in server/go.mod of 3.6; patroni/dcs/etcd3.py of 4.1.0; Patroni release notes, 4.1.1',
+    },
+    {
+        since: ['3.6.0'],
+        shownIn: 'clientEffects',
+        effect: 'scripts must use `etcdutl` for `snapshot status`, `snapshot restore` and `defrag --data-dir`; `etcdctl snapshot status` checks nothing and exits with 0',
+        source: 'etcd CHANGELOG-3.6, 3.6.0-rc.0, Deprecations',
+    },
+    {
+        since: ['3.6.0'],
+        shownIn: 'notes',
+        effect: 'the peer port no longer serves client requests',
+        source: 'etcd CHANGELOG-3.6, 3.6.0-rc.0, Breaking Changes',
+    },
+    {
+        since: ['3.6.0'],
+        shownIn: 'notes',
+        effect: 'the default of `--snapshot-count` is 10000 instead of 100000',
+        only: ifUnset('snapshot-count'),
+        source: 'etcd.io docs/v3.6/upgrades/upgrade_3_6',
+    },
+];
+/** Returns the release that brought a change to this version; undefined if the version lacks the change. */
+const introducedIn = ({ since }, version) => {
+    const first = since.findLast((release) => (0,cluster_version/* compareMinors */.I2)(release, version) <= 0);
+    return first !== undefined && ((0,cluster_version/* minorOf */.Hs)(first) !== (0,cluster_version/* minorOf */.Hs)(version) || !(0,cluster_version/* isDowngrade */.qk)([first], version))
+        ? first
+        : undefined;
+};
+/** Returns the changes that a member meets when it goes from one release to another, a sentence each. */
+const changesBetween = (from, to, member) => KNOWN_CHANGES.flatMap((change) => {
+    const { shownIn, effect, only } = change;
+    const release = introducedIn(change, to);
+    return release === undefined || introducedIn(change, from) !== undefined || only?.test(member) === false
+        ? []
+        : [{ shownIn, text: `from etcd ${release} on, ${effect.replaceAll('`', '')}` }];
+});
+
+// EXTERNAL MODULE: ./src/etcd/settings/settings.ts
+var settings_settings = __webpack_require__(42445);
+;// CONCATENATED MODULE: ./src/plan/warnings/known-changes.ts
+
+
+
+
+
+
+/** Returns the known changes of etcd that the restarts bring to this cluster, by the part of the plan. */
+const knownChangesFor = (desired, observed, rolling) => {
+    const authentication = isAuthenticationOn(observed);
+    const changes = rolling
+        // An unknown version would report every change that etcd has ever made.
+        .filter(({ version }) => version !== '' && version !== desired.release.version)
+        .flatMap((change) => {
+        const settings = settingsAfter(desired, change);
+        return changesBetween(change.version, desired.release.version, {
+            authentication,
+            usesConfigFile: (0,settings_settings/* serviceSettings */.xw)(change.host)?.configFile !== undefined,
+            setting: (name) => settings.findLast((flag) => flag.name === name)?.value,
+        });
+    });
+    const textsIn = (part) => [
+        ...new Set(changes.filter(({ shownIn }) => shownIn === part).map(({ text }) => text)),
+    ];
+    return { warnings: textsIn('warnings'), clientEffects: textsIn('clientEffects'), notes: textsIn('notes') };
+};
+const settingsAfter = (desired, { member, host, version }) => {
+    const own = (0,cluster_desired/* desiredFor */.ER)(desired, member);
+    return (0,adopted/* isAdopted */.YP)(host)
+        ? (0,differences/* settingsAfterRun */.zG)(own, member, host, version)
+        : [...((0,settings_settings/* serviceSettings */.xw)(host)?.all ?? []).flatMap(asVariable), ...(0,flags/* memberFlags */.mR)(own, member)];
+};
+/** Our unit replaces a member's flags, and leaves its variables as they are. */
+const asVariable = ({ name, value = '', from }) => from === 'variable' ? [{ name, value }] : [];
+/** A deploy reads the users unless the metrics, which also list the peers, show that there never were any. */
+const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }) => users?.isOn ??
+    upgrade?.authentication ??
+    (usersUnread === undefined && hosts.some(({ peers }) => peers !== undefined) ? false : undefined);
+
+// EXTERNAL MODULE: ./src/plan/warnings/risks.ts
+var risks = __webpack_require__(49689);
+// EXTERNAL MODULE: ./src/plan/change/member.ts
+var change_member = __webpack_require__(74080);
+// EXTERNAL MODULE: ./src/plan/change/quorum.ts
+var quorum = __webpack_require__(23623);
+// EXTERNAL MODULE: ./src/plan/change/rollout.ts
+var rollout = __webpack_require__(42185);
+// EXTERNAL MODULE: ./src/plan/change/summary.ts
+var summary = __webpack_require__(66844);
+;// CONCATENATED MODULE: ./src/plan/change/change.ts
+
+
+
+
+
+
+
 
 
 
@@ -2861,13 +3074,21 @@ const onlyCutOffRenewal = (change) => ({
     rewritten: false,
     renew: change.cutOff ? change.renew : [],
 });
+const describePresent = (desired, observed, rollout) => {
+    const { members, release } = desired;
+    if (rollout)
+        return `${rollout.updated.length} of ${(0,src_text/* count */.U9)(members.length, 'member')} with the requested version and settings`;
+    const version = release.kept ? (0,versions/* servedVersions */.RI)(observed).join(' and ') : release.version;
+    return (0,cluster_desired/* describeCluster */.K$)({ ...desired, release: { ...release, version } });
+};
 /**
  * Returns the plan for a cluster that already matches the inputs. Its stages, if any, only finish the work of
  * earlier runs.
  */
-const planWithoutChanges = (desired, { hosts, cluster }, { stages, units }) => {
-    const what = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__/* .describeCluster */ .K$)(desired);
-    const asAsked = `${cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_21__/* .clusterNamed */ .Q)(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`;
+const planWithoutChanges = ({ desired, observed, limit }, { stages, units }) => {
+    const { hosts, cluster } = observed;
+    const what = describePresent(desired, observed, limit.rollout);
+    const asAsked = `${cluster ? `${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} already has` : 'the hosts already have'} ${what}`;
     // Markers that an interrupted run has left would be mistaken for an unfinished bootstrap one day.
     const summary = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
         ? `finish the bootstrap of ${what}: all of them are started`
@@ -2877,7 +3098,9 @@ const planWithoutChanges = (desired, { hosts, cluster }, { stages, units }) => {
                 ? `cancel the downgrade that an earlier run left enabled: ${asAsked}`
                 : stages[0]?.kind === 'resume'
                     ? `start the units that an earlier run stopped with etcd: ${asAsked}`
-                    : `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`;
+                    : stages[0]?.kind === 'finish-turns'
+                        ? `${(0,finish_turns/* summariseEarlierTurns */.v)(stages)}: ${asAsked}`
+                        : `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`;
     return { kind: 'ready', stages, units, summary };
 };
 /**
@@ -2888,7 +3111,8 @@ const planWithoutChanges = (desired, { hosts, cluster }, { stages, units }) => {
 const planChange = (desired, observed, options, waypoints = []) => {
     const change = assessChange(desired, observed, options, waypoints);
     return (refusalOfImpossible(change) ??
-        (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the hosts are not ready for this change', change.readiness.findings) ??
+        (0,rollout/* refusalOfPause */.O_)(change.limit.findings) ??
+        (0,blocked/* blockedIfAny */.mV)('the hosts are not ready for this change', change.readiness.findings) ??
         planQuorumRepair(change) ??
         refusalOfRelease(change) ??
         refusalOfUnsafe(change) ??
@@ -2900,16 +3124,19 @@ const planChange = (desired, observed, options, waypoints = []) => {
  * release and connections from which `planChange` allows or refuses the change.
  */
 const assessChange = (desired, observed, { now, moved = [] }, waypoints) => {
-    const releases = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .laterReleases */ .$A)(desired, waypoints);
-    const trust = (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .judgeTrust */ .g)(desired, observed.hosts, now);
-    const wanted = desired.members.map((member) => (0,_member_js__WEBPACK_IMPORTED_MODULE_18__/* .memberChange */ .f)(desired, observed, member, { trust, now, moved }));
-    const { changes, ...raftSnapshots } = (0,_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_11__/* .limitChangesUntilRaftSnapshots */ .hW)(desired, observed, wanted);
+    const releases = (0,release_upgrade/* laterReleases */.$A)(desired, waypoints);
+    const trust = (0,certificates_trust/* judgeTrust */.g)(desired, observed.hosts, now);
+    const wanted = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now, moved }));
+    const { changes: staged, ...limit } = (0,rollout/* limitRollout */.xU)(desired, observed, wanted, releases);
+    const { changes, ...raftSnapshots } = (0,raft_snapshots/* limitChangesUntilRaftSnapshots */.hW)(desired, observed, staged);
     const rolling = changes.filter(({ parts }) => parts.size > 0);
-    const voters = (0,_quorum_js__WEBPACK_IMPORTED_MODULE_19__/* .judgeQuorum */ .BI)(desired, observed, changes, rolling);
+    const voters = (0,quorum/* judgeQuorum */.BI)(desired, observed, changes, rolling);
     const repairsQuorum = !voters.held && mayRestoreQuorum(changes);
     const restarts = !repairsQuorum && rolling.length > 0;
-    const versionChanges = rolling.some(({ version }) => version !== desired.release.version);
-    const snapshotOn = restarts ? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .snapshotMember */ .Bj)(desired, changes, versionChanges) : undefined;
+    const versionChanges = (0,release_upgrade/* changesVersion */.QC)(desired, rolling);
+    const staysMixed = !versionChanges &&
+        changes.some(({ keepsVersion, version }) => keepsVersion && version !== desired.release.version);
+    const snapshotOn = restarts ? (0,stages_change/* snapshotMember */.Bj)(desired, changes, versionChanges) : undefined;
     const possible = repairsQuorum ? changes.map(onlyCutOffRenewal) : changes;
     return {
         desired,
@@ -2919,13 +3146,14 @@ const assessChange = (desired, observed, { now, moved = [] }, waypoints) => {
         changes,
         rolling,
         trust,
+        limit,
         raftSnapshots,
         voters,
         repairsQuorum,
         snapshotOn,
-        readiness: (0,_quorum_js__WEBPACK_IMPORTED_MODULE_19__/* .judgeReadiness */ .qs)(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
-        release: restarts ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .judgeRelease */ .fP)(desired, observed, changes, releases) : undefined,
-        staleAdvice: (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .staleVersionAdvice */ .Gd)(desired.release.version, changes.map(({ version }) => version)),
+        readiness: (0,quorum/* judgeReadiness */.qs)(desired, observed, possible, { snapshotOn, rolls: 1 + releases.length }),
+        release: restarts && !staysMixed ? (0,release_upgrade/* judgeRelease */.fP)(desired, observed, changes, releases) : undefined,
+        staleAdvice: (0,release_upgrade/* staleVersionAdvice */.Gd)(desired.release.version, changes.map(({ version }) => version)),
         deadLinks: deadLinkFindings(desired, observed, changes),
     };
 };
@@ -2937,11 +3165,11 @@ const deadLinkFindings = (desired, observed, changes) => {
         return links === undefined ? [] : [[member.name, links]];
     });
     const rejected = changes.flatMap(({ member, cutOff }) => (cutOff ? [member.name] : []));
-    return (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .linkFindings */ .To)(desired, observed, new Map(restored), rejected);
+    return (0,links/* linkFindings */.To)(desired, observed, new Map(restored), rejected);
 };
-const refusalOfImpossible = ({ desired, observed, changes, trust }) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
+const refusalOfImpossible = ({ desired, observed, changes, trust }) => (0,blocked/* blockedIfAny */.mV)('the cluster differs from the inputs in ways that restarting its members cannot change', [
     ...membershipFindings(desired, observed),
-    ...changes.flatMap(({ member, findings }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), findings)),
+    ...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), findings)),
     ...trust.findings,
 ]);
 /**
@@ -2955,8 +3183,8 @@ const planQuorumRepair = (change) => {
     const changes = change.changes.map(onlyCutOffRenewal);
     return {
         kind: 'ready',
-        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, later: releases, changes, skipsVerdict: true }),
-        ...(0,_summary_js__WEBPACK_IMPORTED_MODULE_23__/* .summariseChange */ .N)({
+        stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, later: releases, changes, skipsVerdict: true }),
+        ...(0,summary/* summariseChange */.N)({
             clusterId: observed.cluster?.clusterId,
             changes,
             rolling: [],
@@ -2970,41 +3198,43 @@ const NO_QUORUM = 'the cluster has no quorum until these members are back';
 const refusalOfRelease = (change) => {
     const { desired, observed, releases, changes, rolling, release, staleAdvice } = change;
     const advice = staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `;
-    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the members cannot be restarted with these inputs', [
-        ...(release?.ok === false ? [(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .releaseFinding */ .Vj)({ ...release, next: advice + release.next })] : []),
-        ...(enablesDowngrade(change) ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .enablingFindings */ .bO)(changes) : []),
-        ...(goesBack(change) ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .untranslatedFlagFindings */ .kN)(desired, changes) : []),
-        ...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .laterFindings */ .pl)(desired, releases, observed),
-        ...(rolling.length === 0 ? [] : (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .incompleteMemberListFindings */ .Z8)(desired, observed)),
+    return (0,blocked/* blockedIfAny */.mV)('the members cannot be restarted with these inputs', [
+        ...(release?.ok === false ? [(0,release_upgrade/* releaseFinding */.Vj)({ ...release, next: advice + release.next })] : []),
+        ...(enablesDowngrade(change) ? (0,downgrade/* enablingFindings */.bO)(changes) : []),
+        ...(goesBack(change) ? (0,downgrade/* untranslatedFlagFindings */.kN)(desired, changes) : []),
+        ...(0,release_upgrade/* laterFindings */.pl)(desired, releases, observed),
+        ...(rolling.length === 0 ? [] : (0,release_upgrade/* incompleteMemberListFindings */.Z8)(desired, observed)),
     ]);
 };
 const enablesDowngrade = ({ release }) => release?.ok === true && release.enablesDowngrade === true;
-const goesBack = ({ desired, rolling, changes, release }) => release?.ok === true && (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .goesBackAMinor */ .Mp)((0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .upgradeOf */ .Ao)(desired, rolling, changes, false));
+const goesBack = ({ desired, rolling, changes, release }) => release?.ok === true && (0,downgrade/* goesBackAMinor */.Mp)((0,release_upgrade/* upgradeOf */.Ao)(desired, rolling, changes, false));
 const refusalOfUnsafe = ({ changes, rolling, voters, deadLinks, raftSnapshots, }) => {
     if (rolling.length === 0 && changes.every(({ renew }) => renew.length === 0))
         return undefined;
     const what = rolling.length > 0 ? 'restarting members' : 'replacing certificates';
-    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)(`${what} now is not safe`, [
+    return (0,blocked/* blockedIfAny */.mV)(`${what} now is not safe`, [
         ...voters.findings,
         ...deadLinks,
         ...raftSnapshots.findings,
     ]);
 };
 const refusalOfSnapshot = ({ desired, snapshotOn }) => snapshotOn &&
-    (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the snapshot could not be verified', (0,_findings_js__WEBPACK_IMPORTED_MODULE_22__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(snapshotOn.member.name), (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotToolFindings */ .Z6)(desired, snapshotOn)));
+    (0,blocked/* blockedIfAny */.mV)('the snapshot could not be verified', (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(snapshotOn.member.name), (0,release_upgrade/* snapshotToolFindings */.Z6)(desired, snapshotOn)));
 const planAllowedChange = (change) => {
     const { desired, observed, waypoints, releases, changes, rolling, release } = change;
     const clusterId = observed.cluster?.clusterId;
-    const upgrade = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .upgradeOf */ .Ao)(desired, rolling, changes, release?.ok === true && release.minor);
-    const snapshotOn = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .snapshotBeforeRoll */ .Pt)(change.snapshotOn);
-    const stages = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .stagesFor */ .vP)({
-        ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I,
+    const upgrade = (0,release_upgrade/* upgradeOf */.Ao)(desired, rolling, changes, release?.ok === true && release.minor);
+    const { rollout } = change.limit;
+    const snapshotOn = (0,stages_change/* snapshotBeforeRoll */.Pt)(change.snapshotOn);
+    const stages = (0,planners/* stagesFor */.vP)({
+        ...planned_work/* NO_WORK */.I,
         desired,
         observed,
         later: releases,
         changes,
         snapshotOn,
         upgrade,
+        rollout,
         enablesDowngrade: enablesDowngrade(change),
         skipsVerdict: false,
     });
@@ -3013,25 +3243,26 @@ const planAllowedChange = (change) => {
         clusterId: clusterId || undefined,
         ...notesAndWarnings(change, stages),
         caStep: desired.certificates.caChange?.step,
+        ...(rollout && { rollout }),
     };
-    if ((0,_plan_kind_js__WEBPACK_IMPORTED_MODULE_8__/* .onlyFinishesEarlierWork */ .Dl)(stages))
-        return { ...planWithoutChanges(desired, observed, { stages, units }), ...common };
+    if ((0,plan_kind/* onlyFinishesEarlierWork */.Dl)(stages))
+        return { ...planWithoutChanges(change, { stages, units }), ...common };
     const files = changes
         .filter(({ rewritten }) => rewritten)
-        .flatMap(({ host, unit, override }) => override && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_16__/* .isAdopted */ .YP)(host)
-        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_0__/* .overrideChanges */ .Iw)(host, unit, override.config)
-        : (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__/* .unitChange */ .ZX)(desired, host, unit));
+        .flatMap(({ host, unit, override }) => override && (0,adopted/* isAdopted */.YP)(host)
+        ? (0,differences/* overrideChanges */.Iw)(host, unit, override.config)
+        : (0,text_diff/* unitChange */.ZX)(desired, host, unit));
     return {
         kind: 'ready',
         stages,
-        ...(0,_summary_js__WEBPACK_IMPORTED_MODULE_23__/* .summariseChange */ .N)({
+        ...(0,summary/* summariseChange */.N)({
             clusterId,
             changes,
             rolling,
             upgrade,
             later: releases.map((waypoint) => waypoint.release.version),
-            saving: (0,_stage_js__WEBPACK_IMPORTED_MODULE_24__/* .membersIn */ .Jp)(stages, 'save-snapshots').length,
-            last: waypoints.flatMap((waypoint) => (0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_2__/* .caSummary */ .BN)(waypoint) ?? []),
+            saving: (0,stage/* membersIn */.Jp)(stages, 'save-snapshots').length,
+            last: waypoints.flatMap((waypoint) => (0,ca_summary/* caSummary */.BN)(waypoint) ?? []),
         }),
         ...common,
         units,
@@ -3043,35 +3274,45 @@ const planAllowedChange = (change) => {
 const notesAndWarnings = (change, stages) => {
     const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change;
     const ours = changes.flatMap(({ member, override }) => (override ? [] : member));
-    const environment = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_4__/* .environmentRemarks */ .TI)({ ...desired, members: ours }, observed);
+    const environment = (0,checks_environment/* environmentRemarks */.TI)({ ...desired, members: ours }, observed);
+    const { clientEffects, ...known } = knownChangesFor(desired, observed, change.rolling);
     const notes = [
         ...(release?.ok === true ? release.notes : []),
-        ...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotCountNotes */ .LL)(desired, change.releases),
-        ...(0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_2__/* .caNotes */ .Wd)(desired, waypoints, change.trust),
+        ...known.notes,
+        ...(0,release_upgrade/* snapshotCountNotes */.LL)(desired, change.releases, observed),
+        ...(0,ca_summary/* caNotes */.Wd)(desired, waypoints, change.trust),
         ...change.trust.notes,
         ...changes.flatMap((member) => member.notes),
         ...raftSnapshots.notes,
         ...change.readiness.notes,
         ...environment.notes,
-        ...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_17__/* .otherEtcdNotes */ .Ge)(desired, observed),
+        ...(0,risks/* otherEtcdNotes */.Ge)(desired, observed),
     ];
+    const mixed = desired.release.kept && (0,cluster_version/* describeMixedVersions */.GJ)(observed.cluster?.statuses ?? []);
     const warnings = [
+        ...(mixed ? [`${mixed}: to continue or undo it, set version`] : []),
+        ...change.limit.warnings,
+        ...known.warnings,
         ...(staleAdvice === undefined || enablesDowngrade(change)
             ? []
             : [
                 `version asks for etcd ${desired.release.version}, which is older than what the members run: unless that is intended, ${staleAdvice}`,
             ]),
-        ...(goesBack(change) ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_10__/* .revivedSettingWarnings */ .$3)(desired, changes) : []),
-        ...(0,_certificates_ca_summary_js__WEBPACK_IMPORTED_MODULE_2__/* .caWarnings */ .e_)(desired, waypoints, observed.hosts, change.trust),
+        ...(goesBack(change) ? (0,downgrade/* revivedSettingWarnings */.$3)(desired, changes) : []),
+        ...(0,ca_summary/* caWarnings */.e_)(desired, waypoints, observed.hosts, change.trust),
         ...change.trust.stillAccepted,
         ...environment.warnings,
-        ...observed.hosts.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_17__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_25__/* .keepsOtherLayout */ .H)(desired, host))),
+        ...observed.hosts.flatMap((host) => (0,risks/* riskWarnings */.f0)(desired, host, (0,observed_host/* keepsOtherLayout */.H)(desired, host))),
         ...changes.flatMap((member) => member.warnings),
-        ...((0,_stage_js__WEBPACK_IMPORTED_MODULE_24__/* .membersIn */ .Jp)(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
-        ...ours.flatMap((member) => (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .proxyWarnings */ .cc)(desired, observed, member)),
-        ...change.deadLinks.map(({ about, problem, next }) => `${(0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .subjectName */ .wn)(about)} ${problem}: ${next}`),
+        ...((0,stage/* membersIn */.Jp)(stages, 'late-save-snapshots').length > 0 ? [] : raftSnapshots.warnings),
+        ...ours.flatMap((member) => (0,links/* proxyWarnings */.cc)(desired, observed, member)),
+        ...change.deadLinks.map(({ about, problem, next }) => `${(0,plan/* subjectName */.wn)(about)} ${problem}: ${next}`),
     ];
-    return { ...(notes.length > 0 && { notes }), ...(warnings.length > 0 && { warnings }) };
+    return {
+        ...(notes.length > 0 && { notes }),
+        ...(warnings.length > 0 && { warnings }),
+        ...(clientEffects.length > 0 && { clientEffects }),
+    };
 };
 /**
  * Checks whether changes without a restart may bring the quorum back: a rejected certificate is replaced, or
@@ -3082,13 +3323,13 @@ const mayRestoreQuorum = (changes) => changes.some(({ cutOff }) => cutOff) ||
 const plannedUnits = (changes) => changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }));
 const membershipFindings = (desired, observed) => observed.cluster === undefined
     ? []
-    : (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_26__/* .membershipDifferences */ .j6)(desired, observed.cluster).map(({ kind, about, detail, next }) => about.kind === 'listed'
-        ? (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__/* .surplusFinding */ .mP)(desired, observed, about.row)
+    : (0,member_list/* membershipDifferences */.j6)(desired, observed.cluster).map(({ kind, about, detail, next }) => about.kind === 'listed'
+        ? (0,surplus_members/* surplusFinding */.mP)(desired, observed, about.row)
         : {
             kind,
             about,
             problem: detail,
-            next: next ?? 'make hosts match the member list (etcdctl member list)',
+            next: next ?? `make hosts match the member list (${(0,advised_command/* shell */.vf) `etcdctl member list`})`,
         });
 
 
@@ -3100,23 +3341,25 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   f: function() { return /* binding */ memberChange; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(52851);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(80889);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(30612);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(80572);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52851);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80889);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(30612);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(6784);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(80572);
+
 
 
 
@@ -3135,19 +3378,23 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 
 
 const memberChange = (desired, observed, member, context) => {
-    const [forMember, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(desired, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member)];
-    return forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host)
-        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_4__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
+    const { release } = desired;
+    const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
+    const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
+    const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(host)
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
         : changeInOurLayout(forMember, observed, member, context);
+    return release.kept ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
     const moves = moved.filter((entry) => entry.member.name === member.name);
     const statuses = observed.cluster?.statuses;
     const status = statuses?.find((candidate) => candidate.member === member.name);
     const active = host.service.activeState === 'active';
-    const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
-    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_8__/* .differencesOf */ .g6)(desired, member, host, {
+    const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
+    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_10__/* .differencesOf */ .g6)(desired, member, host, {
         phase: 'cluster',
         unit,
         now,
@@ -3157,7 +3404,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
     const liveReasons = (...aspects) => matchingDetails(differences, 'nothing', aspects);
     const reasons = liveReasons('certificate');
     const isRefused = reasons.length > 0 &&
-        ((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
+        ((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
     const renewal = decideRenewal(desired, host, reasons, { trust, isRefused });
     const cutOff = renewal.renew.length > 0 && isRefused;
     // A process that waits for its peers needs no restart once they accept its certificate.
@@ -3165,13 +3412,13 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
     // Without a quorum, a member that has exited is started with its new pair, because nothing else can be done
     // first. A member that moves gets the pair together with its new address.
     const hasExited = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0;
-    const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .atCurrentAddress */ .D2)(member, host);
+    const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host);
     // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
     // certificate change in one restart.
     const canSwapWhileRunning = (active && place === member) || waits || hasExited;
-    const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .proxyReasons */ .qs)(desired, observed, member);
+    const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .proxyReasons */ .qs)(desired, observed, member);
     const parts = new Map([
-        ['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .movedReason */ .aE)],
+        ['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE)],
         ['release', restartReasons('release')],
         ['unit', restartReasons('unit')],
         ['ca', restartReasons('ca')],
@@ -3179,7 +3426,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
         ['certificate', canSwapWhileRunning ? [] : renewal.renew],
         ['process', !active && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...links]],
     ].filter(([, reasons]) => reasons.length > 0));
-    const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_5__/* .environmentFindings */ .c9)(desired, member, host);
+    const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .environmentFindings */ .c9)(desired, member, host);
     const restarts = parts.size > 0;
     return {
         member,
@@ -3187,15 +3434,15 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
         down: !active || observed.cluster === undefined || (statuses !== undefined && status === undefined),
         cutOff: cutOff && canSwapWhileRunning,
         leads: status?.isLeader ?? false,
-        mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
-        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_14__/* .servedVersion */ .a)(host, observed.cluster),
+        mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
+        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster),
         parts,
         correct: liveReasons('modes', 'directories', 'boot', 'unit'),
         tools: liveReasons('tools'),
         renew: canSwapWhileRunning ? renewal.renew : [],
         findings: [
-            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
-            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
             ...renewal.findings,
             ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
         ],
@@ -3212,24 +3459,24 @@ const openUnitWarnings = ({ layout }, { service }) => {
     // The unit of a masked service is a link to /dev/null.
     if (service.unit === undefined || service.loadState === 'masked')
         return [];
-    const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)];
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_16__/* .giveToRootAdvice */ .l)(path)}`);
+    const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)];
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .giveToRootAdvice */ .l)(path)}`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
-    const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .uncoveredSourceAddresses */ .$_)(host);
-    const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
+    const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .uncoveredSourceAddresses */ .$_)(host);
+    const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
     return uncovered.length > 0 && uncovered.every((address) => ips.includes(address));
 };
-const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
+const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
 /** A drop-in may set these flags and is never edited, so a restart would not help. */
 const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dropIns.length === 0 || needsReload
     ? []
     : flags.map((detail) => ({
         kind: 'drop-in-sets-flags',
         problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
-        next: 'move what is set there to etcd-args, delete the file and run systemctl daemon-reload',
+        next: `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
     }));
-const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
+const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
 /**
  * Decides whether a certificate that is due is renewed now, kept for later, or blocks the plan. Renewal waits
  * until every member trusts the signing CA and, unless the certificate is rejected already, until clients
@@ -3241,7 +3488,7 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
     const waits = certificates.caChange?.step === 'trust' && !isRefused;
     if (mayRenew && !waits)
         return { renew: reasons, notes: [], findings: [] };
-    const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
+    const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
     const until = waits
         ? 'until members get certificates from the new CA'
         : 'in this run, and is renewed by the next';
@@ -3271,22 +3518,24 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony export */   Pn: function() { return /* binding */ differentCaCause; },
 /* harmony export */   qs: function() { return /* binding */ judgeReadiness; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16887);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80575);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(51075);
-/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(68578);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
+/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68578);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(48720);
+
 
 
 
@@ -3310,22 +3559,22 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 const differentCaCause = ({ layout }, host, hosts) => {
     const { files, process } = host;
     const certificate = files.peerCertificate?.text ?? '';
-    const trusts = (peer) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(certificate, peer.files.ca?.text ?? '');
+    const trusts = (peer) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate, peer.files.ca?.text ?? '');
     const others = hosts.filter((other) => other !== host && other.files.ca !== undefined);
     if (process === undefined || others.length === 0 || !trusts(host) || others.some(trusts))
         return {};
     return {
         kind: 'different-ca',
         problem: 'uses a different CA than all other members, so they reject each other',
-        next: `replace ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run systemctl restart ${layout.serviceName} there; then run again: it gets a new certificate`,
+        next: `replace ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl restart ${layout.serviceName}`} there; then run again: it gets a new certificate`,
     };
 };
 /** Returns a running member's peer URL in the member list, if it listens only with the other scheme. */
 const listedWithOtherScheme = ({ cluster, offlineData = [] }, { member, host }) => {
-    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .knownSettings */ .Xd)(host);
     const rows = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? [];
-    const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
-    const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_2__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .isPlainUrl */ .Aj)(url));
+    const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
+    const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url));
     return settings === undefined || listed.some(isServed) ? undefined : listed[0];
 };
 /**
@@ -3337,7 +3586,7 @@ const peerSchemeCause = (observed, change, changes) => {
     const url = listedWithOtherScheme(observed, change);
     if (url === undefined || changes.filter((one) => listedWithOtherScheme(observed, one)).length < 2)
         return {};
-    const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
+    const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
     return {
         kind: 'peer-scheme-differs',
         problem: `is listed at ${url}, but listens there ${how} TLS, so the other members cannot connect`,
@@ -3347,7 +3596,7 @@ const peerSchemeCause = (observed, change, changes) => {
 /** Starting a member that already runs would do nothing, so such a member gets different advice. */
 const adviceToBringBack = (desired, { member, host: { service, process } }) => process !== undefined && ['active', 'activating'].includes(service.activeState)
     ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
-    : `bring the members back first (systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .layoutOf */ .aH)(desired, member).serviceName})`;
+    : `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
 /**
  * Returns the cluster's quorum, whether it holds now, and findings against restarting `rolling` one at a time
  * or renewing certificates: there is no quorum, another member stays down, or writes would stop without
@@ -3356,9 +3605,9 @@ const adviceToBringBack = (desired, { member, host: { service, process } }) => p
 const judgeQuorum = (desired, observed, changes, rolling) => {
     const { members, roll, health } = desired;
     const { cluster, hosts, silent = [] } = observed;
-    const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_13__/* .countVoters */ .Tu)(cluster.members) : members.length;
-    const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(voters);
-    const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .faultTolerance */ .c8)(voters);
+    const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .countVoters */ .Tu)(cluster.members) : members.length;
+    const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(voters);
+    const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(voters);
     const down = changes.filter((change) => change.down);
     const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff);
     const running = rolling.filter(({ host }) => host.service.activeState === 'active');
@@ -3382,19 +3631,19 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
             ...(!held
                 ? down.map((change) => ({
                     kind: 'no-quorum',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
                     down: true,
                     next: `${adviceToBringBack(desired, change)}; nothing is restarted, and no certificate replaced, until there is a quorum`,
-                    ...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
-                    ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .rejectedSourceCause */ .di)(change.host),
+                    ...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
+                    ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .rejectedSourceCause */ .di)(change.host),
                     ...peerSchemeCause(observed, change, changes),
                 }))
                 : []),
             ...(tolerance > 0 && held && running.some((change) => !change.down)
                 ? waiting.map((change) => ({
                     kind: 'restart-while-member-down',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and no member is restarted while another one is down`,
                     next: 'check its journal and bring it back first',
                     down: true,
@@ -3405,13 +3654,13 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
                     .filter((change) => change.renew.length === 0 || down.length > 1)
                     .map((change) => ({
                     kind: 'renewal-while-member-down',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
                     next: 'check its journal and bring it back first',
                     down: true,
                 }))
                 : []),
-            ...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_9__/* .downtimeFindings */ .C)(roll, {
+            ...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_11__/* .downtimeFindings */ .C)(roll, {
                 members: running.map(({ member }) => member.name),
                 voters,
                 cause: 'must be restarted',
@@ -3421,10 +3670,10 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 };
 const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }) => {
     if (tolerance > 0)
-        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_14__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
+        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
     const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`;
-    return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_14__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
-        `database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
+    return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
+        `database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
 };
 /**
  * Checks the hosts and the cluster. Returns findings that block these changes, and notes on risky storage and
@@ -3436,38 +3685,223 @@ const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
         change,
         planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
     }));
-    const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartFindings */ .Es)(desired, observed);
+    const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed);
     return {
         findings: [
-            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .checkHost */ .RC)(planned))),
+            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)(planned))),
             ...(restarts ? cluster : []),
         ],
         notes: [
             ...(restarts
                 ? []
-                : cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .describeFinding */ .jb)(finding)}`)),
+                : cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_7__/* .describeFinding */ .jb)(finding)}`)),
             ...hosts.flatMap(({ change: { member, host }, planned }) => [
-                ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartNotes */ .Lv)(planned).map((problem) => `${member.name}: ${problem}, which would block a restart of its member`),
-                ...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_8__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .layoutOf */ .aH)(desired, member)),
+                ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartNotes */ .Lv)(planned).map((problem) => `${member.name}: ${problem}, which would block a restart of its member`),
+                ...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member)),
             ]),
         ],
     };
 };
 const plannedWork = (desired, observed, { member, host, parts, tools, renew, correct }, isSnapshotTaken) => {
     const works = [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(parts.size > 0, 'restart'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(renew.length > 0, 'renew'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(correct.length > 0, 'correct'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.size > 0, 'restart'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(renew.length > 0, 'renew'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(correct.length > 0, 'correct'),
     ];
     const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0;
     return {
-        desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(desired, member),
+        desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member),
         observed,
         host,
         works: new Set(works),
         snapshotOf: isSnapshotTaken ? dbSize : undefined,
     };
+};
+
+
+/***/ }),
+
+/***/ 42185:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   O_: function() { return /* binding */ refusalOfPause; },
+/* harmony export */   ct: function() { return /* binding */ withoutIneffectiveLimit; },
+/* harmony export */   lX: function() { return /* binding */ refusalOfUnlimitedStep; },
+/* harmony export */   xU: function() { return /* binding */ limitRollout; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
+/*
+ * Staged rollouts. `stop-after` limits how many members have the requested version and settings. Hosts store
+ * nothing about stages: each run counts the members that need no restart, so repeating a run changes nothing.
+ */
+
+
+
+
+
+
+
+
+
+/** Removes a `stop-after` that includes every member. Any other limit holds at least one member back. */
+const withoutIneffectiveLimit = (asked) => {
+    const { stopAfter, ...unlimited } = asked;
+    return typeof stopAfter === 'number' && stopAfter >= asked.members.length ? unlimited : asked;
+};
+/** Applies `stop-after` to a rolling restart, unless the run goes on to the releases in `later`. */
+const limitRollout = (desired, observed, wanted, later) => {
+    const { stopAfter } = desired;
+    const unlimited = { changes: wanted, rollout: undefined, findings: [], warnings: [] };
+    if (stopAfter === undefined)
+        return unlimited;
+    if (later.length > 0)
+        return { ...unlimited, findings: earlierMinorFindings(desired, wanted) };
+    const pending = inRolloutOrder(desired, wanted.filter(needsChange));
+    const updated = wanted.filter((change) => !pending.includes(change));
+    // Members that join later in the run count toward a number, so it can exceed the present members.
+    const total = Math.min(stopAfter === 'all-but-one' ? Infinity : stopAfter, wanted.length - 1);
+    const held = pending.slice(Math.max(0, total - updated.length));
+    const remaining = wanted.filter((change) => held.includes(change));
+    return {
+        changes: wanted.map((change) => (held.includes(change) ? heldBack(change) : change)),
+        rollout: held.length === 0 ? undefined : { updated: namesOf(updated), remaining: namesOf(remaining) },
+        findings: [...cannotPauseFindings(desired, observed, wanted), ...remaining.flatMap(cannotStartFindings)],
+        warnings: heldOnNewerVersionWarnings(desired, remaining),
+    };
+};
+const namesOf = (changes) => changes.map(({ member }) => member.name);
+const isStopped = ({ host }) => host.service.activeState !== 'active';
+/** A stopped member with the requested files has the change, and only needs a start. */
+const needsChange = (change) => change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change));
+/**
+ * Members on another minor version come last, so that a stage never completes a minor upgrade. Apart from
+ * members that are down, `hosts` decides the rest. The leader must not, or an election would change the plan.
+ */
+const inRolloutOrder = ({ release }, pending) => {
+    const rank = ({ version, down }) => ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 0 : 2) + (down ? 0 : 1);
+    return pending.toSorted((a, b) => rank(a) - rank(b));
+};
+/** Removes a member's restart. A stopped member is still started, with the files that it has. */
+const heldBack = (change) => {
+    const { host, parts, override } = change;
+    const start = [...parts].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part));
+    return {
+        ...change,
+        parts: new Map(start),
+        keepsVersion: true,
+        mendsLinks: undefined,
+        ...(override && { override: { flags: [] } }),
+        ...(parts.has('unit') && {
+            rewritten: false,
+            unit: (override ? host.adopted?.override.unitText : host.service.unit?.text) ?? '',
+        }),
+    };
+};
+const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(isStopped(change) && (change.version === '' || change.host.service.unit === undefined), {
+    kind: 'member-down',
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(change.member.name),
+    problem: 'is stopped, and lacks the binary or the unit to start without the requested change',
+    next: 'deploy the version that it ran before, without stop-after, then repeat the stages',
+});
+const heldOnNewerVersionWarnings = ({ release }, held) => {
+    const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)([version], release.version));
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(newer.length > 0 && !release.kept, `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
+};
+/** `release` is a stop on the way to a later one, so all members get it. */
+const earlierMinorFindings = ({ release }, wanted) => {
+    const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestVersion */ .fN)(wanted.map(({ version }) => version));
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(oldest !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(oldest, release.version) < 0, {
+        kind: 'stage-crosses-minor',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)('stop-after'),
+        problem: `limits only the last rolling restart, but all members would first go from ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(oldest)} to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version)}, which setting the old version does not undo`,
+        next: `stage each minor version separately, starting with version ${release.version}`,
+        advice: { set: { version: release.version } },
+    });
+};
+const cannotPauseFindings = (desired, observed, wanted) => {
+    const differences = wanted
+        .filter(({ version }) => version !== '')
+        .map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(version, desired.release.version));
+    const isDowngrading = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .isDowngradeEnabled */ .tc)(observed)
+        ? differences.some((difference) => difference !== 0)
+        : differences.length > 0 && differences.every((difference) => difference > 0);
+    if (isDowngrading)
+        return [DOWNGRADE_CANNOT_PAUSE];
+    if (desired.tlsStep !== undefined)
+        return [cannotPause('a migration to TLS')];
+    return [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(wanted.some(({ parts }) => parts.has('ca')), 'a change of the CA certificates'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(wanted.some(({ parts }) => parts.has('address')), 'a change of addresses or ports'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
+    ].map(cannotPause);
+};
+const changesAuthToken = (desired, { member, host, parts, override }) => {
+    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
+    if (!parts.has('unit') || running === undefined)
+        return false;
+    const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(running, 'auth-token');
+    const requested = override
+        ? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
+        : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
+    return (requested ?? 'simple') !== (present ?? 'simple');
+};
+/** The advised run has no `version`, because without `stop-after` it would upgrade every member. */
+const cannotPause = (change) => ({
+    kind: 'stage-cannot-pause',
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)('stop-after'),
+    problem: `cannot pause ${change}`,
+    next: 'make that change first, in a run without stop-after and without a new version',
+    advice: { set: { 'stop-after': '', version: '' }, isFirst: true },
+});
+const DOWNGRADE_CANNOT_PAUSE = {
+    kind: 'stage-cannot-pause',
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)('stop-after'),
+    problem: 'cannot pause a downgrade to another minor version, during which etcd accepts no new members',
+    next: 'deploy without stop-after',
+    advice: { set: { 'stop-after': '' } },
+};
+const refusalOfPause = (findings) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('this change cannot be rolled out in stages', findings);
+/** Refuses `stop-after` for a step that another planner has made, and that no limit applies to. */
+const refusalOfUnlimitedStep = (asked, observed, { stages, changesCommonName }) => {
+    if (asked.stopAfter === undefined)
+        return undefined;
+    // An interrupted move is finished whatever the inputs are.
+    const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ moving }) => moving);
+    return refusalOfPause([
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPause('a change of the layout')),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(beginsMove, cannotPause('a move of the data')),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(changesCommonName, cannotPause("a change of the members' common name")),
+        ...lastOldMemberFindings(observed, (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'take-out', 'remove')),
+    ]);
+};
+/**
+ * etcd raises the cluster version as soon as all listed members run the newer minor version
+ * (server/etcdserver/version/monitor.go), so a removal can complete an upgrade too.
+ */
+const lastOldMemberFindings = ({ hosts, cluster }, removed) => {
+    const listed = hosts.filter(({ member }) => cluster?.members.some(({ name }) => name === member));
+    // If the last old member is lost, only the storage version of the others still shows its minor version.
+    const storage = (cluster?.statuses ?? []).map(({ storageVersion }) => storageVersion);
+    const before = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestVersion */ .fN)([...(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersions */ .RI)({ hosts: listed, cluster }), ...storage]);
+    const staying = listed.filter(({ member }) => !removed.includes(member));
+    const after = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestVersion */ .fN)((0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersions */ .RI)({ hosts: staying, cluster }));
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(removed.length > 0 && before !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(before, after) < 0, {
+        kind: 'stage-removes-old-member',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(...removed),
+        problem: `would be removed, which leaves no member on ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(before)} and so completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(after)}`,
+        next: 'to complete the upgrade, deploy without stop-after; to undo it, first deploy the previous version with the present members',
+        advice: { set: { 'stop-after': '' } },
+    });
 };
 
 
@@ -3499,7 +3933,10 @@ const summariseChange = ({ clusterId, changes, rolling, upgrade, saving = 0, lat
     ].flatMap(({ verb, number, noun }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(number > 0, `${verb} ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(number, noun)}`));
     const restarts = (0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(rolling.length > 0, `restart ${rolling.length} of ${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(changes.length, 'member')}${rolling.length === 1 ? '' : ', one at a time'}`);
     const work = `${[...restarts, ...withoutRestart].join(', ')}${restarts.length === 0 ? ', without a restart' : ''}`;
-    const followedBy = [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(later.length > 0, `to ${later.join(' and ')} in the same way`), ...last];
+    const followedBy = [
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_0__/* .when */ .z)(later.length > 0, `${upgrade === undefined ? 'upgrade ' : ''}to ${later.join(' and ')} in the same way`),
+        ...last,
+    ];
     if (upgrade === undefined)
         return { summary: `change ${cluster}: ${work}`, brief: work, followedBy };
     const verb = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .isDowngrade */ .qk)(old, upgrade.to) ? 'downgrade' : 'upgrade';
@@ -3632,6 +4069,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: CHECKS, accountCheck, architectureCheck, clockCheck, maskedUnitCheck, quotaFindings, systemdCheck
 
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/facts/clock.ts
@@ -3646,8 +4085,6 @@ var flags = __webpack_require__(25813);
 var release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
-// EXTERNAL MODULE: ./src/text.ts
-var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
@@ -3669,6 +4106,11 @@ var environment = __webpack_require__(42204);
 // EXTERNAL MODULE: ./src/etcd/settings/environment.ts
 var settings_environment = __webpack_require__(53903);
 ;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
+/*
+ * What a host must offer, and for which work. sh/facts/offers.sh reads it with the other facts, and
+ * docs/hosts.md states it. A host is asked only for what the planned work needs, so an old one keeps the
+ * cluster that it has.
+ */
 
 
 
@@ -3844,7 +4286,7 @@ const closedFoldersCheck = {
             .map(([path, how]) => ({
             kind: 'folder-closed',
             problem: `the service user ${layout.serviceUser} cannot reach its files: ${path} is ${how}`,
-            next: `run chmod o+x ${(0,src_text/* shellWord */.r7)(path)} there, or choose a directory outside of it`,
+            next: `run ${(0,advised_command/* shell */.vf) `chmod o+x ${path}`} there, or choose a directory outside of it`,
         }));
     },
 };
@@ -3872,11 +4314,11 @@ const selinuxCheck = {
     stops: ['bootstrap', 'install'],
     find: ({ desired, host }) => {
         const [type = '', { binDir }] = [host.offers?.selinuxType, desired.layout];
-        const pattern = (0,src_text/* shellWord */.r7)(`${binDir}(/.*)?`);
+        const relabel = (0,advised_command/* shell */.vf) `install -d ${binDir} && semanage fcontext -a -t bin_t ${`${binDir}(/.*)?`} && restorecon -R ${binDir}`;
         return (0,findings/* when */.z)(NOT_FOR_PROGRAMS.has(type) && !runsFromBinDir(desired, host), {
             kind: 'selinux-type',
             problem: `SELinux is enforcing, and systemd may not start binaries in ${binDir}, whose path has the type ${type}`,
-            next: `choose a bin-dir below /opt or /usr/local, or run there: install -d ${(0,src_text/* shellWord */.r7)(binDir)} && semanage fcontext -a -t bin_t ${pattern} && restorecon -R ${(0,src_text/* shellWord */.r7)(binDir)}`,
+            next: `choose a bin-dir below /opt or /usr/local, or run there: ${relabel}`,
         });
     },
 };
@@ -3892,13 +4334,13 @@ const fapolicydCheck = {
             return [];
         const { binDir, nearest, allowed } = host.offers.fapolicyd;
         const allows = (folder) => allowed.some((start) => `${folder}/`.startsWith(start));
-        const create = `install -d ${(0,src_text/* shellWord */.r7)(binDir)}`;
-        const rule = (0,src_text/* shellWord */.r7)(`allow perm=any all : dir=${binDir}/`);
+        const create = (0,advised_command/* shell */.vf) `install -d ${binDir}`;
+        const rule = `allow perm=any all : dir=${binDir}/`;
         return [
             ...(0,findings/* when */.z)(works.has('install') && !allows(binDir), {
                 kind: 'fapolicyd-denies',
                 problem: `fapolicyd is running, and has no rule that allows binaries in ${binDir}`,
-                next: `run there: ${create} && echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`,
+                next: `run there: ${(0,advised_command/* inSequence */.dp)(create, (0,advised_command/* shell */.vf) `echo ${rule} >>/etc/fapolicyd/rules.d/29-etcd.rules && fagenrules && systemctl restart fapolicyd`)}`,
             }),
             ...(0,findings/* when */.z)(works.has('restore') && !desired.layout.adopted && allows(binDir) && !allows(nearest), {
                 kind: 'fapolicyd-denies',
@@ -3967,7 +4409,7 @@ const accountCheck = {
             ...(0,findings/* when */.z)(!groupExists, {
                 kind: 'group-missing',
                 problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
-                next: `run groupadd --system ${user} there, or choose another service-user`,
+                next: `run ${(0,advised_command/* shell */.vf) `groupadd --system ${user}`} there, or choose another service-user`,
             }),
             ...(0,findings/* when */.z)(nameOfUid !== '' && nameOfUid !== user, {
                 kind: 'uid-shared',
@@ -3984,7 +4426,7 @@ const accountCheck = {
 const missingUserFinding = (user, dataDir) => ({
     kind: 'user-missing',
     problem: `there is no user ${user} any more, so its member cannot start`,
-    next: `create it again with the UID that owns ${dataDir} (stat -c %u ${(0,src_text/* shellWord */.r7)(dataDir)}): useradd --system --user-group --uid ID ${user}`,
+    next: `create it again with the UID that owns ${dataDir} (${(0,advised_command/* shell */.vf) `stat -c %u ${dataDir}`}): ${(0,advised_command/* shell */.vf) `useradd --system --user-group --uid ID ${user}`}`,
 });
 /** Reports databases near the requested quota, which would fail a rolling restart's health check. */
 const quotaFindings = (desired, cluster) => (cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
@@ -4064,7 +4506,7 @@ const maskedUnitCheck = {
     find: ({ desired: { layout }, host: { service }, works }) => (0,findings/* when */.z)(service.loadState === 'masked', {
         kind: 'unit-masked',
         problem: `${layout.serviceName}.service is masked`,
-        next: `run systemctl unmask ${layout.serviceName} there${works.has('bootstrap') ? ', or choose another service-name' : ''}`,
+        next: `run ${(0,advised_command/* shell */.vf) `systemctl unmask ${layout.serviceName}`} there${works.has('bootstrap') ? ', or choose another service-name' : ''}`,
     }),
 };
 const isSupportedArchitecture = (name) => {
@@ -4112,7 +4554,7 @@ const unsafeDirectoryAdvice = ({ path, how, isEtcds }, input) => {
     if (hasStickyBit(how))
         return `leave that directory as it is, and put ${input} in one that only root can write to`;
     // chmod comes first, so that the former owner never loses access.
-    return `make it writable only by root: chmod a+x,go-w ${(0,src_text/* shellWord */.r7)(path)} && chown root ${(0,src_text/* shellWord */.r7)(path)}`;
+    return `make it writable only by root: ${(0,advised_command/* shell */.vf) `chmod a+x,go-w ${path} && chown root ${path}`}`;
 };
 /** Checks whether a mode such as `drwxrwxrwt` marks a directory that all users share. */
 const hasStickyBit = (how) => /^d\S{8}[tT]/.test(how);
@@ -4187,6 +4629,54 @@ const restartNotes = (planned) => {
 
 /***/ }),
 
+/***/ 32354:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   k: function() { return /* binding */ blockEmptyHosts; }
+/* harmony export */ });
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
+
+
+
+/**
+ * Refuses a plan that creates a cluster or removes a member if `hosts` has empty items. Each may stand for a
+ * host whose address did not arrive, so the cluster would be smaller than intended.
+ */
+const blockEmptyHosts = (plan, { emptyHosts }) => {
+    if (emptyHosts === undefined || plan.kind === 'blocked')
+        return plan;
+    const effect = describeMembershipEffect((0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .allStages */ .Dk)(plan));
+    if (effect === undefined)
+        return plan;
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_0__/* .blocked */ .Z5)(`hosts has empty items, and this run would ${effect}`, {
+        findings: [
+            {
+                kind: 'ruled-out-by-inputs',
+                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutInput */ .qj)('hosts'),
+                problem: emptyHosts,
+                next: 'check that every variable or output in the list is set, or remove the empty items',
+            },
+        ],
+    });
+};
+const describeMembershipEffect = (stages) => {
+    if ((0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'bootstrap', 'restore-build').length > 0)
+        return 'create a cluster without them';
+    const [survivor] = (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'force');
+    if (survivor !== undefined)
+        return `remove every member except ${survivor}`;
+    // A member that joins again is only replaced.
+    const joining = (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'join');
+    const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'take-out', 'remove').filter((name) => !joining.includes(name));
+    return removed.length > 0 ? `remove ${removed.join(', ')}` : undefined;
+};
+
+
+/***/ }),
+
 /***/ 61591:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -4195,15 +4685,17 @@ const restartNotes = (planned) => {
 /* harmony export */   j2: function() { return /* binding */ isAheadOfCluster; },
 /* harmony export */   jJ: function() { return /* binding */ foreignDataFindings; }
 /* harmony export */ });
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87380);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87380);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
+
 
 
 
@@ -4229,7 +4721,7 @@ const memberIdentityFindings = (desired, member, host, listed) => [
         ...(advice && { advice }),
     })),
 ];
-const conflictingEtcds = (desired, member, host) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+const conflictingEtcds = (desired, member, host) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__/* .runningOtherEtcds */ .T1)(desired, member, host).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__/* .conflictsWithMember */ ._r);
 const lostDataFindings = (desired, member, host) => {
     const { layout } = desired;
     // Data in another directory is not lost, and has its own finding.
@@ -4242,7 +4734,7 @@ const lostDataFindings = (desired, member, host) => {
     if (!host.hasMemberData || !host.dataDir.exists) {
         return [{ kind: 'data-missing', problem: `holds no member data in ${layout.dataDir}`, next: lost }];
     }
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(layout.walDir !== '' && (host.walDir === undefined || !host.walDir.exists || host.walDir.empty), {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(layout.walDir !== '' && (host.walDir === undefined || !host.walDir.exists || host.walDir.empty), {
         kind: 'log-missing',
         problem: `holds data in ${layout.dataDir}, but no log in ${layout.walDir}`,
         next: lost,
@@ -4250,7 +4742,7 @@ const lostDataFindings = (desired, member, host) => {
 };
 /** The peer URL is not checked if the member list is known (`listed`) or the member listens at that URL. */
 const identityFlagFindings = (desired, member, host, listed) => {
-    const file = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host)?.configFile;
+    const file = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .serviceSettings */ .xw)(host)?.configFile;
     // The name and directories are unknown then, so any advice on them could be wrong.
     if (file !== undefined) {
         return [
@@ -4275,25 +4767,25 @@ const identityFlagFindings = (desired, member, host, listed) => {
  * the old value.
  */
 const listensAtPeerUrl = (member, host) => {
-    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host);
-    return settings !== undefined && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .listensForPeersOf */ .OJ)(settings, member);
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .serviceSettings */ .xw)(host);
+    return settings !== undefined && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listensForPeersOf */ .OJ)(settings, member);
 };
 const changedIdentityFlags = (desired, member, host) => {
     // Without a process or a unit there is nothing to compare.
-    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .serviceSettings */ .xw)(host);
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .serviceSettings */ .xw)(host);
     if (settings === undefined)
         return [];
-    const wanted = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, member);
+    const wanted = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member);
     return Object.keys(IDENTITY_FLAGS)
         .map((flag) => ({
         flag,
-        from: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutEndingSlashes */ .Hj)(settings.value(flag)),
-        to: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutEndingSlashes */ .Hj)(wanted.find(({ name }) => name === flag)?.value ?? ''),
+        from: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(settings.value(flag)),
+        to: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(wanted.find(({ name }) => name === flag)?.value ?? ''),
     }))
         .filter(({ from, to }) => from !== to);
 };
 const PEER_URL = 'initial-advertise-peer-urls';
-const adviceToMoveOrKeep = (desired, host) => `${(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .adviceOnMoved */ .Vb)(desired, host)}; or set move-data to true to have it moved`;
+const adviceToMoveOrKeep = (desired, host) => `${(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnMoved */ .Vb)(desired, host)}; or set move-data to true to have it moved`;
 /** The flags that a restart cannot simply change, each with its input and the advice to give. */
 const IDENTITY_FLAGS = {
     name: {
@@ -4311,9 +4803,9 @@ const IDENTITY_FLAGS = {
 const serviceUserFindings = ({ layout }, { service, dataDir }) => {
     // A masked unit names no user, and has its own finding.
     const unit = service.loadState === 'masked' ? undefined : service.unit;
-    const users = unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unit.text).filter(({ key }) => key === 'User');
+    const users = unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(unit.text).filter(({ key }) => key === 'User');
     const user = users === undefined ? dataDir.owner : (users.at(-1)?.value ?? 'root');
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(user !== layout.serviceUser, {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(user !== layout.serviceUser, {
         kind: 'service-user-differs',
         problem: `runs as ${user}, expected ${layout.serviceUser}, who could not read its data`,
         next: `set service-user to ${user}, as it runs now`,
@@ -4342,10 +4834,10 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
     if (listed === undefined) {
         if (!stopped)
             return [];
-        return report('data-of-unlisted-member', `no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(cluster.clusterId)} is at ${member.peerUrl}: it is the data of another cluster, or of a member that was removed`, 'leave the host out of hosts until it is clear whose data that is');
+        return report('data-of-unlisted-member', `no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(cluster.clusterId)} is at ${member.peerUrl}: it is the data of another cluster, or of a member that was removed`, 'leave the host out of hosts until it is clear whose data that is');
     }
     const { id, clientUrls } = listed;
-    const entry = `its entry in the member list, member ${id} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(cluster.clusterId)},`;
+    const entry = `its entry in the member list, member ${id} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(cluster.clusterId)},`;
     const directories = layout.walDir === '' ? layout.dataDir : `${layout.dataDir} and ${layout.walDir}`;
     const replaceAdvice = `decide first whether you need this data or the running cluster's; to replace the member with an empty one, move the contents of ${directories} elsewhere, and run again`;
     // A member publishes its client URLs once it is up (etcd server/etcdserver/server.go publishV3).
@@ -4354,7 +4846,7 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
             return [];
         const [newer] = newerMinorVersions(host, cluster);
         if (newer !== undefined) {
-            return report('data-of-incompletely-listed-member', `${entry} has no client URL: etcd ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`, `if the cluster was only being upgraded, start the member on the release that it has (systemctl start ${layout.serviceName}) and run again; otherwise ${replaceAdvice}`);
+            return report('data-of-incompletely-listed-member', `${entry} has no client URL: etcd ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(newer)} has either taken that list from a database that 3.5 had left incomplete, or the members that answer bootstrapped the cluster again, without this data`, `if the cluster was only being upgraded, start the member on the release that it has (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${layout.serviceName}`}) and run again; otherwise ${replaceAdvice}`);
         }
         return report('data-of-unstarted-member', `${entry} has never started: the ${members.length === 2 ? 'other member' : 'members that answer'} bootstrapped that cluster again, without this data`, replaceAdvice);
     }
@@ -4362,7 +4854,7 @@ const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
         return [];
     const { dataOf } = host;
     if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
-        return report('data-of-other-cluster', `it is the data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(dataOf.clusterId)}, not of the one that answers`, replaceAdvice);
+        return report('data-of-other-cluster', `it is the data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(dataOf.clusterId)}, not of the one that answers`, replaceAdvice);
     }
     if (!isAheadOfCluster(host, cluster))
         return [];
@@ -4375,7 +4867,7 @@ const newerMinorVersions = ({ binaries }, { statuses = [] }) => {
     const own = binaries.etcd?.version ?? '';
     return own === ''
         ? []
-        : statuses.flatMap(({ version }) => (version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareMinors */ .I2)(version, own) > 0 ? [version] : []));
+        : statuses.flatMap(({ version }) => (version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .compareMinors */ .I2)(version, own) > 0 ? [version] : []));
 };
 const keepDataAdvice = (dataDir) => `keep ${dataDir} as it is: it may be the only copy of what was written, and this action will not start etcd on it`;
 /**
@@ -4632,11 +5124,11 @@ const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
 /* harmony export */   zk: function() { return /* binding */ spaceCheck; }
 /* harmony export */ });
 /* unused harmony export spaceNeeds */
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
-/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14790);
-/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(95064);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14790);
+/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95064);
 
 
 
@@ -4689,7 +5181,7 @@ const spaceNeeds = (planned) => {
         ...place("the action's state directory", host.stateDir, does('bootstrap', 'restart'), small),
         ...place(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataFiles, logIsInDataDir ? why : ''),
         ...place(layout.walDir, host.walDir, usesData, log, dataFiles, why),
-        ...place(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
+        ...place(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
     ];
 };
 const whySnapshotNeedsSpace = ({ works, desired: { snapshot }, rolls = 1 }) => {
@@ -4717,7 +5209,7 @@ const spaceCheck = {
         return [
             ...places.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
             ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap((needs) => {
-                const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, needs[0].fact);
+                const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, needs[0].fact);
                 return shortageFindings(needs).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
             }),
         ].map((finding) => ({ ...finding, ...down }));
@@ -4785,7 +5277,7 @@ const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }) => {
         {
             kind: 'no-inodes',
             problem: `${has} ${free.availableInodes} inodes free, and ${inodes} are needed${because}`,
-            next: 'delete files there that nobody needs (df -i), or choose another directory',
+            next: `delete files there that nobody needs (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `df -i`}), or choose another directory`,
         },
     ];
 };
@@ -4798,10 +5290,10 @@ const joinWithAnd = (paths) => `${paths.slice(0, -1).join(', ')} and ${paths.at(
 const noexecCheck = {
     name: 'bin-dir can be executed from',
     stops: ['bootstrap', 'restart', 'start', 'install'],
-    find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(binDir.mount?.noexec, {
+    find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(binDir.mount?.noexec, {
         kind: 'noexec',
         problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
-        next: `mount it without noexec (mount -o remount,exec ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .shellWord */ .r7)(binDir.mount?.point ?? '')}, and in /etc/fstab), or choose another bin-dir`,
+        next: `mount it without noexec, now (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount -o remount,exec ${binDir.mount?.point ?? ''}`}) and in /etc/fstab, or choose another bin-dir`,
     }),
 };
 /**
@@ -4811,13 +5303,13 @@ const noexecCheck = {
 const mountCheck = {
     name: 'disks are mounted',
     stops: ['bootstrap', 'start'],
-    find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_4__/* .unmountedDataDisk */ .r)(point, "the member's data")),
+    find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_1__/* .unmountedDataDisk */ .r)(point, "the member's data")),
 };
 /** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
 const snapshotMountCheck = {
     name: 'the disk for snapshots is mounted',
     stops: spaceCheck.stops,
-    find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_4__/* .unmountedDisk */ .v)(point, ', or choose another snapshot-dir')),
+    find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_1__/* .unmountedDisk */ .v)(point, ', or choose another snapshot-dir')),
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
 const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
@@ -4895,13 +5387,13 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /* harmony export */   r: function() { return /* binding */ unmountedDataDisk; },
 /* harmony export */   v: function() { return /* binding */ unmountedDisk; }
 /* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
 /** Reports a mount point of /etc/fstab that is not mounted. `more` continues the sentence with the advice. */
 const unmountedDisk = (point, more) => ({
     kind: 'disk-not-mounted',
     problem: `${point} is listed in /etc/fstab, but is not mounted`,
-    next: `mount it (mount ${(0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .shellWord */ .r7)(point)}) and run again${more}`,
+    next: `mount it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount ${point}`}) and run again${more}`,
 });
 /** Like `unmountedDisk`, for a disk that may hold the data that `data` names. */
 const unmountedDataDisk = (point, data) => unmountedDisk(point, `: ${data} may be on it; if that disk is gone, correct /etc/fstab`);
@@ -4921,28 +5413,28 @@ const unmountedDataDisk = (point, data) => unmountedDisk(point, `: ${data} may b
 /* harmony export */   Z$: function() { return /* binding */ snapshotClusterFindings; },
 /* harmony export */   pb: function() { return /* binding */ restoreReleaseWarnings; }
 /* harmony export */ });
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
-/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74593);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-/* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(86439);
-/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16905);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80575);
-/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(5792);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
-/* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(45612);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(48720);
-/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77449);
-/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(58699);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(31317);
-/* harmony import */ var _stages_retention_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51789);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(98872);
-/* harmony import */ var _old_data_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7886);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+/* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1991);
+/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
+/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(94772);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+/* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(86439);
+/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16905);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(77913);
+/* harmony import */ var _members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(45612);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48720);
+/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77449);
+/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(58699);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(87452);
+/* harmony import */ var _stages_retention_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(51789);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
+/* harmony import */ var _old_data_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(7886);
 
 
 
@@ -4975,15 +5467,15 @@ const PURPOSE = 'take a snapshot';
 const planBackup = (desired, observed) => {
     const { cluster } = observed;
     const agreeing = cluster && agreeingMajority(cluster);
-    const refusal = agreeing ? undefined : (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .refusalOfDivergence */ .SM)(observed);
+    const refusal = agreeing ? undefined : (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .refusalOfDivergence */ .SM)(observed);
     if (refusal !== undefined)
         return refusal;
-    const old = (0,_members_outdated_list_js__WEBPACK_IMPORTED_MODULE_9__/* .membersWithOutdatedList */ .Y)(observed);
+    const old = (0,_members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithOutdatedList */ .Y)(observed);
     const healthy = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(({ member }) => agreeing?.includes(member.name) ?? true);
-    const sources = (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_8__/* .preferringIntactData */ .EM)(healthy);
+    const sources = (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .preferringIntactData */ .EM)(healthy);
     // A member whose raft works with old members may have missed writes.
     const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name));
-    const source = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_12__/* .followerFirst */ .dj)(upToDate) ?? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_12__/* .followerFirst */ .dj)(sources);
+    const source = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .followerFirst */ .dj)(upToDate) ?? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .followerFirst */ .dj)(sources);
     if (cluster === undefined || source === undefined) {
         const ifDown = 'there is no healthy member to take a snapshot from';
         return refusalWithoutSource(desired, observed, { purpose: PURPOSE, ifDenied: REFUSED, ifDown });
@@ -4993,7 +5485,7 @@ const planBackup = (desired, observed) => {
         ...snapshotHostFindings(desired, observed, source),
     ];
     if (findings.length > 0)
-        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(REFUSED, { findings });
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(REFUSED, { findings });
     const { name } = source.member;
     const snapshotOn = {
         member: name,
@@ -5003,24 +5495,24 @@ const planBackup = (desired, observed) => {
                 ? 'all others use an outdated member list'
                 : 'no other member is healthy',
     };
-    const { removals, ...kept } = (0,_old_data_js__WEBPACK_IMPORTED_MODULE_15__/* .planOldDataRemoval */ .P)(desired, observed);
+    const { removals, ...kept } = (0,_old_data_js__WEBPACK_IMPORTED_MODULE_17__/* .planOldDataRemoval */ .P)(desired, observed);
     const warnings = [
         ...kept.warnings,
         ...backupWarnings(observed, cluster),
         ...divergenceWarnings(cluster, agreeing ?? []),
         ...restoreReleaseWarnings(source.status.version),
-        ...old.map(({ member, says }) => `${member} ${says}; ${_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_2__/* .OLD_MEMBERS_ADVICE */ .Hw}`),
+        ...old.map(({ member, says }) => `${member} ${says}; ${_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__/* .OLD_MEMBERS_ADVICE */ .Hw}`),
     ];
     const compared = observed.source;
     const notes = [
         ...(compared?.kind === 'same' ? [`${compared.members.join(', ')} hold the same data`] : []),
         ...(compared?.kind === 'unknown' ? [`the data of ${name} cannot be compared: ${compared.reason}`] : []),
-        ...(0,_stages_retention_js__WEBPACK_IMPORTED_MODULE_16__/* .otherClustersNotes */ .x)(observed),
+        ...(0,_stages_retention_js__WEBPACK_IMPORTED_MODULE_18__/* .otherClustersNotes */ .x)(observed),
     ];
     return {
         kind: 'ready',
-        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_14__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerdict: false }),
-        summary: `take a snapshot of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterNamed */ .Q)(cluster.clusterId)} on ${name}, without a restart`,
+        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, snapshotOn, removals, skipsVerdict: false }),
+        summary: `take a snapshot of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster.clusterId)} on ${name}, without a restart`,
         units: [],
         clusterId: cluster.clusterId,
         ...(notes.length > 0 && { notes }),
@@ -5034,14 +5526,14 @@ const planBackup = (desired, observed) => {
  */
 const agreeingMajority = (cluster) => {
     const { divergence, statuses = [] } = cluster;
-    const majority = divergence?.sides.find(({ members }) => 2 * members.length > (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_18__/* .countVoters */ .Tu)(cluster.members))?.members;
+    const majority = divergence?.sides.find(({ members }) => 2 * members.length > (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .countVoters */ .Tu)(cluster.members))?.members;
     if (majority === undefined || divergence?.shownBy === 'log')
         return undefined;
     if (divergence?.shownBy === 'hashes' && !divergence.historiesDiffer)
         return majority;
     const newest = (isInside) => {
         const side = statuses.filter(({ member }) => majority.includes(member) === isInside);
-        return BigInt((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .highestRevision */ .se)(side.map(({ revision = '0' }) => revision)));
+        return BigInt((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .highestRevision */ .se)(side.map(({ revision = '0' }) => revision)));
     };
     return newest(true) > newest(false) ? majority : undefined;
 };
@@ -5052,11 +5544,11 @@ const divergenceWarnings = ({ divergence }, agreeing) => {
         .flatMap(({ members }) => members)
         .filter((name) => !agreeing.includes(name));
     return [
-        `${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .DIVERGED */ .TL}: ${(0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .describeDivergence */ .SB)(divergence)}; the backup skips ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
+        `${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .DIVERGED */ .TL}: ${(0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .describeDivergence */ .SB)(divergence)}; the backup skips ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
     ];
 };
 /** Warns if a restore will need another release than the one that the cluster runs. */
-const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .canBumpRevision */ .qK)(version), `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .BUMPS_SINCE */ .pL[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version)]} or later`);
+const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .canBumpRevision */ .qK)(version), `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .BUMPS_SINCE */ .pL[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version)]} or later`);
 /**
  * Returns the voters that see a leader. A learner serves no snapshot
  * (server/etcdserver/api/v3rpc/interceptor.go).
@@ -5065,7 +5557,7 @@ const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((me
     const host = hosts.find((one) => one.member === member.name);
     const status = cluster.statuses?.find((one) => one.member === member.name);
     const isElsewhere = cluster.elsewhere?.some((one) => one.member === member.name) === true;
-    const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_21__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === true;
+    const isLearner = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === true;
     return host === undefined || status?.raft === undefined || isElsewhere || isLearner
         ? []
         : [{ member, host, status, leads: status.isLeader }];
@@ -5075,9 +5567,9 @@ const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((me
  * and who is down. Its summary is `ifDenied` if any member rejects it, else `ifDown`.
  */
 const refusalWithoutSource = ({ members }, observed, { purpose, ifDenied, ifDown }) => {
-    const denied = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .authenticationFindings */ .NJ)(observed, purpose);
-    const down = members.flatMap(({ name }) => (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .deniesAccess */ .$l)(observed, name) ? [] : downFinding(observed, name));
-    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] });
+    const denied = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .authenticationFindings */ .NJ)(observed, purpose);
+    const down = members.flatMap(({ name }) => (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .deniesAccess */ .$l)(observed, name) ? [] : downFinding(observed, name));
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(denied.length > 0 ? ifDenied : ifDown, { findings: [...denied, ...down] });
 };
 const downFinding = ({ hosts, silent = [] }, name) => {
     const state = hosts.find(({ member }) => member === name)?.service.activeState;
@@ -5089,7 +5581,7 @@ const downFinding = ({ hosts, silent = [] }, name) => {
             : `its service is ${state}`;
     return {
         kind: 'member-down',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(name),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(name),
         problem,
         next: 'bring it back first',
         down: state !== undefined,
@@ -5102,29 +5594,30 @@ const downFinding = ({ hosts, silent = [] }, name) => {
 const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
     ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
         kind: 'several-clusters',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member),
-        problem: `belongs to ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterNamed */ .Q)(clusterId)}, and the others to ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_17__/* .clusterNamed */ .Q)(cluster.clusterId)}`,
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(member),
+        problem: `belongs to ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(clusterId)}, and the others to ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster.clusterId)}`,
         next: 'list only the members of one cluster in hosts',
     })),
-    ...(0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_5__/* .alarmFindings */ .u)({ ...cluster, alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [] }),
-    ...(0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .authenticationFindings */ .NJ)(observed, purpose),
+    ...(0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__/* .alarmFindings */ .u)({ ...cluster, alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [] }),
+    ...(0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .authenticationFindings */ .NJ)(observed, purpose),
 ];
 /** Checks whether a release is known to send a snapshot of a deleted database file. */
-const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
-const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_10__/* .aboutMembers */ .zp)(member.name), [
-    ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_7__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
+const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
+const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(member.name), [
+    ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
     ...(host.deleted?.isRewritable && !sendsDeletedDatabase(version)
-        ? (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_8__/* .deletedDataFindings */ .EZ)(desired, observed, host)
+        ? (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .deletedDataFindings */ .EZ)(desired, observed, host)
         : []),
-    ...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_11__/* .snapshotToolFindings */ .Z6)({ ...desired, release: { ...desired.release, kept: true } }, { host, version }, `run deploy with version ${version}, which installs it`),
+    ...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotToolFindings */ .Z6)({ ...desired, release: { ...desired.release, kept: true } }, { host, version }, `run deploy with version ${version}, which installs it`),
 ]);
 /** Neither an alarm reported here nor a member that is down or silent blocks a backup. */
-const backupWarnings = ({ hosts, silent = [] }, { alarms = [] }) => [
+const backupWarnings = ({ hosts, silent = [] }, { alarms = [], statuses = [] }) => [
     ...hosts
         .filter(({ member, service }) => service.activeState !== 'active' && !silent.some((one) => one.member === member))
         .map(({ member, service }) => `${member} is down: its service is ${service.activeState}`),
     ...silent.map(({ member, reason }) => `${member} does not answer: ${reason}`),
-    ...alarms.map((alarm) => `the cluster has raised ${(0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .describeAlarm */ .Dd)(alarm)}`),
+    ...alarms.map((alarm) => `the cluster has raised ${(0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_1__/* .describeAlarm */ .Dd)(alarm)}`),
+    ...[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .describeMixedVersions */ .GJ)(statuses) ?? []].flat(),
 ];
 
 
@@ -5160,7 +5653,7 @@ const chooseOldData = (found, { folder, member }) => {
     const named = listed.filter(({ name, path }) => folder === name || folder === path);
     const first = named.find(({ clusterId }) => clusterId !== '') ??
         named[0] ??
-        refuse(member === undefined ? 'no host has this data' : `${member} does not have this data`, 'set restore-from to a name or a path that operation snapshots lists');
+        refuse(member === undefined ? 'no host has this data' : `${member} does not have this data`, 'set restore-from to a name or a path that the snapshots operation lists');
     const copies = listed
         .filter((one) => named.includes(one) || (one.time === first.time && one.clusterId === first.clusterId))
         .filter(({ index }) => index !== '');
@@ -5948,7 +6441,7 @@ const placesToSearchFor = (desired, observed, given) => {
 
 /***/ }),
 
-/***/ 6728:
+/***/ 80358:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -5963,12 +6456,53 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade-flags.ts
+var upgrade_flags = __webpack_require__(75127);
 // EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
 // EXTERNAL MODULE: ./src/plan/adopted/hidden-edits.ts
 var hidden_edits = __webpack_require__(6651);
+// EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
+var drop_in_text = __webpack_require__(50163);
+// EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
+var settings_hidden = __webpack_require__(45084);
+// EXTERNAL MODULE: ./src/etcd/unit/foreign-start.ts
+var foreign_start = __webpack_require__(55640);
+// EXTERNAL MODULE: ./src/plan/state/adopted.ts
+var state_adopted = __webpack_require__(56266);
+;// CONCATENATED MODULE: ./src/plan/adopted/recorded-args.ts
+
+
+
+
+/** Adds the flags in force to every finding and warning that refers the reader to `etcd-args`. */
+const withRecordedArgs = (plan, asked, { hosts }) => {
+    if (asked.etcd.args.length > 0 || asked.ownLayout)
+        return plan;
+    const recorded = hosts
+        .filter(state_adopted/* isAdopted */.YP)
+        .flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startOf */.GH)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
+    const complete = (advice) => {
+        const others = recorded
+            .filter(({ name }) => !new RegExp(`--${name}(?![\\w-])`).test(advice))
+            .map(({ name, value }) => `--${name}=${(0,settings_hidden/* redactValue */.FI)(`--${name}`, value)}`);
+        return others.length === 0 || !/\b(?:in|to) etcd-args/.test(advice)
+            ? advice
+            : `${advice}; etcd-args replaces the flags of the earlier run, so also list ${[...new Set(others)].join(' and ')}`;
+    };
+    if (plan.kind === 'blocked')
+        return {
+            ...plan,
+            findings: plan.findings.map((finding) => ({ ...finding, next: complete(finding.next) })),
+        };
+    const inWarnings = (step) => step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(complete) };
+    return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) };
+};
+
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
+var empty_hosts = __webpack_require__(32354);
 // EXTERNAL MODULE: ./src/plan/guards/guards.ts + 1 modules
 var guards = __webpack_require__(38491);
 // EXTERNAL MODULE: ./src/plan/guards/unfinished-restore.ts
@@ -5977,6 +6511,8 @@ var unfinished_restore = __webpack_require__(87514);
 var outdated_list = __webpack_require__(45612);
 // EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
 var common_name = __webpack_require__(77251);
+// EXTERNAL MODULE: ./src/plan/change/rollout.ts
+var rollout = __webpack_require__(42185);
 // EXTERNAL MODULE: ./src/plan/members/networks.ts + 1 modules
 var members_networks = __webpack_require__(91455);
 // EXTERNAL MODULE: ./src/cluster/data/history.ts
@@ -6013,12 +6549,14 @@ const refusalOfClusterState = ({ etcd, health }, observed, situation) => {
         return undefined;
     const destroyed = (0,data_history/* firstDestroyedMember */.O)(observed.hosts);
     return destroyed?.clusterId === health.expectClusterId
-        ? refuse(`expect-cluster-id is set to cluster ${destroyed.clusterId}, which was destroyed`, `run operation restore to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${(0,src_text/* visibleLine */.P8)(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`)
+        ? refuse(`expect-cluster-id is set to cluster ${destroyed.clusterId}, which was destroyed`, `run the restore operation to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${(0,src_text/* visibleLine */.P8)(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`)
         : refuse(`expect-cluster-id is set to cluster ${health.expectClusterId}, but ${there}`, 'leave expect-cluster-id out to bootstrap, or check hosts');
 };
 
 // EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
 var bootstrap_evidence = __webpack_require__(29733);
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/cluster/places.ts
@@ -6051,8 +6589,8 @@ var downtime = __webpack_require__(68578);
 var plan_findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
-var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(87452);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
 var state_hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/plan/state/member-list.ts
@@ -6060,7 +6598,7 @@ var member_list = __webpack_require__(98872);
 // EXTERNAL MODULE: ./src/plan/state/moved-members.ts
 var moved_members = __webpack_require__(65644);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
-var versions = __webpack_require__(80572);
+var state_versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/release-and-token.ts
 var release_and_token = __webpack_require__(18860);
 // EXTERNAL MODULE: ./src/plan/members/plan-members.ts
@@ -6173,7 +6711,7 @@ const planDataMoves = (desired, observed, relocated) => {
     const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
     const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* listedAt */.PL)(observed.cluster, peerUrl) !== undefined);
     const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w)(observed, member));
-    const runs = (0,version/* lowestVersion */.fN)(hosts.map((host) => (0,versions/* servedVersion */.a)(host, observed.cluster)));
+    const runs = (0,version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
     const findings = [
         ...hosts.flatMap((host) => missingDataFindings(desired, host)),
         ...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* reworkFindings */.tJ)(desired, observed, member) : []),
@@ -6283,7 +6821,7 @@ const moveTargetExistsFindings = ({ member, moves }, { process, unitHolds = [], 
         kind: 'move-target-exists',
         about: (0,plan_plan/* aboutMembers */.zp)(member.name),
         problem: `${to} already exists, so ${from} cannot be moved there`,
-        next: `choose another directory, or rename what is in the way: mv -T ${(0,src_text/* shellWord */.r7)(to)} ${(0,src_text/* shellWord */.r7)(to)}.kept-1`,
+        next: `choose another directory, or rename what is in the way: ${(0,advised_command/* shell */.vf) `mv -T ${to} ${to}.kept-1`}`,
     }));
 };
 const missingDataFindings = ({ layout }, { member, hasMemberData, unitHolds }) => (0,plan_findings/* when */.z)(!hasMemberData && unitHolds !== undefined && unitHolds.length === 0, {
@@ -6420,8 +6958,6 @@ var differences_differences = __webpack_require__(30612);
 var raft_snapshots = __webpack_require__(55310);
 // EXTERNAL MODULE: ./src/plan/stages/change.ts
 var change = __webpack_require__(58699);
-// EXTERNAL MODULE: ./src/plan/state/adopted.ts
-var state_adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
@@ -6611,19 +7147,8 @@ const describeMove = ({ layout: to }, host) => {
 const describeCertificates = ({ layout, certificates: { subject, sans } }) => `${(0,cluster_places/* tlsFilePaths */.kT)(layout).serverCertificate} gets the subject ${(0,der/* formatName */.nD)(subject)}` +
     `${sans.length === 0 ? '' : `, and also covers ${sans.join(', ')}`}; the old keys and certificates stay on the hosts`;
 
-;// CONCATENATED MODULE: ./src/plan/step.ts
-/** Returns a step with which the run ends. */
-const finalStep = (plan, desired) => ({
-    plan,
-    target: { ...desired, waypoints: [], isFinal: true },
-    logLines: [],
-});
-/** Marks a step as one after which the run observes the hosts and plans again. */
-const asInterim = (step) => ({ ...step, target: { ...step.target, isFinal: false } });
-const interimStep = (plan, desired) => asInterim(finalStep(plan, desired));
-const hasWork = ({ plan }) => plan.kind === 'ready' && plan.stages.length > 0;
-const isIdle = ({ plan }) => plan.kind === 'ready' && plan.stages.length === 0;
-
+// EXTERNAL MODULE: ./src/plan/step.ts
+var plan_step = __webpack_require__(55409);
 // EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
 var tls_steps = __webpack_require__(14780);
 // EXTERNAL MODULE: ./src/plan/members/new-address.ts
@@ -6685,12 +7210,14 @@ const PART_OF_FIELD = {
     etcdUser: 'every',
     operation: 'every',
     mode: 'every',
+    emptyHosts: 'every',
     force: 'every',
     restore: 'every',
     reboot: 'every',
     destroy: 'every',
     cancelRestore: 'every',
     allowDowngrade: 'every',
+    stopAfter: 'every',
     allowV2Loss: 'every',
     maxFsyncMs: 'every',
     maxSnapshotAgeMs: 'every',
@@ -6733,7 +7260,7 @@ const CURRENT = {
     },
     // An empty version keeps whatever each member runs.
     release: ({ release }, { hosts, cluster }) => {
-        const running = new Set(hosts.flatMap((host) => (0,versions/* servedVersion */.a)(host, cluster) || []));
+        const running = new Set(hosts.flatMap((host) => (0,state_versions/* servedVersion */.aw)(host, cluster) || []));
         const [version = ''] = release.version !== '' && running.size === 1 ? running : [];
         return { release: { ...release, version } };
     },
@@ -6828,9 +7355,9 @@ const appliesAddresses = (owns, { observed, addressChanges }) => {
 /** Returns a target with the token and tuning flags that members keep when their units are written. */
 const withFlagsKept = (target, { givenToken, observed }) => (0,release_and_token/* withKeptFlags */.q6)(target, { etcd: { ...target.etcd, clusterToken: givenToken } }, observed);
 /** Pairs a plan or a refusal with its target, as a step that does not end the run. */
-const stepFor = (plan, target) => plan && interimStep(plan, target);
+const stepFor = (plan, target) => plan && (0,plan_step/* interimStep */.HL)(plan, target);
 /** The same, for a planner that returns its own target. */
-const stepWithOwnTarget = (planned) => planned && interimStep(planned.plan, planned.desired);
+const stepWithOwnTarget = (planned) => planned && (0,plan_step/* interimStep */.HL)(planned.plan, planned.desired);
 
 ;// CONCATENATED MODULE: ./src/plan/phases/changes.ts
 
@@ -6883,7 +7410,7 @@ const changeMembers = (input) => {
     const evidence = target.members.map((member) => (0,bootstrap_evidence/* evidenceOf */.X1)(target, observed, member));
     const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence });
     if (refusal)
-        return finalStep(refusal, target);
+        return (0,plan_step/* finalStep */.xu)(refusal, target);
     const planned = (0,plan_members/* planMembers */.v)(target, observed, change, now);
     // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
     const learnerFirst = distrustsCa(planned) && learnerOf(target, observed) && planLearnersAndLostMembers(target, observed, now);
@@ -6904,6 +7431,7 @@ var search = __webpack_require__(29292);
 var survivors = __webpack_require__(19018);
 ;// CONCATENATED MODULE: ./src/plan/members/needs-our-unit.ts
 /** Refuses the changes of members that cannot be made under the unit of another tool. */
+
 
 
 
@@ -6996,7 +7524,7 @@ const refusalInOtherLayout = (desired, observed) => {
             ...((0,state_adopted/* allFitOwnLayout */.Xg)(observed.hosts)
                 ? { next: OWN_FIRST, advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }
                 : {
-                    next: `put the listed address back into its settings and into hosts; or, to finish the move, run etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`,
+                    next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${(0,advised_command/* shell */.vf) `etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`}`,
                 }),
         })),
         ...(survivor && why
@@ -7060,15 +7588,15 @@ const unwritableDataFindings = ({ dataDir, walDir }, { member, locked }) => {
     if (locked === undefined)
         return [];
     const { path, user, owner } = locked;
-    const folders = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)].map(src_text/* shellWord */.r7).join(' ');
+    const folders = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)];
     const cause = owner === user
         ? {
             problem: `etcd runs as ${user}, who owns ${path} but cannot read or write it`,
-            next: `check that its file system is not read-only, and run chmod -R u+rwX ${folders} there`,
+            next: `check that its file system is not read-only, and run ${(0,advised_command/* shell */.vf) `chmod -R u+rwX ${folders}`} there`,
         }
         : {
             problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
-            next: `run chown -R ${user}: ${folders} there`,
+            next: `run ${(0,advised_command/* shell */.vf) `chown -R ${user}: ${folders}`} there`,
         };
     return [{ kind: 'data-not-writable', about: (0,plan_plan/* aboutMembers */.zp)(member), ...cause }];
 };
@@ -7107,11 +7635,12 @@ const missingAddresses = (host) => host.hasMemberData && host.service.activeStat
 
 
 
+
 const addressesAreUsable = ({ request, observed }) => stepFor((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(request, observed)), request);
 /** A run with members in containers ends here, because it can only refuse or find nothing to change. */
 const containersStayUnchanged = ({ request, observed }) => {
     const planned = (0,not_ours/* planContainers */.s4)(request, observed);
-    return planned && finalStep(planned.plan, planned.desired);
+    return planned && (0,plan_step/* finalStep */.xu)(planned.plan, planned.desired);
 };
 const caIsValid = ({ request, observed, now }) => stepFor((0,outdated_ca/* refusalOfExpiredCa */.nc)(request, observed, now), request);
 const tlsIsPossible = ({ request, observed, now }) => stepFor((0,tls_steps/* refusalOfTls */.NV)(request, observed, now), request);
@@ -7131,13 +7660,21 @@ const withPeerNamesChecked = (step, asked, observed, stop) => {
         ...(isBeforeNewLayout ? (0,common_name/* peerNameFindings */.W8)(step.target, observed) : []),
         ...(0,common_name/* clientNameFindings */.Tm)(asked, observed),
     ];
-    const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* NAMES_REFUSED */.E3, findings.length === 0 && hasWork(step) ? (0,common_name/* nameListFindings */.WK)(asked, step.target) : findings);
+    const refusal = (0,blocked/* blockedIfAny */.mV)(common_name/* NAMES_REFUSED */.E3, findings.length === 0 && (0,plan_step/* hasWork */.OJ)(step) ? (0,common_name/* nameListFindings */.WK)(asked, step.target) : findings);
     if (refusal)
-        return finalStep(refusal, asked);
+        return (0,plan_step/* finalStep */.xu)(refusal, asked);
     if (stop === undefined)
         return step;
     const explained = { ...step, plan: (0,common_name/* explainNameStep */.$x)(step.plan, stop, asked) };
-    return hasWork(step) ? asInterim(explained) : explained;
+    return (0,plan_step/* hasWork */.OJ)(step) ? (0,plan_step/* asInterim */.N5)(explained) : explained;
+};
+/** Refuses a step that `stop-after` cannot limit. */
+const withLimitChecked = (step, asked, observed, stop) => {
+    if (step.plan.kind === 'blocked')
+        return step;
+    const work = { stages: step.plan.stages, changesCommonName: stop !== undefined };
+    const refusal = (0,rollout/* refusalOfUnlimitedStep */.lX)(asked, observed, work);
+    return refusal ? (0,plan_step/* finalStep */.xu)(refusal, asked) : step;
 };
 /** Refuses a run that would end among members that reject its login. */
 const withLoginChecked = (step, observed) => {
@@ -7145,7 +7682,7 @@ const withLoginChecked = (step, observed) => {
     if (plan.kind === 'ready' && !target.isFinal)
         return step;
     const refusal = (0,authentication/* refusalOfLockedOut */.yq)(observed, plan.kind === 'ready' && (0,planners/* certifiedIn */.p8)(plan.stages).length > 0);
-    return refusal ? finalStep(refusal, target) : step;
+    return refusal ? (0,plan_step/* finalStep */.xu)(refusal, target) : step;
 };
 
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
@@ -7166,11 +7703,14 @@ var old_data_advice = __webpack_require__(14790);
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/defrag.ts
 var defrag = __webpack_require__(53728);
+// EXTERNAL MODULE: ./src/plan/stages/finish-turns.ts
+var finish_turns = __webpack_require__(96265);
 // EXTERNAL MODULE: ./src/plan/state/database.ts
 var state_database = __webpack_require__(20460);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/plan/data/defrag.ts
+
 
 
 
@@ -7201,7 +7741,7 @@ const wholeClusterFindings = (desired, observed, { work, done }) => {
     const { cluster } = observed;
     const denied = (0,authentication/* authenticationFindings */.NJ)(observed, work);
     if (cluster === undefined) {
-        const next = 'check the services on the hosts (operation: health shows more), or check hosts';
+        const next = 'check the services on the hosts (the health operation shows more), or check hosts';
         const mute = {
             kind: 'no-member-answers',
             about: plan_plan/* ABOUT_CLUSTER */.Dw,
@@ -7343,7 +7883,7 @@ const stillFullWarnings = ({ defrag }, observed, members) => {
     const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status));
     const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* ANY_GAIN_SHARE */.fj) * dbSize;
     const next = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
-        ? `run operation: defrag with defrag-threshold: ${sizes/* ANY_GAIN */.zt}`
+        ? `run the defrag operation with defrag-threshold: ${sizes/* ANY_GAIN */.zt}`
         : sizes/* NEAR_QUOTA_ADVICE */.zx;
     const unused = defrag.recoverSpace
         ? '; recover-space deletes history only once the alarm NOSPACE is raised'
@@ -7376,7 +7916,7 @@ const planDefrag = (desired, observed) => {
         kind: 'ready',
         stages,
         summary: members.length === 0
-            ? `nothing to change: no database of ${named} has enough unused space to defragment (${limit})`
+            ? `${stages.length === 0 ? 'nothing to change' : (0,finish_turns/* summariseEarlierTurns */.v)(stages)}: no database of ${named} has enough unused space to defragment (${limit})`
             : `${(0,state_database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${named}, one at a time`,
         units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
         clusterId: cluster?.clusterId,
@@ -7480,7 +8020,7 @@ const planThaw = ({ cluster }, stages) => ({
     units: [],
     clusterId: cluster?.clusterId,
     warnings: [
-        'this run restarts no member, because the checks before a restart need a quorum; if you still need a restart afterwards, run operation restart again',
+        'this run restarts no member, because the checks before a restart need a quorum; if you still need a restart afterwards, run the restart operation again',
     ],
 });
 /** Reports the hosts that have nothing to restart, which is not the same as a member that is down. */
@@ -7637,7 +8177,7 @@ const OPERATION_PLANNERS = {
 /** Plans such an operation as the only step of a run; undefined for any other. */
 const planOtherOperation = (asked, observed, now) => {
     const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed, now);
-    return plan && finalStep((0,stopped/* withAdviceToDeploy */.dF)(plan, asked, observed, now), asked);
+    return plan && (0,plan_step/* finalStep */.xu)((0,stopped/* withAdviceToDeploy */.dF)(plan, asked, observed, now), asked);
 };
 
 // EXTERNAL MODULE: ./src/pki/issue.ts
@@ -8010,6 +8550,7 @@ var other_etcds = __webpack_require__(87380);
 
 
 
+
 /**
  * Reports hosts that have lost the data of their members, with advice for every host. An empty host counts as
  * lost if the cluster lists it, or if no cluster answers. Returns undefined if no host has lost data, or if
@@ -8080,13 +8621,13 @@ const adviceToHostWithoutData = (remaining, { layout }, { evidence, listed, runs
     const { serviceName } = layout;
     if (evidence.kind === 'unlinked') {
         return remaining === 'quorum'
-            ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run systemctl stop ${serviceName} there, and run again: the member is replaced`
+            ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run ${(0,advised_command/* shell */.vf) `systemctl stop ${serviceName}`} there, and run again: the member is replaced`
             : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/backup.md#restore-a-snapshot';
     }
     if (runs)
         return 'leave it running and check its journal: it may be about to create its log; then run again';
     const mayBeNew = evidence.kind !== 'lost' && listed === undefined;
-    const back = `bring its disk back (is it mounted?) and run systemctl start ${serviceName} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`;
+    const back = `bring its disk back (is it mounted?) and run ${(0,advised_command/* shell */.vf) `systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`;
     if (remaining === 'none') {
         return `${back}; otherwise restore a snapshot (docs/backup.md#restore-a-snapshot); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`;
     }
@@ -8100,7 +8641,7 @@ const adviceToHostWithData = (remaining, { layout }, { runs, unusable }) => {
         return `${keep}, and ${unusable.next}`;
     if (remaining !== 'quorum' || unusable !== undefined)
         return `${keep}: it may be the only copy of what was written`;
-    return runs ? 'no action is needed there' : `run systemctl start ${layout.serviceName} there`;
+    return runs ? 'no action is needed there' : `run ${(0,advised_command/* shell */.vf) `systemctl start ${layout.serviceName}`} there`;
 };
 const whyDataIsUnusable = ({ member, hasMemberData, dataOf, damaged }, clusterId, standing) => {
     if (!hasMemberData)
@@ -8200,9 +8741,8 @@ const unfitNewHosts = (desired, observed, evidence) => {
 const adviceOnFormerMember = (layout) => {
     const folders = [`${layout.dataDir}/member`, (0,cluster_places/* walFolder */.F9)(layout)].filter((path) => path !== '');
     // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
-    const ending = 'old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)';
-    const renames = [ending, ...folders.map(src_text/* shellWord */.r7).map((path) => `mv ${path} ${path}.$old`)].join(' && ');
-    return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: systemctl disable --now ${layout.serviceName} && ${renames}`;
+    const setAside = (0,advised_command/* inSequence */.dp)((0,advised_command/* shell */.vf) `systemctl disable --now ${layout.serviceName}`, (0,advised_command/* shell */.vf) `old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)`, ...folders.map((path) => (0,advised_command/* shell */.vf) `mv ${path} ${path}.$old`));
+    return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: ${setAside}`;
 };
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts';
 /**
@@ -8300,9 +8840,10 @@ const withMembership = ({ members }, { cluster }, evidence) => {
     });
 };
 
-// EXTERNAL MODULE: ./src/plan/change/change.ts
-var change_change = __webpack_require__(2646);
+// EXTERNAL MODULE: ./src/plan/change/change.ts + 2 modules
+var change_change = __webpack_require__(76903);
 ;// CONCATENATED MODULE: ./src/plan/phases/roll.ts
+
 
 
 
@@ -8334,9 +8875,9 @@ const restartBeforeMembersChange = (input) => {
     if ((0,members_networks/* networkFindings */.n)(target, observed).length > 0)
         return undefined;
     const step = planCluster(input);
-    if (hasWork(step))
-        return asInterim(step);
-    return !isIdle(step) && (0,lone_member/* isClosedToPeers */.T)(change.staying, observed) ? step : undefined;
+    if ((0,plan_step/* hasWork */.OJ)(step))
+        return (0,plan_step/* asInterim */.N5)(step);
+    return !(0,plan_step/* isIdle */.xB)(step) && (0,lone_member/* isClosedToPeers */.T)(change.staying, observed) ? step : undefined;
 };
 /** Members connect from their new addresses as soon as the first has moved. */
 const certifyNewAddresses = (input) => {
@@ -8344,18 +8885,18 @@ const certifyNewAddresses = (input) => {
     if (uncertified.length === 0)
         return undefined;
     const step = planCluster(input);
-    return isIdle(step) ? finalStep((0,new_address/* refusalWithoutCertificate */.Al)(uncertified), input.request) : asInterim(step);
+    return (0,plan_step/* isIdle */.xB)(step) ? (0,plan_step/* finalStep */.xu)((0,new_address/* refusalWithoutCertificate */.Al)(uncertified), input.request) : (0,plan_step/* asInterim */.N5)(step);
 };
 /** Ends the search unless `enableTls` has work. If nothing is left to do, its step is empty. */
 const bootstrapOrRoll = (input) => {
     const { target, observed, moving } = input;
     const step = planCluster(input);
     const needsTls = step.target.isFinal && (0,tls_steps/* openTlsSteps */.rD)(target, observed).length > 0;
-    if (needsTls && isIdle(step))
+    if (needsTls && (0,plan_step/* isIdle */.xB)(step))
         return undefined;
     // Once all have moved, certificates may lose the addresses that led to the old ones.
     const hasSources = moving.length > 0 && target.members.some(({ sources }) => sources);
-    return needsTls || hasSources ? asInterim(step) : step;
+    return needsTls || hasSources ? (0,plan_step/* asInterim */.N5)(step) : step;
 };
 const enableTls = (input) => {
     const { target, observed, now } = input;
@@ -8365,12 +8906,12 @@ const enableTls = (input) => {
     // The previous phase had nothing to do, but only its target has the release and flags that members keep.
     const { target: reached, logLines } = planCluster(input);
     const { plan, desired } = (0,tls_steps/* planTlsStep */.FA)(reached, withoutLeavingHosts(target, observed), step, now);
-    return { ...interimStep(plan, desired), logLines };
+    return { ...(0,plan_step/* interimStep */.HL)(plan, desired), logLines };
 };
 /** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */
 const planCluster = (input) => {
     const { target, moving, now, newToken = release_and_token/* NEW_TOKEN */.ny } = input;
-    const refuse = (plan) => finalStep(plan, target);
+    const refuse = (plan) => (0,plan_step/* finalStep */.xu)(plan, target);
     const observed = withoutLeavingHosts(target, input.observed);
     const situation = judgeSituation(target, observed);
     if (situation.kind === 'mixed')
@@ -8384,9 +8925,12 @@ const planCluster = (input) => {
     const { release } = chosen;
     const logLines = (0,plan_findings/* when */.z)(chosen.logLine !== '' && input.request.release.version === '', chosen.logLine);
     // The flags were checked with the inputs if `version` is set. Otherwise the release is known only now.
-    const findings = target.release.version === '' ? (0,release_and_token/* unknownFlagFindings */.z$)(target, release.version) : [];
-    if (findings.length > 0)
-        return refuse((0,blocked/* blocked */.Z5)(`etcd ${release.version} would not start with etcd-args`, { findings }));
+    const versions = release.kept ? (0,state_versions/* servedVersions */.RI)(observed) : [release.version];
+    for (const version of target.release.version === '' ? versions : []) {
+        const findings = (0,release_and_token/* unknownFlagFindings */.z$)(target, version);
+        if (findings.length > 0)
+            return refuse((0,blocked/* blocked */.Z5)(`etcd ${version} would not start with etcd-args`, { findings }));
+    }
     if (situation.kind === 'existing') {
         const waypoints = (0,steps_waypoints/* waypointsTo */.T)({ ...withFlagsKept(target, input), release }, observed, now);
         return { ...planNextWaypoint(waypoints, observed, { now, moved: moving }), logLines };
@@ -8396,7 +8940,7 @@ const planCluster = (input) => {
         return refuse(notFresh);
     const withRealToken = (0,release_and_token/* withNewToken */.sM)({ ...target, release }, newToken);
     const plan = (0,bootstrap/* planBootstrap */.CI)({ ...target, release }, observed, { now, kind: situation.kind, withRealToken });
-    return { ...finalStep(plan, withRealToken), logLines };
+    return { ...(0,plan_step/* finalStep */.xu)(plan, withRealToken), logLines };
 };
 const withoutLeavingHosts = ({ members }, observed) => ({
     ...observed,
@@ -8411,11 +8955,13 @@ const planNextWaypoint = (all, observed, options) => {
         const [desired, waypoints] = [all[index], all.slice(index + 1)];
         const plan = (0,change_change/* planChange */.A)(desired, observed, options, waypoints);
         if (plan.kind === 'blocked')
-            return finalStep(plan, desired);
-        if (plan.stages.length === 0 && waypoints.length > 0)
+            return (0,plan_step/* finalStep */.xu)(plan, desired);
+        // A waypoint that is reached still fetches the later releases.
+        const stages = plan.stages.filter(({ kind }) => kind !== 'fetch');
+        if ((0,plan_step/* hasNoOwnWork */.ts)({ stages }) && waypoints.length > 0)
             continue;
         if ((0,plan_plan/* bringsMembersBack */.U1)(plan))
-            return interimStep(plan, desired);
+            return (0,plan_step/* interimStep */.HL)(plan, desired);
         // Replan after the roll: it may unblock pending raft snapshots.
         const savesNext = (0,stage/* membersIn */.Jp)(plan.stages, 'roll').length > 0 && (0,raft_snapshots/* snapshotsMustWait */.Y0)(desired, observed);
         const isFinal = waypoints.length === 0 && !savesNext;
@@ -8423,9 +8969,13 @@ const planNextWaypoint = (all, observed, options) => {
     }
 };
 
+// EXTERNAL MODULE: ./src/plan/release/crashes.ts
+var crashes = __webpack_require__(63582);
 // EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
 var v2_keys = __webpack_require__(29126);
 ;// CONCATENATED MODULE: ./src/plan/phases.ts
+
+
 
 
 
@@ -8472,8 +9022,9 @@ const PHASES = [
 ];
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 const planNextStep = (inputs, observed, options) => {
-    const asked = (0,members_networks/* withSourcesKept */.Xh)(inputs, observed);
-    const step = planOtherOperation(asked, observed, options.now) ?? planDeployStep(asked, observed, options);
+    const asked = (0,members_networks/* withSourcesKept */.Xh)((0,rollout/* withoutIneffectiveLimit */.ct)(inputs), observed);
+    const step = planOtherOperation(asked, observed, options.now) ??
+        (0,crashes/* withCrashesChecked */.t)(planDeployStep(asked, observed, options), observed);
     return (0,plan_users/* withUsersLast */.fK)((0,v2_keys/* withV2KeyChecks */.Vu)(withLoginChecked(step, observed), observed), observed);
 };
 const planDeployStep = (asked, observed, options) => {
@@ -8482,8 +9033,10 @@ const planDeployStep = (asked, observed, options) => {
     const state = runState(stop?.desired ?? asked, observed, options);
     for (const phase of PHASES) {
         const step = planPhase(phase, state);
-        if (step)
-            return withPeerNamesChecked(step, asked, observed, stop);
+        if (!step)
+            continue;
+        const checked = withPeerNamesChecked(step, asked, observed, stop);
+        return withLimitChecked(checked, asked, observed, stop);
     }
     throw new Error('bootstrapOrRoll or enableTls must return a step, even an empty one');
 };
@@ -8644,7 +9197,7 @@ const ownLayoutWarnings = (desired, observed, member) => {
 const weaknessesOfMember = (desired, observed, member) => {
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
     if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.ownLayout)
-        return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,versions/* servedVersion */.a)(host, observed.cluster)));
+        return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
     const running = (0,settings_settings/* runningSettings */.t)(host);
     if (observed.hosts.some(({ runBy }) => runBy !== undefined))
         return running ? (0,weak_settings/* settingWarnings */.YI)(running.known, true) : [];
@@ -8690,6 +9243,9 @@ const withWeaknesses = (plan, desired, observed) => {
 
 
 
+
+
+
 /** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
 const makePlan = (asked, observed, options) => planRun(asked, observed, options).plan;
 /** Returns the plan of a whole run, with the target and the log lines of its first step. */
@@ -8703,14 +9259,18 @@ const planRun = (asked, seen, options) => {
     const first = planNextStep(asked, observed, options);
     const checked = (0,release_and_token/* blockNewRisks */.G6)((0,lost_quorum/* withRecoveryOptions */.O_)(first.plan, asked, observed), asked, observed);
     const plan = (0,unfinished_restore/* withUnfinishedRestore */.kQ)(withStuckMembers(checked, asked, observed), observed);
+    const withAdvice = (whole) => ({
+        ...first,
+        plan: withRecordedArgs((0,hidden_edits/* withHiddenEdits */.s)(whole, observed), asked, observed),
+    });
     if (plan.kind === 'blocked')
-        return { ...first, plan: (0,hidden_edits/* withHiddenEdits */.s)(plan, observed) };
+        return withAdvice(plan);
     const step = {
         plan: withClientNotes(withWeaknesses((0,dropped_flags/* withDroppedFlags */.u)(plan, asked, observed), asked, observed), asked, observed),
         target: first.target,
         observed,
     };
-    return { ...first, plan: (0,hidden_edits/* withHiddenEdits */.s)(planToTheEnd(asked, step, options), observed) };
+    return withAdvice((0,empty_hosts/* blockEmptyHosts */.k)(planToTheEnd(asked, step, options), asked));
 };
 const withClientNotes = (plan, asked, observed) => {
     const { clients = [] } = asked.certificates;
@@ -8732,7 +9292,7 @@ const planToTheEnd = (inputs, first, options) => {
         const { plan, target, observed } = steps.at(-1);
         const { cluster } = observed;
         if (target.isFinal)
-            return joinSteps(steps);
+            return withRemaining(joinSteps(steps), plan);
         if (cluster === undefined || (0,plan_plan/* bringsMembersBack */.U1)(plan) || (0,stage/* membersIn */.Jp)(plan.stages, 'force').length > 0)
             return endOpen('the state of the members is known only once they serve again');
         if (observed.hosts.some(({ moving }) => moving))
@@ -8748,16 +9308,23 @@ const planToTheEnd = (inputs, first, options) => {
                 : refusalOfLaterStep(next.plan, steps);
         }
         if (next.plan.stages.length === 0)
-            return joinSteps(steps);
+            return withRemaining(joinSteps(steps), next.plan);
         const step = { plan: next.plan, target: next.target, observed: forecast };
         if (steps.some((earlier) => isSameWork(earlier, step)))
             return endOpen('only the hosts can show whether these changes are enough');
         steps.push(step);
     }
 };
+const withRemaining = (plan, { rollout }) => rollout === undefined
+    ? plan
+    : {
+        ...plan,
+        remaining: rollout.remaining,
+        summary: `${plan.summary}; ${(0,plan_plan/* describeRemaining */.AZ)(rollout.remaining)}`,
+    };
 const isSameWork = (a, b) => (0,digest/* workFingerprint */.Y3)(a.plan.stages) === (0,digest/* workFingerprint */.Y3)(b.plan.stages) &&
     isSameWaypoint(a.target, b.target) &&
-    (0,cluster_desired/* lastFlag */.p3)(a.target.etcd.args, peer_names/* ALLOWED_CN */.Dz) === (0,cluster_desired/* lastFlag */.p3)(b.target.etcd.args, peer_names/* ALLOWED_CN */.Dz);
+    [peer_names/* ALLOWED_CN */.Dz, upgrade_flags/* SNAPSHOT_COUNT */.DR.name].every((flag) => (0,cluster_desired/* lastFlag */.p3)(a.target.etcd.args, flag) === (0,cluster_desired/* lastFlag */.p3)(b.target.etcd.args, flag));
 /** Checks whether a step restores or replaces a member that is down, or completes an interrupted change. */
 const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }) => (0,stage/* membersIn */.Jp)(stages, 'revert-leftovers', 'revert-authentication', 'cancel-downgrade', 'take-out', 'readdress')
     .length > 0 ||
@@ -8786,7 +9353,7 @@ const joinSteps = ([first, ...following]) => {
         const previous = (following[index - 1] ?? first).target;
         // The summary of a step names the waypoints that follow it.
         const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target));
-        const summary = isNamed ? (0,upgrade/* describeWaypoint */.BJ)(previous, target) : (plan.brief ?? plan.summary);
+        const summary = isNamed && !plan.rollout ? (0,upgrade/* describeWaypoint */.BJ)(previous, target) : (plan.brief ?? plan.summary);
         if (!isNamed)
             summaries.push(summary, ...(plan.followedBy ?? []));
         return { ...firstStep(plan, target), summary };
@@ -8804,7 +9371,7 @@ const isSameWaypoint = (a, b) => a.release.version === b.release.version &&
  * Returns a plan's first step as it is shown and compared: `steps[0]` if it has steps, else the plan itself
  * without unit texts and with the release and members of `target`.
  */
-const firstStep = ({ kind, units, steps, openEnd, brief, followedBy, ...step }, target) => steps?.[0] ?? {
+const firstStep = ({ kind, units, steps, openEnd, remaining, brief, followedBy, ...step }, target) => steps?.[0] ?? {
     ...step,
     version: target.release.version,
     members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
@@ -8866,19 +9433,19 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(729);
 /* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67208);
 /* harmony import */ var _checks_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96881);
 /* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
 /* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38451);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
-/* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(35878);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61114);
-/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(93752);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
+/* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35878);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(61114);
+/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(93752);
 /**
  * Adds to a change of members what another tool's layout needs. A blank host gets a copy of a member's files.
  * A host with that tool's unit keeps its files, and joins under a drop-in that is removed before it votes.
@@ -8910,8 +9477,8 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
  */
 const planSetup = (desired, observed, joiner) => {
     const { member, joinFlags, now } = joiner;
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
-    const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .chooseModelMember */ .vI)(desired, observed.hosts);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
+    const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .chooseModelMember */ .vI)(desired, observed.hosts);
     if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host))
         return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model });
     if (desired.layout.adopted === undefined)
@@ -8920,7 +9487,7 @@ const planSetup = (desired, observed, joiner) => {
         const problem = `no member runs as ${desired.layout.serviceName}.service, whose files it would get`;
         return { findings: [{ kind: 'no-model', problem, next: 'list a running member first in hosts' }] };
     }
-    const layout = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .layoutForNewMember */ .EM)(desired, model, member);
+    const layout = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .layoutForNewMember */ .EM)(desired, model, member);
     const request = {
         desired,
         model,
@@ -8928,14 +9495,14 @@ const planSetup = (desired, observed, joiner) => {
         host,
         layout,
         now,
-        flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
+        flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
     };
-    const folders = foldersForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .fileFolders */ .gT)(model.host));
-    const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .planFilesOfBlankHost */ .Wu)(request, folders);
+    const folders = foldersForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .fileFolders */ .gT)(model.host));
+    const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .planFilesOfBlankHost */ .Wu)(request, folders);
     return {
-        setup: { layout, folders, copy, foreseen: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .forecastOfNewHost */ .b_)(request, copy) },
+        setup: { layout, folders, copy, foreseen: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .forecastOfNewHost */ .b_)(request, copy) },
         findings: [
-            ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .blankHostFindings */ .VA)(request),
+            ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .blankHostFindings */ .VA)(request),
             ...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .unbindableFindings */ .Zf)(member, host, request.flags),
             ...missingUserFindings(desired, observed, copy),
         ],
@@ -8944,8 +9511,8 @@ const planSetup = (desired, observed, joiner) => {
 /** Reports a new member whose certificate names no user, as where each member has a name of its own. */
 const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) => {
     const pair = pairs.find(({ certificate }) => certificate.path === etcdctlPair?.CERT);
-    const name = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_14__/* .commonNameIn */ .cp)(pair?.request.subject ?? []);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
+    const name = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__/* .commonNameIn */ .cp)(pair?.request.subject ?? []);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
         kind: 'new-name-without-root',
         problem: `would get a certificate for ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}, which is not an etcd user, so this action would be locked out there`,
         next: `first deploy without this host, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}: { root: true } in users; or set etcd-user and etcd-password`,
@@ -8958,16 +9525,16 @@ const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) =>
  */
 const foldersForNewMember = (model, layout, more) => {
     const { serviceUser, adopted } = layout;
-    const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .dataFolders */ .ij)(layout);
-    return (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .withParents */ .M2)([...data, ...more.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
-        const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .pathFactAt */ .de)(model?.host, path);
+    const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .dataFolders */ .ij)(layout);
+    return (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .withParents */ .M2)([...data, ...more.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
+        const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .pathFactAt */ .de)(model?.host, path);
         const usual = data.includes(path)
             ? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
             : { path, mode: '755', owner: 'root', group: 'root' };
         // The parent of a WAL directory may be shared with other programs.
         const isEtcds = path === layout.dataDir ||
             (data.includes(path) && serviceUser !== 'root' && fact?.owner === serviceUser);
-        return { kind: isEtcds ? 'data' : 'folder', ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : usual) };
+        return { kind: isEtcds ? 'data' : 'folder', ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : usual) };
     });
 };
 /**
@@ -8984,12 +9551,12 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
     const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .startOf */ .GH)({ ...host, adopted })
         .units.map(({ text }) => text)
         .join('\n');
-    const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value));
+    const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value));
     const firstStart = canOverride
         ? (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .renderFirstStart */ .r4)({ unitText, config: override.config ?? config, layout }, joinFlags, paths.settings)
         : undefined;
     const reasons = [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(!firstStart, 'its list of members cannot be overridden'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!firstStart, 'its list of members cannot be overridden'),
         ...whyFilesCannotJoin(desired, observed, host, joiner),
     ];
     const findings = reasons.map((why) => ({
@@ -9002,31 +9569,31 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 };
 const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model }) => {
     const { layout, peerCaPem } = host.adopted;
-    const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartSettings */ .rN)(host);
+    const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .nextStartSettings */ .rN)(host);
     const version = host.binaries.etcd?.version ?? '';
     const name = settings.get('name') ?? 'default';
     const certificate = host.files.peerCertificate;
     const isOfCluster = cluster &&
-        ((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl) !== undefined ||
+        ((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl) !== undefined ||
             host.dataOf?.clusterId === cluster.clusterId ||
-            (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_12__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
+            (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_13__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
             namesOnlyItself(settings, member));
     const address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .bareHost */ .n0)(new URL(member.peerUrl).hostname);
     const reasons = [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(!isOfCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(version === '' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(release.version), `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!isOfCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(version === '' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(release.version), `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
             !settings.get('peer-cert-file') &&
             cluster?.members.some(({ peerUrls }) => !peerUrls.some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)), 'it has no certificate for peers, and they use TLS'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
             model &&
             (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(model.member.peerUrl) &&
             !hasPeerCertificate(model.host), 'it uses TLS for peers, and they have no certificate'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(certificate && !(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_10__/* .isCertificateValidFor */ .RS)({ ...member, address }, certificate.text, peerCaPem, now), `${certificate?.path} is not valid for ${member.peerUrl}`),
-        ...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(path !== '' && mode === '', `there is no ${path}`)),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(certificate && !(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .isCertificateValidFor */ .RS)({ ...member, address }, certificate.text, peerCaPem, now), `${certificate?.path} is not valid for ${member.peerUrl}`),
+        ...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(path !== '' && mode === '', `there is no ${path}`)),
     ];
     return [...new Set(reasons)];
 };
@@ -9066,9 +9633,9 @@ const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({
  * member that is listed at their peer URL.
  */
 const unprovenMemberFindings = (observed, members) => members.flatMap((member) => {
-    const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+    const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
     const { cluster } = observed;
-    const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
     if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId))
         return [];
     return {
@@ -9082,9 +9649,9 @@ const unprovenMemberFindings = (observed, members) => members.flatMap((member) =
 const wildcardWarnings = ({ hosts }, { joining }) => joining.flatMap(({ member }) => {
     const host = hosts.find((one) => one.member === member.name);
     const isBlank = host !== undefined && host.service.unit === undefined;
-    if (!isBlank || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isIpAddress */ .oX)(member.address) || (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .reachableAddresses */ .cF)(member, host).length > 0)
+    if (!isBlank || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isIpAddress */ .oX)(member.address) || (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .reachableAddresses */ .cF)(member, host).length > 0)
         return [];
-    const narrower = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .boundAddresses */ .Jk)(one).length > 0);
+    const narrower = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .boundAddresses */ .Jk)(one).length > 0);
     const why = host.addressesOfName
         ? `${member.address} is not one of the network addresses of its host there (see /etc/hosts)`
         : 'hosts gives it by a name, and etcd listens only at IP addresses';
@@ -9101,7 +9668,7 @@ const membershipWarnings = (observed, change) => {
     const isNamedAfterMember = hosts.some(({ member, adopted }) => [adopted?.layout.serviceName, adopted?.layout.dataDir].some((place) => member !== 'etcd' && place?.includes(member)));
     return [
         ...wildcards,
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => isBlank(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => isBlank(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
         ...joining
             .filter(({ member }) => isBlank(member))
             .map(({ member: { name, peerUrl }, replaces }) => replaces
@@ -9985,16 +10552,16 @@ const theirAddressFindings = (member, host) => {
 /* harmony export */   iT: function() { return /* binding */ withOldAddresses; },
 /* harmony export */   l9: function() { return /* binding */ isCoveredNow; }
 /* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(52787);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 /* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(60121);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98872);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(65644);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
 
 
 
@@ -10010,8 +10577,8 @@ const theirAddressFindings = (member, host) => {
  * or its host still has that address.
  */
 const hasOldAddress = (observed, { member, row, up }) => {
-    const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .memberOfRow */ .I6)(row);
-    return (up || address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member) || (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member).addresses?.includes(address) === true);
+    const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row);
+    return (up || address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) || (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).addresses?.includes(address) === true);
 };
 /**
  * Refuses new addresses if a member has another name in `hosts`, is marked to leave, or keeps an old address
@@ -10032,10 +10599,10 @@ const oldAddressFindings = ({ certificates: { sans } }, { cluster, networks }, m
     const uncovered = moved.flatMap(({ member, row, up, was }) => {
         // Its routes show which addresses it needs (networks.ts), unless NAT puts another in their place.
         const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0);
-        if (was && hasRoutes && (was.peer !== undefined || (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .standInAddress */ .ek)(was) === undefined))
+        if (was && hasRoutes && (was.peer !== undefined || (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .standInAddress */ .ek)(was) === undefined))
             return [];
-        const [old] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .memberOfRow */ .I6)(row).address]).ips;
-        const isCovered = old === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(old);
+        const [old] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row).address]).ips;
+        const isCovered = old === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(old);
         return up && !isCovered ? { member, old } : [];
     });
     return uncovered.map(({ member, old }) => ({
@@ -10050,9 +10617,9 @@ const leavingAtOtherUrlFindings = (desired, observed) => {
     const { cluster } = observed;
     if (cluster === undefined || desired.prune)
         return [];
-    const listed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((row) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .seemsMeantBy */ .u5)(member, row)) ||
-        (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .rowOfHost */ .SY)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member), cluster));
-    return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, row }) => ({
+    const listed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((row) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .seemsMeantBy */ .u5)(member, row)) ||
+        (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .rowOfHost */ .SY)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member), cluster));
+    return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, row }) => ({
         kind: 'leaving-member-moves',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
         problem: `is marked to leave, but is listed at ${row.peerUrls.join(', ')}, not at ${member.peerUrl}`,
@@ -10078,7 +10645,7 @@ const withOldAddresses = (desired, moved) => ({
  * too: once another member has moved, its host connects to that one from there.
  */
 const atListedAddress = ({ member, row, was }) => {
-    const listed = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_4__/* .memberOfRow */ .I6)(row), name: member.name, ssh: member.ssh };
+    const listed = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row), name: member.name, ssh: member.ssh };
     if (was === undefined)
         return listed;
     const { detours } = member;
@@ -10090,19 +10657,19 @@ const atListedAddress = ({ member, row, was }) => {
         ...listen,
         ...peer,
         ...(detours && { detours }),
-        sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .allAddressesOf */ .dG)(member),
+        sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member),
     };
 };
-const isCoveredNow = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member).files.peerCertificate).includes(address);
+const isCoveredNow = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).files.peerCertificate).includes(address);
 /** Returns the moved members with `listen=` or `peer=` whose certificates lack their new peer address. */
 const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
     ? []
-    : moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member)));
+    : moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
 const refusalWithoutCertificate = (moved) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('member addresses cannot be changed now', {
     findings: moved.map(({ member }) => ({
         kind: 'new-address-not-in-certificate',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
-        problem: `needs a certificate for ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member)} first, and none is renewed during a CA rotation`,
+        problem: `needs a certificate for ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)} first, and none is renewed during a CA rotation`,
         next: 'first finish the CA rotation (ca-rotation: finish), with the earlier addresses',
         advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
     })),
@@ -10129,8 +10696,8 @@ const withNewAddresses = (observed, moved) => observed.cluster === undefined || 
  * writes could be lost.
  */
 const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
-const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, member);
+const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
     const copied = host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host);
     const { dataDir, walDir } = desired.layout;
     if (copied === undefined)
@@ -10154,7 +10721,7 @@ const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
     if (cluster === undefined)
         return twin && `holds the data of the same member as ${twin.member}`;
     const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
-    const ownRow = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    const ownRow = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, member.peerUrl);
     if (owner === undefined || owner === ownRow || dataOf.clusterId !== cluster.clusterId)
         return undefined;
     // A member may have moved to an unlisted host, but not while it serves at its old one.
@@ -10173,15 +10740,17 @@ const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
 /* harmony export */   T: function() { return /* binding */ planOutdatedListRepair; },
 /* harmony export */   Y: function() { return /* binding */ membersWithOutdatedList; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98872);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(65644);
-/* harmony import */ var _new_address_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78604);
-/* harmony import */ var _plan_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(12762);
-/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(93752);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98872);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
+/* harmony import */ var _new_address_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78604);
+/* harmony import */ var _plan_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(12762);
+/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93752);
+
 
 
 
@@ -10199,7 +10768,7 @@ const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
 const membersWithOutdatedList = ({ cluster, hosts }) => cluster === undefined
     ? []
     : hosts.flatMap((host) => {
-        const found = isStillListed(host, cluster) && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .findRaftMismatch */ .bb)(host.member, host.raftMembers, cluster.members);
+        const found = isStillListed(host, cluster) && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .findRaftMismatch */ .bb)(host.member, host.raftMembers, cluster.members);
         return found && found.works === 'no' ? [found] : [];
     });
 /**
@@ -10218,25 +10787,25 @@ const planOutdatedListRepair = (asked, observed, now) => {
     const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
     if (cluster === undefined || old.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
         return undefined;
-    const { leaving, prune, ...desired } = (0,_new_address_js__WEBPACK_IMPORTED_MODULE_4__/* .withOldAddresses */ .iT)(asked, (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_3__/* .findMovedMembers */ .Qh)(asked, observed));
-    const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)({ ...desired, ...(leaving && { leaving }) });
-    const listed = everyone.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, peerUrl) !== undefined);
+    const { leaving, prune, ...desired } = (0,_new_address_js__WEBPACK_IMPORTED_MODULE_6__/* .withOldAddresses */ .iT)(asked, (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)(asked, observed));
+    const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .stayingAndLeavingMembers */ .KB)({ ...desired, ...(leaving && { leaving }) });
+    const listed = everyone.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, peerUrl) !== undefined);
     const isOld = ({ name }) => old.some(({ member }) => member === name);
     const correct = listed.filter((member) => !isOld(member) && hasStatus(cluster, member));
     if (correct.length === 0) {
-        return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(ALL_AFFECTED, { findings: manualRepairFindings(desired, old) }), desired: asked };
+        return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(ALL_AFFECTED, { findings: manualRepairFindings(desired, old) }), desired: asked };
     }
     const begun = unfinishedRepair(desired, observed, everyone);
-    const known = everyone.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
+    const known = everyone.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
     const unlisted = everyone.filter((member) => !listed.includes(member));
     const unknown = cluster.members
         .filter(({ id }) => !known.includes(id))
-        .map((row) => ({ ...notInHostsFinding(row), ...(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .remedyAtOldPort */ .Wd)({ members: unlisted }, row) }));
+        .map((row) => ({ ...notInHostsFinding(row), ...(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyAtOldPort */ .Wd)({ members: unlisted }, row) }));
     const affected = listed.find(isOld);
     const joining = begun ?? (affected && replacementFor(cluster, affected, old));
     if (joining === undefined)
         return {
-            plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...unknown, ...old.map(waitingFinding)] }),
+            plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...unknown, ...old.map(waitingFinding)] }),
             desired: asked,
         };
     const staying = listed
@@ -10245,7 +10814,7 @@ const planOutdatedListRepair = (asked, observed, now) => {
         .sort((one, other) => Number(correct.includes(other)) - Number(correct.includes(one)));
     const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name);
     const change = { staying, joining: [joining], leaving: [], findings: unknown };
-    const planned = (0,_plan_members_js__WEBPACK_IMPORTED_MODULE_5__/* .planMembers */ .v)({ ...desired, members }, observed, change, now);
+    const planned = (0,_plan_members_js__WEBPACK_IMPORTED_MODULE_7__/* .planMembers */ .v)({ ...desired, members }, observed, change, now);
     if (planned.plan.kind === 'blocked') {
         const findings = [...(planned.plan.findings ?? []), ...old.map(waitingFinding)];
         return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: asked };
@@ -10255,7 +10824,7 @@ const planOutdatedListRepair = (asked, observed, now) => {
         ...planned,
         plan: {
             ...planned.plan,
-            ...(0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .summaryOf */ .YG)(cluster.clusterId, `replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
+            ...(0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .summaryOf */ .YG)(cluster.clusterId, `replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
             notes: [
                 `a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
             ],
@@ -10266,18 +10835,18 @@ const CANNOT_REPAIR = 'a member uses an outdated member list, and cannot be repa
 const ALL_AFFECTED = 'no member uses the current member list, so none can repair the others';
 const waitingFinding = ({ member, says }) => ({
     kind: 'old-members',
-    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
     problem: says,
     next: 'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member',
 });
 const hasStatus = ({ statuses = [] }, { name }) => statuses.some(({ member }) => member === name);
 /** Finds a member that was removed from the list, or added to it, and has yet to join as a voter. */
 const unfinishedRepair = (desired, observed, everyone) => {
-    const roles = everyone.map((member) => (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_6__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
+    const roles = everyone.map((member) => (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_8__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
     return roles.find((role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false));
 };
 const replacementFor = (cluster, member, old) => {
-    const { id, isLearner } = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    const { id, isLearner } = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, member.peerUrl);
     return {
         member,
         reason: `it ${old.find((entry) => entry.member === member.name).says}`,
@@ -10288,16 +10857,16 @@ const notInHostsFinding = (row) => ({
     kind: 'not-in-hosts',
     about: { kind: 'listed', row },
     problem: 'is in the member list but not in hosts, and a repair must check all members',
-    next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run etcdctl member remove ${row.id}`,
+    next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl member remove ${row.id}`}`,
 });
 /** The manual steps are for a cluster in which no correct member answers. */
 const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
-    const { dataDir, serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: member });
+    const { dataDir, serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .layoutOf */ .aH)(desired, { name: member });
     return {
         kind: 'only-old-members',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
         problem: says,
-        next: `on one of them, run systemctl stop ${serviceName}, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
+        next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${serviceName}`} on one of them, move the newest file in ${dataDir}/member/snap that ends in .snap elsewhere, and start it again ` +
             '(if it does not start, put that file back); once it uses the current member list, deploy repairs the others',
     };
 });
@@ -10312,39 +10881,41 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 /* harmony export */   d: function() { return /* binding */ memberChangeFindings; },
 /* harmony export */   v: function() { return /* binding */ planMembers; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25427);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(99422);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81199);
-/* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(84688);
-/* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(23623);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80575);
-/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(5792);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(30612);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(77913);
-/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(75480);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
-/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(59854);
-/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(58699);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(31317);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(80572);
-/* harmony import */ var _steps_waypoints_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(19691);
-/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(18860);
-/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(49689);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(47712);
-/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(91455);
-/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(93752);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_33__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(99422);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+/* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(84688);
+/* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(23623);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19180);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(51075);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(30612);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(77913);
+/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(75480);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(48720);
+/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(59854);
+/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58699);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(87452);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(80572);
+/* harmony import */ var _steps_waypoints_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(19691);
+/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(18860);
+/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(49689);
+/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(47712);
+/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(91455);
+/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(93752);
+
 
 
 
@@ -10385,30 +10956,30 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
     return [
         ...findings,
         ...quorumFindings(observed, { joining, leaving }),
-        ...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), observed, member)),
-        ...(coming.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member).adopted)
+        ...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .desiredFor */ .ER)(desired, member), observed, member)),
+        ...(coming.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .layoutOf */ .aH)(desired, member).adopted)
             ? old.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(old, joining)))
             : []),
-        ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .linkFindings */ .To)({ ...desired, members: old }, observed, new Map()),
-        ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_6__/* .restartFindings */ .Es)(desired, observed),
-        ...joining.flatMap(({ member, replaces, added }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), observed, member, {
+        ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_11__/* .linkFindings */ .To)({ ...desired, members: old }, observed, new Map()),
+        ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed),
+        ...joining.flatMap(({ member, replaces, added }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_6__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .desiredFor */ .ER)(desired, member), observed, member, {
             expectsFiles: (replaces ?? added) !== undefined,
         })),
         ...staying.flatMap((member) => localPeerFindings(observed, member, coming)),
-        ...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_4__/* .reachabilityFindings */ .ei)([...old, ...coming], observed),
-        ...(0,_networks_js__WEBPACK_IMPORTED_MODULE_22__/* .joinSourceFindings */ .k8)(desired, observed, old, coming),
+        ...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_6__/* .reachabilityFindings */ .ei)([...old, ...coming], observed),
+        ...(0,_networks_js__WEBPACK_IMPORTED_MODULE_24__/* .joinSourceFindings */ .k8)(desired, observed, old, coming),
         ...takenNameFindings(coming, leaving),
-        ...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_14__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
+        ...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_16__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
         ...(joining.length > 0 ? joinReleaseFindings(desired, asked) : []),
     ];
 };
 const quorumFindings = ({ cluster }, change) => {
-    const down = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
-    const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_25__/* .countVoters */ .Tu)(cluster?.members ?? []);
-    const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_26__/* .quorumOf */ .NI)(voters)];
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(down.length > 0 && left < quorum, {
+    const down = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_25__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
+    const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster?.members ?? []);
+    const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_27__/* .quorumOf */ .NI)(voters)];
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(down.length > 0 && left < quorum, {
         kind: 'too-few-voters-to-replace',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...down),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(...down),
         problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
         next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
     });
@@ -10418,24 +10989,24 @@ const quorumFindings = ({ cluster }, change) => {
  * loopback.
  */
 const localPeerFindings = (observed, member, coming) => {
-    if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(peerUrl)))
+    if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_14__/* .isLocalUrl */ .Lr)(peerUrl)))
         return [];
     // An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
-    const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_2__/* .isClosedToPeers */ .T)([member], observed);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_12__/* .isLocalUrl */ .Lr)(member.peerUrl), {
+    const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isClosedToPeers */ .T)([member], observed);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_14__/* .isLocalUrl */ .Lr)(member.peerUrl), {
         kind: 'peer-url-is-local',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name),
         problem: 'accepts peers only on loopback, where new members cannot reach it',
         next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
     });
 };
 /** etcd itself adds no member while one is down. */
 const stayingMemberFindings = (desired, observed, member) => {
-    const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name);
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member);
+    const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member);
     const { activeState } = host.service;
     const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
-    const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
+    const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_10__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
     if (activeState === 'active' && answers)
         return foreignData;
     return [
@@ -10444,18 +11015,18 @@ const stayingMemberFindings = (desired, observed, member) => {
             kind: 'member-down',
             about,
             problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-            next: `check its journal and start it (systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member).serviceName}); if its disk is permanently lost, empty its data directory to have the member replaced`,
-            ...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_5__/* .differentCaCause */ .Pn)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .desiredFor */ .ER)(desired, member), host, observed.hosts),
+            next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+            ...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_7__/* .differentCaCause */ .Pn)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .desiredFor */ .ER)(desired, member), host, observed.hosts),
             down: true,
         },
     ];
 };
 const trustFindings = (desired, observed, member, remedy) => {
-    const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member);
-    const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(distrusted.length > 0, {
+    const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member);
+    const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(distrusted.length > 0, {
         kind: 'new-ca-not-trusted',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name),
         problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
         ...remedy,
     });
@@ -10475,8 +11046,8 @@ const adviceOnNewCa = (old, joining) => {
     const names = listed.map(({ member }) => member.name).join(' and ');
     const consents = [
         'prune',
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(old.length % 2 === 0, 'allow-even-members'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(old.length <= 2, 'allow-downtime'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(old.length % 2 === 0, 'allow-even-members'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(old.length <= 2, 'allow-downtime'),
     ];
     const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
         `if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`;
@@ -10498,10 +11069,10 @@ const joinReleaseFindings = (desired, asked) => {
         return [];
     const begin = `new members begin with ${version}, which the others run`;
     return [
-        ...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__/* .unknownFlagFindings */ .z$)(desired, version, `${begin}: set it once all members run ${asked}`),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
+        ...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_21__/* .unknownFlagFindings */ .z$)(desired, version, `${begin}: set it once all members run ${asked}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
             kind: 'archive-of-other-release',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutInput */ .qj)('archive'),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutInput */ .qj)('archive'),
             problem: `contains etcd ${asked}, but ${begin}`,
             next: 'write {version} in its name, or change the release in a run of its own',
         }),
@@ -10521,7 +11092,7 @@ const planMembers = (asked, observed, change, now) => {
     const oldHosts = observed.hosts.filter(({ member }) => old.includes(member));
     const runs = runningRelease(asked, { ...observed, hosts: oldHosts });
     if (!runs.ok)
-        return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('version is not set, and the members run different releases', runs));
+        return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)('version is not set, and the members run different releases', runs));
     const target = targetForNewMembers(asked, runs.release.version, oldHosts, now);
     const joiners = planJoiners(target, observed, change, now);
     const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
@@ -10530,27 +11101,27 @@ const planMembers = (asked, observed, change, now) => {
         : { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } };
     const findings = [
         ...memberChangeFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
-        ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .unprovenMemberFindings */ .WJ)(observed, [...staying, ...serving]),
-        ...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name), findings)),
+        ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .unprovenMemberFindings */ .WJ)(observed, [...staying, ...serving]),
+        ...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name), findings)),
     ];
     if (findings.length > 0)
-        return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
+        return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
     const cluster = observed.cluster;
     const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
-    const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .copiedFileChanges */ .ui)(member, setup));
+    const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .copiedFileChanges */ .ui)(member, setup));
     const warnings = [
-        ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .membershipWarnings */ .iG)(observed, change),
+        ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .membershipWarnings */ .iG)(observed, change),
         ...staying
-            .map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member))
-            .flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_20__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_29__/* .keepsOtherLayout */ .H)(desired, host))),
+            .map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member))
+            .flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_22__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_30__/* .keepsOtherLayout */ .H)(desired, host))),
     ];
     const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
         member: name,
-        host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, { name }),
+        host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, { name }),
         leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
     }));
-    const from = asked.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_15__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_7__/* .preferringIntactData */ .EM)(leaders));
-    const description = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__/* .describeMembershipChange */ .WC)(cluster.members, change);
+    const from = asked.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_17__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .preferringIntactData */ .EM)(leaders));
+    const description = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_25__/* .describeMembershipChange */ .WC)(cluster.members, change);
     return {
         desired,
         plan: {
@@ -10559,19 +11130,19 @@ const planMembers = (asked, observed, change, now) => {
             units: firstStarts.map(({ unit }) => unit),
             ...(files.length > 0 && { files }),
             ...(warnings.length > 0 && { warnings }),
-            stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_17__/* .stagesFor */ .vP)({
-                ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_16__/* .NO_WORK */ .I,
+            stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_19__/* .stagesFor */ .vP)({
+                ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_18__/* .NO_WORK */ .I,
                 desired,
                 observed,
                 skipsVerdict: true,
                 snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
                 membership: { ...change, firstStarts },
             }),
-            ...(0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
+            ...(0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
             quorum: description.quorum,
             notes: [
-                ...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member))),
-                ...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_27__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_24__/* .layoutOf */ .aH)(desired, member).serviceName} there)`)),
+                ...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_12__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .layoutOf */ .aH)(desired, member))),
+                ...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
             ],
         },
     };
@@ -10582,23 +11153,23 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
         ...leaving.flatMap(({ id, up }) => (up ? [] : id)),
     ];
     const present = observed.cluster.members.filter(({ id }) => !absent.includes(id));
-    return (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_23__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, turn) => {
+    return (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_25__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, turn) => {
         const joiner = { ...joining[turn], joinFlags };
-        return { ...joiner, ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .planSetup */ .dx)(desired, observed, { ...joiner, now }) };
+        return { ...joiner, ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .planSetup */ .dx)(desired, observed, { ...joiner, now }) };
     });
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-    const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_28__/* .hostOf */ .w)(observed, member);
+    const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member);
     // The replaced member is stopped by then.
     const host = replaces ? { ...seen, process: undefined } : seen;
     if (setup) {
         const unit = { member: member.name, settled: '', setup };
-        return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_21__/* .setupDifferences */ .My)(desired, member, setup) };
+        return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .setupDifferences */ .My)(desired, member, setup) };
     }
     const kept = new Map(joinFlags.map(({ name, value }) => [name, value]));
-    const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_0__/* .renderUnit */ .Bl)(desired, member, { kept, requiresWal });
+    const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .renderUnit */ .Bl)(desired, member, { kept, requiresWal });
     const unit = { member: member.name, firstStart: render(false), settled: render(true) };
-    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_11__/* .differencesOf */ .g6)(desired, member, host, { phase: 'starting', unit: unit.firstStart, now });
+    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_13__/* .differencesOf */ .g6)(desired, member, host, { phase: 'starting', unit: unit.firstStart, now });
     return { member, host, unit, differences };
 };
 /**
@@ -10607,13 +11178,13 @@ const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags 
  */
 const runningRelease = (asked, observed) => {
     const { release } = asked;
-    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_30__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_31__/* .servedVersion */ .a)(host, observed.cluster)));
-    return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_32__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
-        ? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_19__/* .resolveRelease */ .CM)({ ...asked, release: { ...release, version: '' } }, observed, 'existing')
+    const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_31__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_32__/* .servedVersion */ .aw)(host, observed.cluster)));
+    return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_33__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
+        ? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_21__/* .releaseOfCluster */ .bY)({ ...asked, release: { ...release, version: '' } }, observed)
         : { ok: true, release: { ...release, version }, logLine: '' };
 };
 const targetForNewMembers = (asked, version, oldHosts, now) => {
-    const [certificates = asked.certificates] = (0,_steps_waypoints_js__WEBPACK_IMPORTED_MODULE_18__/* .caChangeSteps */ .k)(asked, oldHosts, now) ?? [];
+    const [certificates = asked.certificates] = (0,_steps_waypoints_js__WEBPACK_IMPORTED_MODULE_20__/* .caChangeSteps */ .k)(asked, oldHosts, now) ?? [];
     return { ...asked, certificates, release: { ...asked.release, version } };
 };
 
@@ -10633,24 +11204,26 @@ const targetForNewMembers = (asked, version, oldHosts, now) => {
 /* harmony export */   n: function() { return /* binding */ removedFirst; },
 /* harmony export */   pA: function() { return /* binding */ membershipChange; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(48992);
-/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(99422);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
-/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51766);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
-/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(76481);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48992);
+/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99422);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
+/* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(29733);
+/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51766);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(65644);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
+
 
 
 
@@ -10674,21 +11247,21 @@ const targetForNewMembers = (asked, version, oldHosts, now) => {
  * `Joining`). Returns `unclear` if the host has data or an etcd that the member list does not explain.
  */
 const hostRole = (desired, observed, cluster, member) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
     const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
     if (host.hasMemberData)
         return roleOfHostWithData(host, cluster, member, listed);
     // In the middle of a change to TLS, a lost voter may be listed with another scheme than its successor gets.
-    const row = listed ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
-    const own = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(desired, member);
-    const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .evidenceOf */ .X1)(own, observed, member);
+    const row = listed ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
+    const own = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member);
+    const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .evidenceOf */ .X1)(own, observed, member);
     const empty = kind === 'bare' || kind === 'lost';
-    if (!empty || host.process !== undefined || (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantEvidence */ .HI)(own, observed, member) !== undefined)
+    if (!empty || host.process !== undefined || (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .dormantEvidence */ .HI)(own, observed, member) !== undefined)
         return 'unclear';
     // A start that fails before there is a log leaves a database behind, which a full disk may have cut off.
     const isDamaged = host.damaged !== undefined;
     const leftover = (host.adopted !== undefined || isDamaged) &&
-        !host.dataDir.empty && { replaces: { id: _changes_js__WEBPACK_IMPORTED_MODULE_13__/* .UNKNOWN_MEMBER_ID */ ._, listed: false, votes: false } };
+        !host.dataDir.empty && { replaces: { id: _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._, listed: false, votes: false } };
     if (row === undefined)
         return { member, reason: 'it is not a member yet', ...leftover };
     if (row.isLearner && row.name === '' && !isDamaged)
@@ -10702,9 +11275,9 @@ const hostRole = (desired, observed, cluster, member) => {
 };
 /** Checks whether the host's unit belongs to this cluster: its `--initial-cluster` names a present member. */
 const isUnitOfCluster = (host, { members }) => {
-    const named = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
+    const named = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
     const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1));
-    return members.some((row) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .hasPeerAddress */ .l0)(row, url)));
+    return members.some((row) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, url)));
 };
 const UNFINISHED = 'an earlier run added it and did not finish';
 const replacedMember = ({ id, isLearner }) => ({
@@ -10731,7 +11304,7 @@ const roleOfHostWithData = (host, cluster, member, row) => {
         return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) };
     }
     // A damaged log may not even show which member it belongs to.
-    const unread = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_13__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
+    const unread = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
     const removed = dataOf === undefined ? unread : owner ? undefined : dataOf.memberId;
     if (row?.isLearner === true) {
         const added = { member, reason: UNFINISHED, added: row.id };
@@ -10742,7 +11315,7 @@ const roleOfHostWithData = (host, cluster, member, row) => {
     const holds = `it holds the data of member ${removed}, which was removed`;
     // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
     const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0);
-    if (removed === undefined || !isGone || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_4__/* .isAheadOfCluster */ .j2)(host, cluster))
+    if (removed === undefined || !isGone || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .isAheadOfCluster */ .j2)(host, cluster))
         return row === undefined ? 'unclear' : 'taken';
     return row === undefined
         ? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
@@ -10770,7 +11343,7 @@ const membershipChange = (desired, observed) => {
     const newMembers = roles.filter((role) => typeof role === 'object');
     // etcd has one learner at a time.
     const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)];
-    const known = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
+    const known = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
     const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
     const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id));
     const going = [
@@ -10784,14 +11357,14 @@ const membershipChange = (desired, observed) => {
         joining,
         leaving: going,
         findings: [
-            ...(desired.prune === true ? [] : surplus.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__/* .surplusFinding */ .mP)(desired, observed, row))),
+            ...(desired.prune === true ? [] : surplus.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusFinding */ .mP)(desired, observed, row))),
             ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
         ],
     };
 };
 /** A wrong `ssh=` would stop the wrong etcd. */
 const wrongHostFindings = (observed, cluster, member) => {
-    const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+    const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
     const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
     if (row === undefined || dataOf === undefined || dataOf.memberId === row.id)
         return [];
@@ -10802,8 +11375,8 @@ const wrongHostFindings = (observed, cluster, member) => {
     return [
         {
             kind: 'leaving-host-has-other-data',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
-            problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_14__/* .clusterNamed */ .Q)(dataOf.clusterId)}`,
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
+            problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(dataOf.clusterId)}`,
             next: 'check its line in hosts, especially ssh=',
         },
     ];
@@ -10814,19 +11387,19 @@ const removalByLeave = (observed, cluster, member) => {
     if (row !== undefined) {
         return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }];
     }
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
     const { hasMemberData, dataOf, service } = host;
     const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster);
     if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled'))
         return [];
     const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`;
-    const id = dataOf?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_13__/* .UNKNOWN_MEMBER_ID */ ._;
+    const id = dataOf?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
     return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }];
 };
 /** The host of a pruned member is not touched. */
 const removalByPrune = (observed, row) => ({
     ...listedState(observed, row),
-    member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_8__/* .memberOfRow */ .I6)(row),
+    member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfRow */ .I6)(row),
     reason: 'it is not listed in hosts, and prune is true',
     reached: false,
 });
@@ -10834,33 +11407,33 @@ const listedState = (observed, row) => ({
     id: row.id,
     listed: true,
     votes: !row.isLearner,
-    up: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_6__/* .isUp */ .ie)(observed, row),
+    up: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, row),
 });
 /**
  * Refuses a bootstrap if `prune` is set, or a host marked `leave` has traces of an etcd. Both imply a cluster
  * that just does not answer, and a new one would serve without its keys.
  */
 const refusalOfBootstrap = (desired, observed) => {
-    const findings = [...leavingHostFindings(desired, observed), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(desired.prune === true, PRUNE)];
-    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place', findings);
+    const findings = [...leavingHostFindings(desired, observed), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(desired.prune === true, PRUNE)];
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blockedIfAny */ .mV)('the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place', findings);
 };
 const PRUNE = {
     kind: 'prune-without-cluster',
-    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('prune'),
+    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutInput */ .qj)('prune'),
     problem: 'removes members of an existing cluster, but there is none on these hosts',
     next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
 };
 const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatMap((member) => {
-    const seen = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .evidenceOf */ .X1)(desired, observed, member);
-    const left = seen.kind === 'bare' ? (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantEvidence */ .HI)(desired, observed, member) : seen;
+    const seen = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .evidenceOf */ .X1)(desired, observed, member);
+    const left = seen.kind === 'bare' ? (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .dormantEvidence */ .HI)(desired, observed, member) : seen;
     if (left === undefined || left.kind === 'marked')
         return [];
     return [
         {
             kind: 'leave-without-cluster',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
             problem: `is marked to leave, and ${left.clause}`,
-            next: `start etcd there (systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .layoutOf */ .aH)(desired, member).serviceName}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
+            next: `start etcd there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
         },
     ];
 });
@@ -10873,7 +11446,7 @@ const describeMembershipChange = (listed, change) => {
         ...joining.map(() => 1),
         ...last.map(voterChangeOnRemoval),
     ];
-    const voters = steps.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_16__/* .countVoters */ .Tu)(listed)]);
+    const voters = steps.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(listed)]);
     const fewest = Math.min(...voters);
     const [replaced, added] = [
         joining.filter(({ replaces }) => replaces?.listed),
@@ -10889,14 +11462,14 @@ const describeMembershipChange = (listed, change) => {
         summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
         quorum: {
             voters: fewest,
-            quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(fewest),
-            tolerance: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .faultTolerance */ .c8)(fewest),
+            quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(fewest),
+            tolerance: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(fewest),
             note: `${withoutRepeats(voters).join(' -> ')} ${voters.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
         },
     };
 };
 const voterChangeOnRemoval = ({ votes }) => (votes ? -1 : 0);
-const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_15__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_17__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
+const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
 const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
 /**
  * Checks whether a staying member must restart before the member list changes: it is stopped, gets a new
@@ -10906,12 +11479,12 @@ const withoutRepeats = (numbers) => numbers.filter((number, index) => number !==
 const mustRestartFirst = (current, observed, change, moving) => {
     const among = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
     const staying = among(change.staying);
-    const waits = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
-        (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
+    const waits = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
+        (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
         moving.some((entry) => entry.member.name === member.name);
     if (among(change.joining.map(({ member }) => member)).length > 0)
         return false;
-    return staying.some(waits) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_1__/* .isClosedToPeers */ .T)(staying, observed);
+    return staying.some(waits) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isClosedToPeers */ .T)(staying, observed);
 };
 /**
  * Returns `--initial-cluster` and the state `existing` for each joining member. The list has the members that
@@ -10944,6 +11517,8 @@ __webpack_require__.d(__webpack_exports__, {
   HK: function() { return /* binding */ memberObstacles; }
 });
 
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
 var addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/member.ts
@@ -11046,6 +11621,7 @@ const layoutRemedies = (desired, observed) => {
 
 ;// CONCATENATED MODULE: ./src/plan/new-layout/obstacles.ts
 /** Finds what keeps a member from getting a new layout. */
+
 
 
 
@@ -11195,7 +11771,7 @@ const dependentObstacles = ({ layout }, { adopted, service }) => {
     return (0,findings/* when */.z)(former !== layout.serviceName && service.dependents !== undefined, {
         kind: 'dependent-of-former-service',
         problem: `${(0,dependents/* listUnits */.EN)(service.dependents ?? [])} would stop with ${former}.service, and could not start without it`,
-        next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run systemctl daemon-reload`,
+        next: `set service-name: ${former}, or change Requires=, BindsTo= or PartOf= there to Wants=${layout.serviceName}.service and run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}`,
     });
 };
 const trustObstacles = (target, observed, host, destination) => {
@@ -11264,7 +11840,7 @@ const renameObstacles = ({ layout }, { adopted, hiddenUnit }, { service }) => {
         ...(0,old_unit/* localDropIns */.Bp)(adopted).map(({ path }) => ({
             kind: 'drop-in-left-behind',
             problem: `${path} would no longer apply to it`,
-            next: `move it to ${layout.serviceName}.service.d and run systemctl daemon-reload`,
+            next: `move it to ${layout.serviceName}.service.d and run ${(0,advised_command/* shell */.vf) `systemctl daemon-reload`}`,
         })),
     ];
 };
@@ -11667,7 +12243,7 @@ const howToRebuild = (member, standing, observed) => {
 /* harmony import */ var _change_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74080);
 /* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23623);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(31317);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87452);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 /* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19018);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80572);
@@ -11723,7 +12299,7 @@ const planStartElsewhere = (asked, observed, now) => {
     if (first === undefined)
         return undefined;
     const { member } = first;
-    const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .n)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member));
+    const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member));
     if (version === '')
         return undefined;
     const desired = { ...asked, release: { ...asked.release, version } };
@@ -11758,29 +12334,31 @@ const planStartElsewhere = (asked, observed, now) => {
 /* harmony export */   pP: function() { return /* binding */ unsafeStartFindings; }
 /* harmony export */ });
 /* unused harmony export startFindings */
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(48992);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(86439);
-/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16905);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(19180);
-/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(76481);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-/* harmony import */ var _members_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(47712);
-/* harmony import */ var _members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(93752);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(87380);
-/* harmony import */ var _other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(81771);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(48720);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(31317);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(98872);
-/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(19018);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(48992);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+/* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86439);
+/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16905);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80575);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
+/* harmony import */ var _members_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(47712);
+/* harmony import */ var _members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93752);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(87380);
+/* harmony import */ var _other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(81771);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(87452);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
+/* harmony import */ var _state_survivors_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(19018);
+
 
 
 
@@ -11815,25 +12393,25 @@ const unsafeStartFindings = (standing, { offlineData = [] }) => {
     return [
         ...others.map(({ member, of }) => ({
             kind: 'data-of-other-cluster',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(member),
-            problem: `has data of a different cluster, ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(of.clusterId)}, and the other hosts have data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(clusterId)}`,
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member),
+            problem: `has data of a different cluster, ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(of.clusterId)}, and the other hosts have data of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
             next: 'leave its host out of hosts',
         })),
         ...answering.map((name) => ({
             kind: 'unlisted-member-answers',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(name),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(name),
             problem: 'is a member of this cluster, is not in hosts, and its peer address answers: it may serve with others that have replaced the members in hosts',
             next: 'add its host to hosts, so that it can be queried; if something else answers there, stop that',
         })),
         ...unknown.map((name) => ({
             kind: 'data-of-unstarted-member',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(name),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(name),
             problem: 'has data, but according to most other members it has never started: they bootstrapped the cluster again without this data, and starting it would mix the data of both clusters',
             next: 'decide which data to keep, move the other data elsewhere on its hosts, and run again',
         })),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(rivals.length > 0, {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(rivals.length > 0, {
             kind: 'split-cluster',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(...rivals),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...rivals),
             problem: `could serve without ${standing.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
             next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
         }),
@@ -11877,28 +12455,28 @@ const membersOfRivalQuorum = ({ holders, clusterId }, offlineData) => {
         .filter((entry) => {
         const voters = known(entry).split(',');
         const same = left.filter((other) => known(other) === known(entry) && voters.includes(other.of.memberId));
-        return voters.includes(entry.of.memberId) && same.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .quorumOf */ .NI)(voters.length);
+        return voters.includes(entry.of.memberId) && same.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .quorumOf */ .NI)(voters.length);
     })
         .map(({ member }) => member);
 };
 const startFindings = (asked, observed, member, host) => {
     const desired = withPresentLayout(asked, host);
     // Without a unit, the data that was found may be that of another service.
-    const taken = host.service.loadState === 'not-found' ? (0,_other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_11__/* .otherServiceFindings */ .Q)(desired, member, host) : [];
+    const taken = host.service.loadState === 'not-found' ? (0,_other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__/* .otherServiceFindings */ .Q)(desired, member, host) : [];
     const missing = taken.length > 0 ? taken : missingUnitOrBinaryFindings(desired, host);
     return missing.length > 0
         ? missing
         : [
             ...(host.adopted
                 ? incompleteDataFindings(desired, host)
-                : (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_5__/* .memberIdentityFindings */ .Bp)(desired, member, host, true)),
-            ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['start']) }),
+                : (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .memberIdentityFindings */ .Bp)(desired, member, host, true)),
+            ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['start']) }),
         ];
 };
 /** A member is started with the layout that its host has now. */
 const withPresentLayout = (desired, { adopted }) => adopted ? { ...desired, layout: adopted.layout } : desired;
 /** Reports an adopted member without its log or database. Its unit would bootstrap a cluster then. */
-const incompleteDataFindings = ({ layout }, { dataOf, dataDir }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(dataOf === undefined || dataDir.empty, {
+const incompleteDataFindings = ({ layout }, { dataOf, dataDir }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(dataOf === undefined || dataDir.empty, {
     kind: 'data-missing',
     problem: `holds no member data in ${layout.dataDir}`,
     next: 'bring its disk back (is it mounted?)',
@@ -11908,17 +12486,17 @@ const unlistedVoterFindings = (desired, observed, { holders }) => desired.prune 
     ? []
     : (holders[0]?.members ?? [])
         .filter((row) => !row.isLearner &&
-        !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .hasPeerAddress */ .l0)(row, peerUrl)))
-        .map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_7__/* .surplusFinding */ .mP)(desired, observed, row));
+        !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .hasPeerAddress */ .l0)(row, peerUrl)))
+        .map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusFinding */ .mP)(desired, observed, row));
 const missingUnitOrBinaryFindings = ({ layout }, { service, binaries }) => [
-    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(service.loadState === 'not-found', {
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(service.loadState === 'not-found', {
         kind: 'unit-missing',
-        problem: `has no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)}, so nothing there can start its member`,
-        next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run systemctl daemon-reload`,
+        problem: `has no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)}, so nothing there can start its member`,
+        next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
     }),
-    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(binaries.etcd === undefined, {
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(binaries.etcd === undefined, {
         kind: 'binary-missing',
-        problem: `has no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')}`,
+        problem: `has no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd')}`,
         next: 'install the release that its member last ran',
     }),
 ];
@@ -11932,14 +12510,14 @@ const planStart = (desired, observed, now) => {
         return judged?.plan;
     const { clusterId, members, reason } = judged;
     const stopped = members.map(({ name }) => ({ member: name, reason }));
-    const warnings = (0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_2__/* .alarmsAfterRepair */ .A)(observed.cluster);
+    const warnings = (0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_3__/* .alarmsAfterRepair */ .A)(observed.cluster);
     return {
         kind: 'ready',
         clusterId,
         units: [],
-        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_14__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_13__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerdict: true }),
-        summary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_20__/* .count */ .U9)(members.length, 'stopped member')} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(clusterId)}`,
-        brief: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_20__/* .count */ .U9)(members.length, 'stopped member')}`,
+        stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_15__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__/* .NO_WORK */ .I, desired, observed, stopped, skipsVerdict: true }),
+        summary: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(clusterId)}`,
+        brief: `start ${(0,_text_js__WEBPACK_IMPORTED_MODULE_22__/* .count */ .U9)(members.length, 'stopped member')}`,
         ...(warnings.length > 0 && { warnings }),
     };
 };
@@ -11952,14 +12530,14 @@ const withAdviceToDeploy = (plan, desired, observed, now) => {
     return {
         ...plan,
         findings: plan.findings.map((finding) => isStarted(finding)
-            ? { ...finding, next: 'operation deploy starts it with its data', advice: _plan_js__WEBPACK_IMPORTED_MODULE_12__/* .DEPLOY_FIRST */ .X2 }
+            ? { ...finding, next: 'the deploy operation starts it with its data', advice: _plan_js__WEBPACK_IMPORTED_MODULE_13__/* .DEPLOY_FIRST */ .X2 }
             : finding),
     };
 };
 /** Returns the names of the stopped members that a deploy would start; none if it would be blocked. */
 const startedByDeploy = (desired, observed, now) => {
     // A deploy needs every host in hosts.
-    if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ name }) => !observed.hosts.some(({ member }) => member === name)))
+    if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ name }) => !observed.hosts.some(({ member }) => member === name)))
         return [];
     const judged = decideStart(desired, observed, now);
     if (judged?.kind === 'blocked')
@@ -11974,7 +12552,7 @@ const startedByDeploy = (desired, observed, now) => {
 const decideStart = (desired, observed, now) => {
     if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed))
         return undefined;
-    const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_15__/* .findSurvivors */ .jD)(desired, observed);
+    const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
     return standing === undefined
         ? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartWithoutRoll(desired, observed, now))
         : decideStartWithoutQuorum(desired, observed, standing, now);
@@ -11983,7 +12561,7 @@ const decideStart = (desired, observed, now) => {
  * Checks whether any host runs an etcd outside the member's service that has the member's address,
  * directories or ports. That member then does not count as stopped.
  */
-const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_10__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_21__/* .hostOf */ .w)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_10__/* .conflictsWithMember */ ._r));
+const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .conflictsWithMember */ ._r));
 /**
  * Checks whether the member's service has no etcd process: it was stopped, has exited, or waits to be
  * restarted.
@@ -11994,22 +12572,22 @@ const hasNoProcess = ({ process }) => process === undefined;
  * the others accept. Returns undefined unless the quorum is lost.
  */
 const quorumShortfall = (desired, observed, now) => {
-    const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_15__/* .findSurvivors */ .jD)(desired, observed);
+    const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
     if (standing === undefined)
         return undefined;
     const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !hasNoProcess(host));
     return { quorum: standing.quorum, waiting: waiting.length };
 };
 /** Returns the voters with data, except those whose certificates are rejected and must be replaced first. */
-const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_19__/* .stayingAndLeavingMembers */ .KB)(desired)
-    .map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_21__/* .hostOf */ .w)(observed, member) }))
+const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired)
+    .map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member) }))
     .filter(({ member, host }) => {
     const offlineData = holders.find((entry) => entry.member === member.name);
     // The newest data is always among the holders, even if it records that its member was removed.
     const votes = offlineData !== undefined &&
         (offlineData.members.length === 0 ||
             offlineData.members.some(({ id }) => id === offlineData.of.memberId));
-    return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .isCutOff */ .o7)(host, observed.hosts, now);
+    return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now);
 });
 /**
  * Chooses the stopped members whose start restores a lost quorum, or returns a blocked plan if they cannot be
@@ -12017,7 +12595,7 @@ const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desire
  */
 const decideStartWithoutQuorum = (desired, observed, standing, now) => {
     const isAnyStopped = standing.holders.some(({ member }) => observed.hosts.some((host) => host.member === member && hasNoProcess(host)));
-    if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_15__/* .hasDataForQuorum */ .dd)(standing) || !isAnyStopped)
+    if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .hasDataForQuorum */ .dd)(standing) || !isAnyStopped)
         return undefined;
     const { clusterId, quorum } = standing;
     const unsafe = [
@@ -12025,7 +12603,7 @@ const decideStartWithoutQuorum = (desired, observed, standing, now) => {
         ...unlistedVoterFindings(desired, observed, standing),
     ];
     if (unsafe.length > 0)
-        return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(NOT_STARTED, { findings: unsafe }) };
+        return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(NOT_STARTED, { findings: unsafe }) };
     const holders = usableVoters(desired, observed, standing, now);
     const waiting = holders.filter(({ host }) => !hasNoProcess(host));
     const stopped = holders
@@ -12039,8 +12617,8 @@ const decideStartWithoutQuorum = (desired, observed, standing, now) => {
     // New certificates may bring back the others.
     if (waiting.length + stopped.length < quorum)
         return undefined;
-    const findings = stopped.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(entry.member.name), entry.findings));
-    return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(NOT_STARTED, { findings }) };
+    const findings = stopped.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(entry.member.name), entry.findings));
+    return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(NOT_STARTED, { findings }) };
 };
 const NOT_STARTED = 'the cluster is stopped, and its members cannot be started now';
 /**
@@ -12049,11 +12627,11 @@ const NOT_STARTED = 'the cluster is stopped, and its members cannot be started n
  */
 const decideStartBeforeReplacement = (desired, observed, now) => {
     const { cluster, hosts } = observed;
-    const change = cluster && (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_9__/* .membershipChange */ .pA)(desired, observed);
+    const change = cluster && (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed);
     if (change === undefined || change.findings.length > 0)
         return undefined;
     // A member that starts could not connect to these: they get other certificates first.
-    if (hosts.some((host) => !hasNoProcess(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .isCutOff */ .o7)(host, hosts, now)))
+    if (hosts.some((host) => !hasNoProcess(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, hosts, now)))
         return undefined;
     const { staying, joining, leaving } = change;
     const isReplaced = joining.some(({ replaces, added }) => replaces?.listed === true || added !== undefined) ||
@@ -12064,7 +12642,7 @@ const decideStartBeforeReplacement = (desired, observed, now) => {
         ? { kind: 'start', clusterId: cluster.clusterId, members, reason }
         : undefined;
 };
-const blocksRestarts = (desired, observed) => (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .restartFindings */ .Es)(desired, observed).length > 0;
+const blocksRestarts = (desired, observed) => (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .restartFindings */ .Es)(desired, observed).length > 0;
 /**
  * Chooses the members of a running cluster that no rolling restart would start; undefined if there are none.
  * Those are other tools' stopped members, and all while a full database blocks restarts: its defragmentation
@@ -12076,16 +12654,16 @@ const decideStartWithoutRoll = (desired, observed, now) => {
         return undefined;
     const isBlocked = blocksRestarts(desired, observed);
     const stopped = desired.members.filter((member) => {
-        const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_21__/* .hostOf */ .w)(observed, member);
-        const isVoter = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_22__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === false;
+        const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member);
+        const isVoter = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === false;
         return ((isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
             isVoter &&
             hasNoProcess(host) &&
-            (0,_members_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .unprovenMemberFindings */ .WJ)(observed, [member]).length === 0);
+            (0,_members_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .unprovenMemberFindings */ .WJ)(observed, [member]).length === 0);
     });
     if (stopped.length === 0)
         return undefined;
-    const mismatches = (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_9__/* .membershipChange */ .pA)(desired, observed)?.findings ?? (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_22__/* .membershipDifferences */ .j6)(desired, cluster);
+    const mismatches = (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed)?.findings ?? (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .membershipDifferences */ .j6)(desired, cluster);
     const members = mismatches.length > 0 ? [] : startableMembers(desired, observed, stopped, now);
     const reason = 'stopped, with its data; it is started with its current configuration';
     return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined;
@@ -12096,15 +12674,85 @@ const decideStartWithoutRoll = (desired, observed, now) => {
  */
 const startableMembers = (desired, observed, members, now) => {
     const isSuspect = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE');
-    if (observed.cluster === undefined || isSuspect || (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_3__/* .authenticationFindings */ .NJ)(observed).length > 0)
+    if (observed.cluster === undefined || isSuspect || (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__/* .authenticationFindings */ .NJ)(observed).length > 0)
         return [];
     return members.filter((member) => {
-        const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_21__/* .hostOf */ .w)(observed, member);
+        const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member);
         return (hasNoProcess(host) &&
-            !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_6__/* .isCutOff */ .o7)(host, observed.hosts, now) &&
-            (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster).length === 0 &&
+            !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now) &&
+            (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster).length === 0 &&
             startFindings(desired, observed, member, host).length === 0);
     });
+};
+
+
+/***/ }),
+
+/***/ 63582:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   S: function() { return /* binding */ versionBeforeUpgrade; },
+/* harmony export */   t: function() { return /* binding */ withCrashesChecked; }
+/* harmony export */ });
+/* harmony import */ var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74445);
+
+
+
+
+
+/** Refuses a step that upgrades further members. Unfinished work goes first, and a new plan follows it. */
+const withCrashesChecked = (step, observed) => {
+    const { plan } = step;
+    if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
+        return step;
+    const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the upgrade cannot continue', crashFindings(plan, observed));
+    return refusal ? { ...step, plan: refusal } : step;
+};
+const crashFindings = ({ upgrade }, { histories = [] }) => {
+    const previous = upgrade && versionBeforeUpgrade(upgrade);
+    if (upgrade === undefined || previous === undefined)
+        return [];
+    const { from, to } = upgrade;
+    const isMixed = from.some(({ version }) => version !== previous);
+    return histories.flatMap((history) => {
+        const { member, version, crashes = 0, unread } = history;
+        // In a forecast, an earlier step may have replaced that version.
+        const isCurrent = from.some((now) => now.member === member && now.version === version);
+        // In a cluster with mixed versions, a later release for the crashed member may be the fix.
+        if (!isCurrent || (isMixed && version !== to))
+            return [];
+        if (unread !== undefined)
+            return [
+                {
+                    kind: 'crashes-unknown',
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
+                    problem: unread,
+                    next: 'run again once its host responds',
+                },
+            ];
+        if (crashes === 0)
+            return [];
+        return [
+            {
+                kind: 'crashed-since-change',
+                about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
+                problem: `etcd ${version} has crashed since the upgrade: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`,
+                next: (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, isMixed ? previous : undefined),
+                advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR,
+                down: true,
+            },
+        ];
+    });
+};
+/** Returns the version of the members that are not upgraded yet; undefined for a downgrade or rollback. */
+const versionBeforeUpgrade = ({ from, to }) => {
+    const versions = from.map(({ version }) => version);
+    return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)(versions, to) ? undefined : versions.find((version) => version !== '' && version !== to);
 };
 
 
@@ -12117,21 +12765,23 @@ const startableMembers = (desired, observed, members, now) => {
 /* harmony export */   K: function() { return /* binding */ comebackFindings; },
 /* harmony export */   u: function() { return /* binding */ pathsToStart; }
 /* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(5565);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69818);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80575);
-/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(54864);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(19180);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(95969);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
+/* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(5565);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69818);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80575);
+/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(54864);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(19180);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(95969);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 /** Finds what would keep a member from coming back. A restart changes no file, so no revert could help. */
+
 
 
 
@@ -12148,10 +12798,10 @@ const startableMembers = (desired, observed, members, now) => {
 
 /** Returns the paths without which a member does not start, apart from those that systemd knows. */
 const pathsToStart = (desired, { member, adopted }) => {
-    const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: member });
+    const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name: member });
     const files = layout.adopted
         ? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
-        : [(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout))];
+        : [(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout))];
     const config = (adopted?.override.config ?? adopted?.config)?.path ?? '';
     return [...new Set([layout.dataDir, layout.walDir, ...files, config])].filter((path) => path.startsWith('/'));
 };
@@ -12159,16 +12809,16 @@ const pathsToStart = (desired, { member, adopted }) => {
 const comebackFindings = (asked, observed, name, now) => {
     const member = asked.members.find((one) => one.name === name);
     const [desired, host, facts] = [
-        (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(asked, member),
-        (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w)(observed, member),
-        (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .bootFactsOf */ .Js)(observed, name),
+        (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(asked, member),
+        (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member),
+        (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .bootFactsOf */ .Js)(observed, name),
     ];
     const planned = { desired, observed, host, works: new Set(['start']) };
     return [
-        ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .checkHost */ .RC)(planned),
+        ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHost */ .RC)(planned),
         ...noteFindings(planned),
         ...missingPathFindings(desired, host, facts),
-        ...(0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_3__/* .refusedEditFindings */ .B)(asked, observed, member, facts),
+        ...(0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_4__/* .refusedEditFindings */ .B)(asked, observed, member, facts),
         ...programFindings(observed, host),
         ...unusableTlsFindings(host, observed.hosts, now),
         ...(desired.reboot ? [...bootStartFindings(desired, host), ...fleetingFindings(facts)] : []),
@@ -12176,19 +12826,19 @@ const comebackFindings = (asked, observed, name, now) => {
     ];
 };
 const noteFindings = ({ host, ...planned }) => [
-    ..._checks_checks_js__WEBPACK_IMPORTED_MODULE_2__/* .privatePathsCheck */ .sv.find({
+    ..._checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .privatePathsCheck */ .sv.find({
         ...planned,
         host: { ...host, exposed: (host.exposed ?? []).filter(({ of }) => of === 'state') },
     }),
-    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(host.stateDir?.writable === false, {
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(host.stateDir?.writable === false, {
         kind: 'not-writable',
-        problem: `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$} cannot be written to`,
+        problem: `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$} cannot be written to`,
         next: 'mount its file system read-write',
     }),
 ];
 /** Reports data and files that the running etcd holds open or has read, and that a new one would not find. */
 const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }) => [
-    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasMemberData && !deleted, {
+    ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!hasMemberData && !deleted, {
         kind: 'data-missing',
         problem: `its data is not in ${layout.dataDir}`,
         next: 'correct data-dir and wal-dir, or leave them out; if the data is gone, take a backup, and replace the member',
@@ -12205,8 +12855,8 @@ const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }
  * Reports a binary that does not run, or whose release is neither the running one nor a later patch of it.
  */
 const programFindings = (observed, host) => {
-    const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_6__/* .pendingRelease */ .J4)(observed, host);
-    if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([change.from], change.to))) {
+    const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingRelease */ .J4)(observed, host);
+    if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([change.from], change.to))) {
         return [
             {
                 kind: 'program-changed',
@@ -12216,7 +12866,7 @@ const programFindings = (observed, host) => {
         ];
     }
     // Another tool's binary may be a script that reports no version.
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!host.adopted && host.binaries.etcd?.version === '', {
         kind: 'program-broken',
         problem: 'its etcd binary does not run any more',
         next: 'run deploy with version, which installs it again',
@@ -12224,8 +12874,8 @@ const programFindings = (observed, host) => {
 };
 /** Reports TLS files with which a member's new connections would fail. Its open ones hide that. */
 const unusableTlsFindings = (host, hosts, now) => {
-    const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .peerCaOn */ .U)(host);
-    const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
+    const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U)(host);
+    const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
     // Another tool's member may have no CA file for peers.
     const checksPeers = !host.adopted || peerCa !== '';
     if (checksPeers && host.process?.caChangedSince && distrusted.length > 0) {
@@ -12237,18 +12887,18 @@ const unusableTlsFindings = (host, hosts, now) => {
             },
         ];
     }
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_4__/* .isCutOff */ .o7)(host, hosts, now), {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_5__/* .isCutOff */ .o7)(host, hosts, now), {
         kind: 'certificate-unusable',
         problem: 'its certificate has expired, does not match its key, or is trusted by no member',
         next: 'run deploy, which renews it without a restart',
-        advice: _plan_js__WEBPACK_IMPORTED_MODULE_5__/* .DEPLOY_FIRST */ .X2,
+        advice: _plan_js__WEBPACK_IMPORTED_MODULE_6__/* .DEPLOY_FIRST */ .X2,
     });
 };
 /** A masked unit has its own finding. */
-const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_11__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
+const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_12__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
     kind: 'unit-not-enabled',
-    problem: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
-    next: `run systemctl enable ${layout.serviceName} there`,
+    problem: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
+    next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`,
 });
 const MOVE_IT = 'move that to a disk';
 const FLEETING_WORDS = {
@@ -12270,7 +12920,7 @@ const FLEETING_WORDS = {
     unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
 };
 /** Reports the paths that a reboot would lose, together if they share the cause. */
-const fleetingFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_12__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((alike) => {
+const fleetingFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_13__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((alike) => {
     const [where, next] = FLEETING_WORDS[alike[0].kind](alike[0].place);
     const paths = [...new Set(alike.map(({ path }) => path))].join(', ');
     return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next };
@@ -12284,9 +12934,9 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
     const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port);
     // A host that connects to its own address uses that as the source. The agent of a cloud's tunnel connects
     // over loopback, and comes back by itself.
-    const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(route.from);
+    const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__/* .isLoopbackAddress */ .Ow)(route.from);
     const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to;
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isNamed || isFromItself, {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNamed || isFromItself, {
         kind: 'is-jump-host',
         problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
         next: 'reach the hosts through a machine that is not a member, or directly',
@@ -12308,14 +12958,16 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 /* harmony export */   so: function() { return /* binding */ neighbourFindings; }
 /* harmony export */ });
 /* unused harmony export unwantedServicesFile */
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95969);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95969);
 /* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13817);
 /** What else a reboot takes down: the other services of a host, and the members of other clusters. */
+
 
 
 
@@ -12328,30 +12980,30 @@ const otherEtcdUnits = ({ foreignEtcd }) => [
 ];
 /** Reports members that share a host, and other clusters that cannot spare one more member. */
 const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
-    const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_3__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
+    const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
         .map((alike) => hosts.flatMap(({ member }) => (alike.some((one) => one.member === member) ? member : [])))
         .filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)));
     const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
     return [
         ...shared.sort().map((names) => ({
             kind: 'members-share-host',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(...names),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...names),
             problem: 'have the same boot ID, so one reboot would stop them together',
-            next: 'give each member a machine of its own, or use operation restart',
+            next: 'give each member a machine of its own, or use the restart operation',
         })),
         ...hosts.flatMap(({ member, dormantEtcd = [] }) => dormantEtcd
             .filter(({ name, enabled }) => enabled && affected.includes(name))
             .map(({ name }) => ({
             kind: 'other-cluster-member-down',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(member),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
             problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)([name])} is down there, and its cluster would lose a further member with a reboot`,
             next: 'start it, or disable it if it is no longer a member',
         }))),
     ];
 };
 /** Returns the file in which a person lists the services that need not come back from a reboot. */
-const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
-const adviceOnServicesDown = (serviceName) => `read the journal of each there (journalctl -b -u UNIT) and start it, and enable it if it is not; if one is not wanted any more, run there as root: echo UNIT >>${unwantedServicesFile(serviceName)}`;
+const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
+const adviceOnServicesDown = (serviceName) => `read the journal of each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -b -u UNIT`}) and start it, and enable it if it is not; if one is not wanted any more, run there as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `echo UNIT >>${unwantedServicesFile(serviceName)}`}`;
 const isStartedByRun = ({ service }, unit) => [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit);
 /**
  * Reports the services of a host that a reboot would take down for good, so that the run would stop there.
@@ -12359,11 +13011,11 @@ const isStartedByRun = ({ service }, unit) => [...(service.dependents ?? []), ..
  */
 const strandedServiceFindings = ({ roll }, host, { services }) => {
     const units = services.flatMap(({ unit, start }) => start === 'manual' && !isStartedByRun(host, unit) ? unit : []);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
         kind: 'service-not-enabled',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(host.member),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
         problem: `these services run, and would not come back, because they are not enabled: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`,
-        next: 'enable each there (systemctl enable UNIT), or stop it if it is not wanted, or start it in after-member',
+        next: `enable each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable UNIT`}), or stop it if it is not wanted, or start it in after-member`,
     });
 };
 /**
@@ -12371,15 +13023,15 @@ const strandedServiceFindings = ({ roll }, host, { services }) => {
  * try that for a recent turn, before it touches another host (`finish-turns`).
  */
 const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host) => {
-    const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .bootFactsOf */ .Js)(observed, host.member);
-    const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .recentNote */ .an)(facts) !== undefined &&
+    const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .bootFactsOf */ .Js)(observed, host.member);
+    const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .recentNote */ .an)(facts) !== undefined &&
         (state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit));
     const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state));
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(down.length > 0, {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(down.length > 0, {
         kind: 'service-down',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(host.member),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
         problem: `these services ran before its reboot, and are still down: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(down.map(({ unit }) => unit))}`,
-        next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
+        next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
     });
 });
 /** Returns what the plan says of the rest of a host that is rebooted. */
@@ -12389,7 +13041,7 @@ const neighbourRemarks = (host, { services }) => {
     const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
     const say = (start, words) => {
         const units = others.flatMap((one) => (one.start === start ? one.unit : []));
-        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(units.length > 0, `${member}: ${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`);
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0, `${member}: ${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`);
     };
     const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
     return {
@@ -12397,7 +13049,7 @@ const neighbourRemarks = (host, { services }) => {
         warnings: [
             ...say('manual', 'these services do not start at boot, so the run stops unless after-member starts them'),
             ...say('transient', 'these services end with the reboot, and nothing starts them again'),
-            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(etcds.length > 0, `${member}: another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(etcds)}`),
+            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(etcds.length > 0, `${member}: another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(etcds)}`),
         ],
     };
 };
@@ -12418,14 +13070,14 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(29733);
 /* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(80575);
-/* harmony import */ var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(95064);
+/* harmony import */ var _checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(95064);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-/* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87514);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(32459);
-/* harmony import */ var _stages_restore_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(27909);
+/* harmony import */ var _guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(87514);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(32459);
+/* harmony import */ var _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(27909);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
-/* harmony import */ var _old_cluster_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(22552);
+/* harmony import */ var _old_cluster_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(22552);
 /*
  * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it:
  * otherwise the hosts would hold two clusters.
@@ -12449,20 +13101,20 @@ const neighbourRemarks = (host, { services }) => {
  * `cancel-restore`, or if cancelling is unsafe; undefined if no host has such a restore.
  */
 const planUnfinishedRestore = (desired, observed) => {
-    const items = _stages_restore_js__WEBPACK_IMPORTED_MODULE_8__/* .cancel */ .ZT.plan({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_WORK */ .I, desired, observed, skipsVerdict: true });
+    const items = _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__/* .cancel */ .ZT.plan({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_8__/* .NO_WORK */ .I, desired, observed, skipsVerdict: true });
     if (items.length === 0)
-        return (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__/* .refusalOfUnfinishedRestore */ .xf)(observed.hosts);
+        return (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .refusalOfUnfinishedRestore */ .xf)(observed.hosts);
     const findings = [
         ...cancelRestoreFindings(desired, observed),
         ...items.flatMap(({ member }) => cancelPreflightFindings(desired, observed, member)),
     ];
     if (findings.length > 0)
         return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)('the restore cannot be cancelled', { findings });
-    const clusterId = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__/* .unfinishedRestoresOn */ .wS)(observed.hosts).find(({ oldClusterId }) => oldClusterId)?.oldClusterId;
+    const clusterId = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .unfinishedRestoresOn */ .wS)(observed.hosts).find(({ oldClusterId }) => oldClusterId)?.oldClusterId;
     return {
         kind: 'ready',
         units: [],
-        stages: [{ kind: _stages_restore_js__WEBPACK_IMPORTED_MODULE_8__/* .cancel */ .ZT.kind, items }],
+        stages: [{ kind: _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__/* .cancel */ .ZT.kind, items }],
         summary: `cancel the unfinished restore${clusterId ? `, and put cluster ${clusterId} back` : ''}`,
         clusterId,
         openEnd: 'the state of the members is known only once the restore is cancelled',
@@ -12470,11 +13122,11 @@ const planUnfinishedRestore = (desired, observed) => {
 };
 const cancelRestoreFindings = (desired, observed) => {
     const { hosts } = observed;
-    const committed = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__/* .committedHosts */ .OC)(hosts).map(({ member }) => member);
+    const committed = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .committedHosts */ .OC)(hosts).map(({ member }) => member);
     if (committed.length > 0) {
         const problem = 'has committed the restore';
         return [
-            { kind: 'restore-committed', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...committed), problem, ..._cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .FINISH_COMMITTED_RESTORE */ .Cp },
+            { kind: 'restore-committed', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...committed), problem, ..._cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .FINISH_COMMITTED_RESTORE */ .Cp },
         ];
     }
     return [
@@ -12485,7 +13137,7 @@ const cancelRestoreFindings = (desired, observed) => {
 const cancelRestoreFindingsOn = (host, hosts) => {
     if (!host.restoring)
         return [];
-    const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(host.member);
+    const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(host.member);
     if (host.unfinishedRestore === undefined) {
         return [
             {
@@ -12509,7 +13161,7 @@ const cancelRestoreFindingsOn = (host, hosts) => {
         ];
     }
     // Without its record, nothing would give the old data its name again once the disk is back.
-    return (host.unmounted ?? []).map((point) => ({ ...(0,_checks_unmounted_js__WEBPACK_IMPORTED_MODULE_10__/* .unmountedDataDisk */ .r)(point, 'the old data'), about }));
+    return (host.unmounted ?? []).map((point) => ({ ...(0,_checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__/* .unmountedDataDisk */ .r)(point, 'the old data'), about }));
 };
 /**
  * Reports members of an unfinished restore that may have committed it on hosts outside `hosts`. A blank
@@ -12517,9 +13169,9 @@ const cancelRestoreFindingsOn = (host, hosts) => {
  * its old data in place: all hosts set that aside before a commit, and a minority cannot be restored alone.
  */
 const unlistedRestoreHostFindings = (desired, observed) => {
-    const records = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_5__/* .unfinishedRestoresOn */ .wS)(observed.hosts);
+    const records = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .unfinishedRestoresOn */ .wS)(observed.hosts);
     const recorded = Object.assign({}, ...records.map((one) => one.members));
-    const members = (0,_old_cluster_js__WEBPACK_IMPORTED_MODULE_9__/* .recordedMembersWithHosts */ .hJ)({ desired, observed }, recorded);
+    const members = (0,_old_cluster_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedMembersWithHosts */ .hJ)({ desired, observed }, recorded);
     const seen = members.flatMap(({ host }) => host ?? []);
     const hasOldData = ({ dataOf }) => records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId);
     if (new Set(seen).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(members.length) && seen.some(hasOldData))
@@ -12528,10 +13180,10 @@ const unlistedRestoreHostFindings = (desired, observed) => {
         .filter(({ host }) => host === undefined)
         .map(({ name, peerUrl }) => ({
         kind: 'restore-host-unseen',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(name),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name),
         problem: `takes part in the restore and may have committed it, but its host (${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .urlHostname */ .ry)(peerUrl)}) is not listed in hosts`,
         next: 'add its host to hosts, with that address or peer=; if it is permanently lost, list a blank host at its address, or finish ' +
-            'the restore, which loses all writes since the snapshot: run operation: restore again without that host, and list it in gone-members',
+            'the restore, which loses all writes since the snapshot: run the restore operation again without that host, and list it in gone-members',
     }));
 };
 /**
@@ -12554,7 +13206,7 @@ const cancelPreflightFindings = (desired, observed, name) => {
     if (!host.userExists && !host.service.unit)
         return [];
     const works = new Set(['cancel-restore']);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, works }));
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHost */ .RC)({ desired: { ...desired, layout }, observed, host, works }));
 };
 
 
@@ -12806,9 +13458,9 @@ const restOfLine = (text, prefix) => trimmedLines(text)
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   _: function() { return /* binding */ databaseAheadFinding; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
 /**
  * Handles a surviving member whose database has applied entries that its log lacks. `--force-new-cluster`
  * then panics and leaves the log unreadable, or is refused by newer releases (etcd pull request 22686). The
@@ -12830,7 +13482,7 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
     if (ahead === undefined)
         return undefined;
     const { member, of } = ahead;
-    const { serviceName, dataDir } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .layoutOf */ .aH)(desired, { name: member });
+    const { serviceName, dataDir } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .layoutOf */ .aH)(desired, { name: member });
     // A restore sets the data directory aside, and needs its source again if it is interrupted.
     const copy = `/root/etcd-${of.clusterId}.db`;
     const inputs = [
@@ -12842,9 +13494,9 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
     ];
     return {
         kind: 'database-ahead-of-log',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(member),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(member),
         problem: `its database has applied index ${appliedBy(ahead)}, but the most recent log ends at ${logEnd}, so force-new-cluster cannot recover its data`,
-        next: `restore from that database, without force-new-cluster: as root, run systemctl stop ${serviceName} && cp ${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .shellWord */ .r7)(dataDir)}/member/snap/db ${copy} there, then run ${inputs.join(', ')}`,
+        next: `restore from that database, without force-new-cluster: as root, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl stop ${serviceName} && cp ${dataDir}/member/snap/db ${copy}`} there, then run ${inputs.join(', ')}`,
     };
 };
 
@@ -12863,12 +13515,12 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 /* harmony export */   yr: function() { return /* binding */ peerUrlsAfterMove; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39876);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _member_list_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98872);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+/* harmony import */ var _member_list_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98872);
 /** Finds the members whose peer URL in `hosts` differs from the member list. */
 
 
@@ -12880,7 +13532,7 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 /** The result has no usable SSH login. */
 const memberOfRow = ({ id, name, peerUrls, clientUrls }) => {
     const [peerUrl = ''] = peerUrls;
-    const host = URL.canParse(peerUrl) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .bareHost */ .n0)(new URL(peerUrl).hostname) : '';
+    const host = URL.canParse(peerUrl) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .bareHost */ .n0)(new URL(peerUrl).hostname) : '';
     return {
         name: name || id,
         address: host,
@@ -12890,15 +13542,15 @@ const memberOfRow = ({ id, name, peerUrls, clientUrls }) => {
     };
 };
 /** Returns a reason to restart a member whose entry in the member list has another peer URL. */
-const movedReason = ({ member: { peerUrl }, row }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .hasPeerUrl */ .Wc)(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`);
+const movedReason = ({ member: { peerUrl }, row }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerUrl */ .Wc)(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`);
 /** Checks whether a member keeps its address and port, so that its peer URL only gains or loses TLS. */
-const changesOnlyScheme = ({ member, row }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .hasPeerAddress */ .l0)(row, member.peerUrl);
+const changesOnlyScheme = ({ member, row }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(row, member.peerUrl);
 /** Returns the peer URLs to list for a moved member, with commas. With only a new scheme, it keeps all. */
 const peerUrlsAfterMove = ({ member, row }) => {
     if (!changesOnlyScheme({ member, row }))
         return member.peerUrl;
-    const scheme = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isPlainUrl */ .Aj)(member.peerUrl) ? 'http' : 'https';
-    return [...new Set(row.peerUrls.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .withScheme */ .GV)(url, scheme)))].join();
+    const scheme = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj)(member.peerUrl) ? 'http' : 'https';
+    return [...new Set(row.peerUrls.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .withScheme */ .GV)(url, scheme)))].join();
 };
 /**
  * Finds the voters whose address or peer port in `hosts` differs from the member list. Learners are removed
@@ -12914,7 +13566,7 @@ const findMovedMembers = (desired, observed) => {
         const row = host && rowOfHost(desired, host, cluster);
         if (row === undefined || row.isLearner)
             return [];
-        if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_5__/* .listedAt */ .PL)(cluster, member.peerUrl))
+        if ((0,_member_list_js__WEBPACK_IMPORTED_MODULE_3__/* .listedAt */ .PL)(cluster, member.peerUrl))
             return [];
         // The only member of a cluster has no peers that could show it to be up.
         const answers = cluster.statuses?.some((status) => status.member === member.name) === true;
@@ -13172,6 +13824,52 @@ const whyNotForceable = ({ adopted, service, exposed = [] }) => {
 
 /***/ }),
 
+/***/ 55409:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   HL: function() { return /* binding */ interimStep; },
+/* harmony export */   N5: function() { return /* binding */ asInterim; },
+/* harmony export */   OJ: function() { return /* binding */ hasWork; },
+/* harmony export */   ts: function() { return /* binding */ hasNoOwnWork; },
+/* harmony export */   xB: function() { return /* binding */ isIdle; },
+/* harmony export */   xu: function() { return /* binding */ finalStep; }
+/* harmony export */ });
+/** Returns a step with which the run ends. */
+const finalStep = (plan, desired) => ({
+    plan,
+    target: { ...desired, waypoints: [], isFinal: true },
+    logLines: [],
+});
+/** Marks a step as one after which the run observes the hosts and plans again. */
+const asInterim = (step) => ({ ...step, target: { ...step.target, isFinal: false } });
+const interimStep = (plan, desired) => asInterim(finalStep(plan, desired));
+const hasWork = ({ plan }) => plan.kind === 'ready' && !hasNoOwnWork(plan);
+const isIdle = ({ plan }) => plan.kind === 'ready' && hasNoOwnWork(plan);
+/** Any step finishes the turns of earlier runs, so they are no reason for a step of their own. */
+const hasNoOwnWork = ({ stages }) => stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify');
+
+
+/***/ }),
+
+/***/ 77552:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   d: function() { return /* binding */ canonicalJson; },
+/* harmony export */   q: function() { return /* binding */ hashOf; }
+/* harmony export */ });
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29529);
+
+/** Returns JSON with sorted keys, so that equal values have equal texts. */
+const canonicalJson = (value) => JSON.stringify(value, (_, inner) => typeof inner === 'object' && inner !== null && !Array.isArray(inner)
+    ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
+    : inner);
+const hashOf = (value) => (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__/* .sha256 */ .sc)(canonicalJson(value));
+
+
+/***/ }),
+
 /***/ 41744:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -13180,7 +13878,7 @@ const whyNotForceable = ({ adopted, service, exposed = [] }) => {
 /* harmony export */   j: function() { return /* binding */ actionsIn; }
 /* harmony export */ });
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(31317);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87452);
 
 
 /**
@@ -13258,30 +13956,145 @@ const compareWithShown = (step, shown) => {
 
 /***/ }),
 
+/***/ 5516:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ne: function() { return /* binding */ deletionsOf; },
+/* harmony export */   gW: function() { return /* binding */ earlierRemovals; },
+/* harmony export */   gu: function() { return /* binding */ oldDataHash; },
+/* harmony export */   sp: function() { return /* binding */ limitedTo; }
+/* harmony export */ });
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+/* harmony import */ var _canonical_json_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77552);
+
+
+const deletionsOf = ({ stages }) => ({
+    snapshots: stages.flatMap((stage) => stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : []).length,
+    oldData: stages.flatMap((stage) => (stage.kind === 'remove-old-data' ? stage.items : [])),
+});
+const oldDataHash = (removals) => (0,_canonical_json_js__WEBPACK_IMPORTED_MODULE_0__/* .hashOf */ .q)(removals.flatMap(({ member, paths }) => paths.map((path) => `${member} ${path}`)).sort());
+/** Returns each list of removals that a plan has had as its directories expired, from none to all. */
+const earlierRemovals = (removals, { oldData }) => {
+    const found = (oldData?.found ?? []).filter(({ member, path }) => removals.some((removal) => removal.member === member && removal.paths.includes(path)));
+    const until = (latest) => removals.flatMap((removal) => {
+        const expired = found.filter(({ member, time }) => member === removal.member && time <= latest);
+        const paths = removal.paths.filter((path) => expired.some((data) => data.path === path));
+        if (paths.length === removal.paths.length)
+            return removal;
+        const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(paths.length, 'folder')} that the approved plan lists`;
+        return paths.length === 0 ? [] : { ...removal, paths, reason };
+    });
+    return [[], ...[...new Set(found.map(({ time }) => time))].map(until)];
+};
+/** Returns the plan without the deletions that go beyond `approved`, and with a note about those. */
+const limitedTo = (plan, approved) => {
+    const stages = plan.stages.flatMap((stage) => limitedStage(stage, approved));
+    const [before, after] = [deletionsOf(plan), deletionsOf({ stages })];
+    const snapshots = before.snapshots - after.snapshots;
+    const folders = countFolders(before) - countFolders(after);
+    const kept = [
+        ...(snapshots > 0 ? [(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(snapshots, 'older snapshot')] : []),
+        ...(folders > 0 ? [`${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(folders, 'folder')} of old data`] : []),
+    ];
+    if (kept.length === 0)
+        return plan;
+    const note = `this run keeps ${kept.join(' and ')} that the approved plan does not delete`;
+    const limited = { stages, notes: [...(plan.notes ?? []), note] };
+    return {
+        ...plan,
+        ...limited,
+        ...(plan.steps && { steps: plan.steps.with(0, { ...plan.steps[0], ...limited }) }),
+    };
+};
+const countFolders = ({ oldData }) => oldData.flatMap(({ paths }) => paths).length;
+const limitedStage = (stage, { snapshots, oldData }) => {
+    if (stage.kind === 'remove-old-data')
+        return oldData.length > 0 ? [{ ...stage, items: oldData }] : [];
+    if (stage.kind !== 'snapshot')
+        return [stage];
+    // The oldest snapshots are listed first.
+    const items = stage.items.map(({ deletes, ...item }) => deletes && snapshots > 0 ? { ...item, deletes: deletes.slice(0, snapshots) } : item);
+    return [{ ...stage, items }];
+};
+
+
+/***/ }),
+
+/***/ 47443:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $5: function() { return /* binding */ fitted; },
+/* harmony export */   MO: function() { return /* binding */ formatDigest; },
+/* harmony export */   Vb: function() { return /* binding */ MAX_SNAPSHOTS; },
+/* harmony export */   m: function() { return /* binding */ parseDigest; }
+/* harmony export */ });
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29529);
+/*
+ * A digest is 64 hexadecimal digits, because workflows match that format. Only `work` decides whether a plan
+ * is approved. The other parts limit its deletions, or explain a refusal.
+ */
+
+/** The parts in order, with their numbers of digits. A checksum fills the remaining four. */
+const WIDTHS = {
+    work: 40,
+    /** The number of snapshots that the plan deletes. Every other part is the start of a hash. */
+    snapshots: 3,
+    oldData: 5,
+    release: 3,
+    version: 3,
+    hosts: 3,
+    otherInputs: 3,
+};
+const LENGTH = 64;
+const NAMES = Object.keys(WIDTHS);
+/** The most deletions that `snapshots` can express. */
+const MAX_SNAPSHOTS = 16 ** WIDTHS.snapshots - 1;
+/** Shortens a hash, or pads a number, to the width of its part. */
+const fitted = (name, hex) => hex.slice(0, WIDTHS[name]).padStart(WIDTHS[name], '0');
+const formatDigest = (parts) => {
+    const text = NAMES.map((name) => fitted(name, parts[name])).join('');
+    return (text + (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__/* .sha256 */ .sc)(text)).slice(0, LENGTH);
+};
+/** Returns undefined for a digest that was mistyped, or is a plain SHA-256 of 1.1.0 or earlier. */
+const parseDigest = (digest) => {
+    let end = 0;
+    const parts = Object.fromEntries(NAMES.map((name) => [name, digest.slice(end, (end += WIDTHS[name]))]));
+    return formatDigest(parts) === digest ? parts : undefined;
+};
+
+
+/***/ }),
+
 /***/ 29453:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  TI: function() { return /* binding */ isApprovedBy; },
+  dr: function() { return /* binding */ digestedFacts; },
+  ns: function() { return /* binding */ digestedStages; },
   Gb: function() { return /* binding */ planDigest; },
   KI: function() { return /* binding */ settingsDigest; },
-  Y3: function() { return /* binding */ workFingerprint; }
+  Y3: function() { return /* binding */ workFingerprint; },
+  uc: function() { return /* binding */ workHash; }
 });
 
-// EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
-var raft_members = __webpack_require__(94772);
 // EXTERNAL MODULE: ./src/plan/differences/text-diff.ts
 var text_diff = __webpack_require__(29529);
 // EXTERNAL MODULE: ./src/plan/differences/unit.ts
 var unit = __webpack_require__(6784);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var plan_stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
-var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(87452);
+// EXTERNAL MODULE: ./src/plan/steps/canonical-json.ts
+var canonical_json = __webpack_require__(77552);
 // EXTERNAL MODULE: ./src/plan/steps/compare.ts
 var compare = __webpack_require__(41744);
+// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
+var deletions = __webpack_require__(5516);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
@@ -13312,6 +14125,7 @@ const digestedContents = (plan, { asked, hosts }) => {
     const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages);
     const addsUnit = stages.some(({ items }) => items.some((item) => 'act' in item && item.act === 'write-unit'));
     return {
+        ...(asked.stopAfter !== undefined && { stopAfter: asked.stopAfter }),
         // The name of a unit is not in its text.
         ...(addsUnit && { serviceName: asked.layout.serviceName }),
         ...((0,planners/* certifiedIn */.p8)(stages).length > 0 && { certificates: certificateContents(asked) }),
@@ -13371,6 +14185,8 @@ const snapshotSettings = ({ snapshot }, isTakenLater) => {
     };
 };
 
+// EXTERNAL MODULE: ./src/plan/steps/digest-format.ts
+var digest_format = __webpack_require__(47443);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest.ts
 
 
@@ -13379,62 +14195,35 @@ const snapshotSettings = ({ snapshot }, isTakenLater) => {
 
 
 
+
+
+const NO_ORIGIN = { release: '', version: '', hosts: '', otherInputs: '' };
 /**
- * Returns the SHA-256 by which a whole run is approved; empty for a blocked plan. It covers the cluster, the
- * stages, and what they write. It omits what changes by itself: reasons, the time, the leader, and the host
- * of the snapshot. It also omits an unconfirmed change of an earlier run. The hosts roll that back, so a plan
- * that was approved before that run died stays approved.
+ * Returns the digest by which a whole run is approved; empty for a blocked plan. Its work covers the cluster,
+ * the stages, and what they write. It omits what changes by itself: reasons, the time, the leader, the host
+ * of the snapshot, and housekeeping. It also omits an unconfirmed change of an earlier run. The hosts roll
+ * that back, so a plan that was approved before that run died stays approved.
  */
-const planDigest = (plan, target, from) => plan.kind === 'blocked' ? '' : digestOf(digestedFacts(plan, target, from), countSnapshotDeletions(plan));
-/**
- * The names of the deleted snapshots are left out, because each backup changes which snapshots are the
- * oldest.
- */
-const digestOf = (facts, deletions) => (0,text_diff/* sha256 */.sc)(canonicalJson({ ...facts, ...(deletions > 0 && { deletions }) }));
-const countSnapshotDeletions = ({ stages }) => stages.flatMap((stage) => stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : []).length;
+const planDigest = (plan, target, from, origin = NO_ORIGIN) => {
+    if (plan.kind === 'blocked')
+        return '';
+    const { snapshots, oldData } = (0,deletions/* deletionsOf */.Ne)(plan);
+    return (0,digest_format/* formatDigest */.MO)({
+        work: workHash(digestedFacts(plan, target, from), from.asked),
+        snapshots: Math.min(snapshots, digest_format/* MAX_SNAPSHOTS */.Vb).toString(16),
+        oldData: (0,deletions/* oldDataHash */.gu)(oldData),
+        ...origin,
+    });
+};
+const workHash = (facts, { removeOldDataMs }) => (0,canonical_json/* hashOf */.q)({ ...facts, removeOldDataMs });
 /**
  * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
  * progress, so its approval is tied to this digest instead.
  */
-const settingsDigest = (asked) => (0,text_diff/* sha256 */.sc)(canonicalJson(digestedSettings(asked)));
-/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
-const MAX_DELETIONS = 1000;
-/**
- * Checks whether `digest` approves a plan. The approved plan may have had more snapshots to delete, or the
- * stage `member-rows` for other members (see `plansIfBusy`).
- */
-const isApprovedBy = (digest, plan, target, observed, asked) => {
-    const variants = [plan, ...plansIfBusy(plan, observed)].map((variant) => digestedFacts(variant, target, { asked, hosts: observed.hosts }));
-    const least = countSnapshotDeletions(plan);
-    const most = least + ((0,plan_stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0 ? MAX_DELETIONS : 0);
-    for (let deletions = least; deletions <= most; deletions++)
-        if (variants.some((facts) => digestOf(facts, deletions) === digest))
-            return true;
-    return false;
-};
-/**
- * Returns the variants of a minor upgrade's plan that differ only in who gets the stage `member-rows`. A
- * member gets it as a precaution if its database is too busy to be read. That rewrites the member list
- * unchanged, and must not void an approval.
- */
-const plansIfBusy = (plan, { upgrade, cluster }) => {
-    if (!plan.upgrade?.minor || !upgrade?.rows || !cluster)
-        return [];
-    const choices = upgrade.rows.reduce((before, { member, rows }) => {
-        const isIncomplete = rows.length > 0 && !(0,raft_members/* sameMembers */.Od)(rows, cluster.members);
-        return [...(isIncomplete ? [] : before), ...before.map((members) => [...members, member])];
-    }, [[]]);
-    const others = plan.stages.filter(({ kind }) => kind !== 'member-rows');
-    const at = others.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging');
-    return choices.map((members) => {
-        const items = members.map((member) => ({ member, reason: '' }));
-        const stages = items.length === 0 ? others : others.toSpliced(at, 0, { kind: 'member-rows', items });
-        return { ...plan, stages };
-    });
-};
+const settingsDigest = (asked) => (0,canonical_json/* hashOf */.q)(digestedSettings(asked));
 /** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2;
-/** Returns what the digest covers, except the number of deleted snapshots. */
+/** A new fact must be absent by default, or the digests of earlier releases become invalid. */
 const digestedFacts = (plan, target, { asked, hosts }) => ({
     schema: DIGEST_SCHEMA,
     clusterId: plan.clusterId ?? '',
@@ -13453,8 +14242,13 @@ const digestedFacts = (plan, target, { asked, hosts }) => ({
         .sort(),
     ...digestedLaterSteps(plan, target.waypoints ?? []),
     ...digestedContents(plan, { asked, hosts }),
-    stages: workFingerprint(plan.stages.filter(({ kind }) => planners/* STAGES */.an[kind].digest !== 'nothing')),
+    stages: workFingerprint(digestedStages(plan)),
 });
+const digestedStages = ({ stages }) => {
+    // The released digests of `restart` and `reboot` cover `finish-turns`.
+    const isRestart = (0,plan_stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0;
+    return stages.filter(({ kind }) => planners/* STAGES */.an[kind].digest !== 'nothing' || (isRestart && kind === 'finish-turns'));
+};
 /**
  * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or
  * a CA change, that is their release and phase. For any other run it is also every action.
@@ -13475,16 +14269,13 @@ const digestedLaterSteps = ({ steps = [] }, waypoints) => {
     };
 };
 /** Returns what stages do and where, without reasons. The same work gives the same text. */
-const workFingerprint = (stages) => canonicalJson(stages.map((stage) => [(0,plan_stage/* asReported */.Kl)(stage).kind, ...digestedItems(stage)]));
+const workFingerprint = (stages) => (0,canonical_json/* canonicalJson */.d)(stages.map((stage) => [(0,plan_stage/* asReported */.Kl)(stage).kind, ...digestedItems(stage)]));
 /** Returns a stage's items as sorted JSON without short-lived fields; none if only its kind counts. */
 const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest === 'kind'
     ? []
     : items
-        .map((item) => canonicalJson({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }))
+        .map((item) => (0,canonical_json/* canonicalJson */.d)({ ...item, reason: undefined, turn: undefined, cutOff: undefined, among: undefined }))
         .sort();
-const canonicalJson = (value) => JSON.stringify(value, (_, inner) => typeof inner === 'object' && inner !== null && !Array.isArray(inner)
-    ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
-    : inner);
 
 
 /***/ }),
@@ -13496,28 +14287,30 @@ const canonicalJson = (value) => JSON.stringify(value, (_, inner) => typeof inne
 /* harmony export */   r: function() { return /* binding */ observedAfter; }
 /* harmony export */ });
 /* unused harmony export withDropIn */
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(7126);
-/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74593);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
-/* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(39175);
-/* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(60121);
-/* harmony import */ var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(6048);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(74445);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(31317);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98872);
-/* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(28903);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16169);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75341);
+/* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39175);
+/* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
+/* harmony import */ var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6048);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(74445);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(87452);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98872);
+/* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(28903);
 /*
  * The forecast is what an observation of the hosts will show once a step has succeeded. Facts that no stage
  * changes are carried over. Facts that cannot be known, such as raft snapshots, are left out, which the
  * planner reads as "no objection". Every step is checked again against the real hosts before it begins.
  */
+
 
 
 
@@ -13543,21 +14336,21 @@ const observedAfter = (observed, step) => {
     const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed;
     const members = memberListAfter(observed, step);
     const hosts = observed.hosts.map((host) => {
-        const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .stayingAndLeavingMembers */ .KB)(step.target).find(({ name }) => name === host.member);
+        const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(step.target).find(({ name }) => name === host.member);
         return member
             ? hostAfter(host, {
                 ...step,
-                target: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_12__/* .desiredFor */ .ER)(step.target, member),
+                target: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(step.target, member),
                 member,
                 cluster: { ...cluster, members },
             })
             : host;
     });
     const serving = servingAfter(step);
-    const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_8__/* .certifiedIn */ .p8)(step.stages);
+    const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_9__/* .certifiedIn */ .p8)(step.stages);
     const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step);
     // The marker files of a downgrade stay until all members run the same minor release.
-    const isHalfWay = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_13__/* .hasDowngradeNote */ .a)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_14__/* .minorOf */ .Hs)(version))).size > 1;
+    const isHalfWay = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__/* .hasDowngradeNote */ .a)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_16__/* .minorOf */ .Hs)(version))).size > 1;
     const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true } : host));
     const switchesOff = step.stages.some((stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated));
     return {
@@ -13584,14 +14377,14 @@ const STARTS = ['join', 'relocate', 'roll'];
  * Returns the names of the members that are known to serve when the step ends, because it starts them or
  * gives them a new address or certificate.
  */
-const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates');
+const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates');
 const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
     const removed = stages.flatMap((stage) => stage.kind === 'take-out' || stage.kind === 'remove' ? stage.items.map(({ id }) => id) : []);
     const rows = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]));
-    const published = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, 'join', 'roll', 'readdress');
+    const published = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'join', 'roll', 'readdress');
     for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
         const known = [
-            (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, peerUrl)?.id,
+            (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_12__/* .listedAt */ .PL)(cluster, peerUrl)?.id,
             hosts.find(({ member }) => member === name)?.dataOf?.memberId,
         ];
         // etcd makes the id of a new member from the time at which it is added.
@@ -13602,8 +14395,8 @@ const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 };
 /** The leader is assumed to stay the same. */
 const statusesAfter = (before, hosts, step) => {
-    const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(step.stages, 'take-out', 'remove');
-    const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(step.stages, ...STARTS);
+    const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(step.stages, 'take-out', 'remove');
+    const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(step.stages, ...STARTS);
     const serving = servingAfter(step);
     return hosts.flatMap(({ member, binaries }) => {
         const own = removed.includes(member) ? undefined : before.find((status) => status.member === member);
@@ -13627,11 +14420,13 @@ const withLivePeers = (hosts, listed, serving) => {
 };
 const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
     const { v2 = [], rows = [] } = facts;
-    const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, 'take-out', 'remove', 'join');
-    const rolls = (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
-    const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(stages, 'member-rows')];
+    const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'take-out', 'remove', 'join');
+    const rolls = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
+    const savesSnapshot = rolls && target.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR);
+    const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'member-rows')];
     // A raft snapshot, which the members write on an upgrade path, clears the log but not the store.
-    const lasting = v2.filter((fact) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_3__/* .hasV2DataInStore */ .zb)(fact) || !(rolls || replaced.includes(fact.member)));
+    const lasting = v2.filter((fact) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .hasV2DataInStore */ .zb)(fact) ||
+        !((fact.kind === 'found' ? savesSnapshot : rolls) || replaced.includes(fact.member)));
     const others = target.members.filter(({ name }) => !lasting.some(({ member }) => member === name));
     return {
         ...facts,
@@ -13644,7 +14439,7 @@ const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
  * it has one. Always drops `unconfirmed`, `downgradeNote` and `raftMembers`.
  */
 const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) => {
-    const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_15__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
+    const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
     const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member));
     const parts = items.flatMap((item) => ('parts' in item ? item.parts : []));
     const setup = work.units.find(({ member }) => member === host.member)?.setup;
@@ -13654,11 +14449,12 @@ const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) =
     }
     const effects = [
         [isIn('resume', 'revert-leftovers', ...STARTS), withoutNotedDependents],
+        [host.unfinishedTurns !== undefined, withoutEndedTurns],
         [parts.includes('layout'), withNewLayout],
         [isIn('join', 'tools') || parts.includes('release'), withRelease],
         [isIn('join') || parts.includes('ca'), withCa],
-        [(0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_8__/* .certifiedIn */ .p8)(work.stages).includes(host.member), withNewCertificate],
-        [isIn('tls-files'), (plain, { target }) => ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(plain) ? (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .withAddedTlsFiles */ .lK)(plain, target) : plain)],
+        [(0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_9__/* .certifiedIn */ .p8)(work.stages).includes(host.member), withNewCertificate],
+        [isIn('tls-files'), (plain, { target }) => ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(plain) ? (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withAddedTlsFiles */ .lK)(plain, target) : plain)],
         [isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
         [isIn('join', 'relocate', 'correct'), withDataAndEnabled],
         [isIn('correct'), withPrivateKey],
@@ -13668,6 +14464,10 @@ const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) =
         [isIn('confirm'), (confirmed) => ({ ...confirmed, bootstrapMarker: undefined })],
     ];
     return effects.reduce((changed, [applies, effect]) => (applies ? effect(changed, work) : changed), host);
+};
+const withoutEndedTurns = ({ unfinishedTurns = [], ...host }, { stages }) => {
+    const ended = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'finish-turns', 'take-out', 'remove', ...STARTS);
+    return { ...host, unfinishedTurns: unfinishedTurns.filter(({ member }) => !ended.includes(member)) };
 };
 const withoutNotedDependents = ({ service: { notedDependents, ...service }, ...host }) => ({
     ...host,
@@ -13682,7 +14482,7 @@ const withNewLayout = ({ adopted, destination, account, handshake, quotaBytes, .
         return host;
     const { binDir, caDir, binaries, files, exposed = [] } = destination;
     const { layout } = work.target;
-    const { environment = { given: [] }, service } = (0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .withoutOldUnit */ .oO)({ ...host, adopted }, layout);
+    const { environment = { given: [] }, service } = (0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__/* .withoutOldUnit */ .oO)({ ...host, adopted }, layout);
     const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposed };
     return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce((changed, effect) => effect(changed, work), moved);
 };
@@ -13701,8 +14501,8 @@ const withCa = (host, { target: { layout, certificates } }) => ({
 });
 const withNewCertificate = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
     if (host.adopted && work.target.layouts)
-        return { ...host, files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_5__/* .withRenewedInPlace */ .Z)(host.files) };
-    const certificate = (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_6__/* .foreseenCertificate */ .vI)(work.target, work.member, host.files.ca?.text ?? '');
+        return { ...host, files: (0,_adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__/* .withRenewedInPlace */ .Z)(host.files) };
+    const certificate = (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .foreseenCertificate */ .vI)(work.target, work.member, host.files.ca?.text ?? '');
     const files = { ...host.files, serverCertificate: certificate, peerCertificate: certificate };
     return withPrivateKey({ ...host, files }, work);
 };
@@ -13712,7 +14512,7 @@ const withPrivateKey = (host, { target: { layout } }) => {
 };
 const withUnit = (host, { units }) => {
     const planned = units.find(({ member }) => member === host.member);
-    if (planned?.flags && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
+    if (planned?.flags && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
         return withDropIn(host, planned);
     const text = planned?.settled ?? '';
     const unit = { mode: '644', owner: 'root', text };
@@ -13726,7 +14526,7 @@ const withDataAndEnabled = (host, { target, member, cluster }) => {
         mode: '700',
         owner: target.layout.serviceUser,
     });
-    const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl);
+    const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_12__/* .listedAt */ .PL)(cluster, member.peerUrl);
     return {
         ...host,
         ...(row && { dataOf: { clusterId: cluster.clusterId, memberId: row.id } }),
@@ -13746,7 +14546,7 @@ const withNewProcess = ({ damaged, deleted, locked, addresses, unitHolds, raftSn
         pid: host.service.mainPid,
         exeSha256: host.binaries.etcd?.sha256 ?? '',
         // Another tool's line may have variables, which only the process shows.
-        argv: (target.layout.adopted && host.process?.argv) ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? [],
+        argv: (target.layout.adopted && host.process?.argv) ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? [],
     },
 });
 /** Forecasts a host whose service is stopped and disabled, and whose data is set aside. */
@@ -13762,12 +14562,12 @@ const withDropIn = (host, { settled: unitText, config }) => {
     const { adopted, service } = host;
     const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
     const files = { dropIn: unitText, ...(config !== undefined && { config }) };
-    const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host), (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(paths.dropIn), files);
+    const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .startOf */ .GH)(host), (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(paths.dropIn), files);
     const override = {
         unitText,
         ...(config !== undefined && { config: { path: paths.config, lines: config } }),
     };
-    const unit = { mode: '644', owner: 'root', text: (0,_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_7__/* .joinUnits */ .ot)([...adopted.units, override]) };
+    const unit = { mode: '644', owner: 'root', text: (0,_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_8__/* .joinUnits */ .ot)([...adopted.units, override]) };
     return {
         ...host,
         adopted: { ...adopted, override },
@@ -13786,13 +14586,15 @@ const withDropIn = (host, { settled: unitText, config }) => {
 /* harmony export */   T: function() { return /* binding */ waypointsTo; },
 /* harmony export */   k: function() { return /* binding */ caChangeSteps; }
 /* harmony export */ });
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(75127);
 /* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77449);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77449);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
+
 
 
 
@@ -13834,8 +14636,8 @@ const oldCas = (caPem, hosts, now) => {
     if (caPem === '')
         return '';
     const bundles = hosts.map(({ files }) => files.ca?.text ?? '');
-    const isShown = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
-    return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .otherCasInAll */ .o$)(bundles, caPem)
+    const isShown = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
+    return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .otherCasInAll */ .o$)(bundles, caPem)
         .filter(({ pem, notAfter }) => notAfter > now || isShown(pem))
         .map(({ pem }) => pem)
         .join('');
@@ -13846,7 +14648,10 @@ const oldCas = (caPem, hosts, now) => {
  * final release.
  */
 const waypointsTo = (asked, observed, now) => {
-    const releases = upgradePath(asked, observed);
+    const upgradesNone = asked.stopAfter === 0 || (asked.stopAfter === 'all-but-one' && asked.members.length === 1);
+    const releases = upgradesNone
+        ? [asked]
+        : withTemporaryFlagRemoved(withV2LogCleared(upgradePath(asked, observed), asked, observed), asked, observed);
     const caSteps = caChangeSteps(asked, observed.hosts, now);
     if (caSteps === undefined)
         return releases;
@@ -13867,16 +14672,16 @@ const upgradePath = (asked, observed) => {
     const { version } = asked.release;
     const from = observed.hosts.map((host) => ({
         member: host.member,
-        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .a)(host, observed.cluster),
+        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster),
     }));
     // A member that is down and cannot start on 3.6 is first started on the release of the others.
-    const back = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .incompleteMemberListFindings */ .Z8)(asked, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestServedVersion */ .Ox)(observed) : '';
+    const back = (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .incompleteMemberListFindings */ .Z8)(asked, observed).length > 0 ? (0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestServedVersion */ .Ox)(observed) : '';
     if (back !== '')
         return [{ ...asked, release: { ...asked.release, version: back } }, asked];
     const direct = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeUpgrade */ .Md)({ from, to: version, flags: [] });
     const [, next = version] = direct.ok ? [] : direct.path;
     // A member that is past the next stop would need a downgrade, which a person must decide on.
-    const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(member.version, next) > 0);
+    const isAhead = from.some((member) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(member.version, next) > 0);
     if (direct.ok || isAhead || direct.path.at(-1) !== version)
         return [asked];
     const [first, ...others] = direct.path.slice(1, -1).map((release, index, between) => ({
@@ -13889,10 +14694,52 @@ const upgradePath = (asked, observed) => {
     return first === undefined ? [asked] : [first, ...others, asked];
 };
 /**
+ * Adds a first stop on the running 3.5 release if the next one is 3.6 and the members have v2 requests in
+ * their log. Its restarts make them save a raft snapshot, which 3.6 then starts from. The stop is not
+ * repeated if it had no effect.
+ */
+const withV2LogCleared = (path, asked, observed) => {
+    const running = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster));
+    const version = running.find((one) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(running, one)) ?? '';
+    const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
+        (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(version) === '3.5' &&
+        (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(path[0].release.version) === '3.6' &&
+        !observed.hosts.every(runsWithTemporaryFlag);
+    if (!isNeeded)
+        return path;
+    const release = {
+        ...asked.release,
+        version,
+        ...(running.every((one) => one === version) && { kept: true }),
+    };
+    return [{ ...asked, release, etcd: withFrequentRaftSnapshots(asked.etcd) }, ...path];
+};
+const runsWithTemporaryFlag = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.value;
+/**
+ * Adds a stop that removes the temporary `--snapshot-count` before a staged upgrade. Otherwise each member
+ * loses that flag with its upgrade, so those that `stop-after` holds back would keep it for days.
+ */
+const withTemporaryFlagRemoved = (path, asked, observed) => {
+    if (asked.stopAfter === undefined)
+        return path;
+    const [first, ...others] = path;
+    const previous = path.at(-2);
+    const stopOn = (version) => ({ ...asked, release: { ...asked.release, version } });
+    if (previous?.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR))
+        return [first, ...others.slice(0, -1), stopOn(previous.release.version), asked];
+    const [version = '', ...mixed] = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersions */ .RI)(observed);
+    const isLeftOver = previous === undefined &&
+        mixed.length === 0 &&
+        (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, asked.release.version) < 0 &&
+        observed.hosts.some(runsWithTemporaryFlag) &&
+        !(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []);
+    return isLeftOver ? [stopOn(version), asked] : path;
+};
+/**
  * Checks whether the upgrade from `release` to `next` needs a raft log without old entries, because `next`
  * fails to start on those that older releases may have left.
  */
-const needsFreshLog = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .HOPS */ .Jq.some((hop) => hop.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(release) && hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(next) && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldLogObstacle */ .dU)(hop, next) !== undefined);
+const needsFreshLog = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .HOPS */ .Jq.some((hop) => hop.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(release) && hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(next) && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldLogObstacle */ .dU)(hop, next) !== undefined);
 const withFrequentRaftSnapshots = (etcd) => ({
     ...etcd,
     args: [...etcd.args.filter(({ name }) => name !== _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.name), _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR],
@@ -13931,8 +14778,8 @@ var settings_tls = __webpack_require__(16887);
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/change/change.ts
-var change = __webpack_require__(2646);
+// EXTERNAL MODULE: ./src/plan/change/change.ts + 2 modules
+var change = __webpack_require__(76903);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
 // EXTERNAL MODULE: ./src/plan/members/new-address.ts
@@ -13977,7 +14824,7 @@ const unusedSettingFindings = (member, host, now) => {
     // `names` marks a certificate that an earlier step of the run will have issued.
     const fits = (file, holder, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(holder, file.text, caPem, now));
     const fitsPeers = adopted.peerCaPem !== '' && fits(files.peerCertificate, asPeer, adopted.peerCaPem);
-    const removeOrRenew = (prefix) => `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run operation: restart; or first renew that certificate in a deploy without tls`;
+    const removeOrRenew = (prefix) => `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run the restart operation; or first renew that certificate in a deploy without tls`;
     return [
         ...(0,findings/* when */.z)(hasTheirs('peer', 'peer-cert-file') && !fitsPeers, {
             what: `a certificate for peers that is not valid for ${asPeer.address} under a CA in --peer-trusted-ca-file`,
@@ -13989,7 +14836,7 @@ const unusedSettingFindings = (member, host, now) => {
         }),
         ...(0,findings/* when */.z)((0,settings_tls/* listensOnlyPlain */.tD)(settings, 'client') && (0,settings_tls/* namesUsersByCertificate */.DY)(settings), {
             what: "--client-cert-auth, which beside plain HTTP lets anybody act under the member's name",
-            next: 'remove --client-cert-auth from its settings, and run operation: restart',
+            next: 'remove --client-cert-auth from its settings, and run the restart operation',
         }),
     ].map(({ what, next }) => ({
         kind: 'tls-with-unused-setting',
@@ -14010,7 +14857,7 @@ const tlsObstacles = (member, host, now) => {
         ...(0,findings/* when */.z)(Boolean((0,cluster_desired/* lastFlag */.p3)(settings, 'listen-client-http-urls')) && (0,settings_tls/* servesPlainClients */.p_)(settings), {
             kind: 'tls-with-http-port',
             problem: 'runs with --listen-client-http-urls, so its client port cannot serve plain HTTP and TLS at once',
-            next: 'point its HTTP clients at the client port, remove that setting, and run operation: restart',
+            next: 'point its HTTP clients at the client port, remove that setting, and run the restart operation',
         }),
         ...unusedSettingFindings(member, host, now),
     ];
@@ -14523,6 +15370,7 @@ const keptInheritance = (desired, { hosts }, present) => {
 /* harmony export */   CM: function() { return /* binding */ resolveRelease; },
 /* harmony export */   G6: function() { return /* binding */ blockNewRisks; },
 /* harmony export */   LM: function() { return /* binding */ withBegunToken; },
+/* harmony export */   bY: function() { return /* binding */ releaseOfCluster; },
 /* harmony export */   ny: function() { return /* binding */ NEW_TOKEN; },
 /* harmony export */   q6: function() { return /* binding */ withKeptFlags; },
 /* harmony export */   sM: function() { return /* binding */ withNewToken; },
@@ -14617,24 +15465,44 @@ const flagAliases = (name) => [
     ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(name === 'log-outputs', 'log-output'),
 ];
 /**
- * Resolves `version`. If it is not set, an existing cluster keeps its release, an unfinished bootstrap keeps
- * the one that it started with, and a new cluster gets the recommended one. Returns findings if members
- * disagree.
+ * Resolves `version`. If it is not set, each member keeps its release, an unfinished bootstrap keeps the one
+ * that it started with, and a new cluster gets the recommended one. Returns findings if that is unclear.
  */
 const resolveRelease = (desired, observed, situation) => {
     if (desired.release.version !== '')
         return { ok: true, release: desired.release, logLine: '' };
     return situation === 'existing'
-        ? releaseOfCluster(desired, observed)
+        ? (releasesOfStagedUpgrade(desired, observed) ?? releaseOfCluster(desired, observed))
         : releaseOfBootstrap(desired, observed);
 };
 const SET_VERSION = 'set version to the release that every member should run';
+const SET_VERSION_OR_STAGE = `${SET_VERSION}, with stop-after if a staged upgrade is to stay where it is`;
+/**
+ * Keeps the different releases that the members run between the stages of an upgrade. Undefined if they run
+ * one release, during a downgrade, or if a member would start a release that no other member is running.
+ */
+const releasesOfStagedUpgrade = (desired, observed) => {
+    const { hosts, cluster } = observed;
+    const versions = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersions */ .RI)(observed);
+    const isClear = (host) => {
+        const runs = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .aw)(host, cluster);
+        const isRunning = cluster?.statuses?.some(({ version }) => version === runs) === true;
+        return isRunning && whyReleaseNotKept(desired, host, runs).length === 0;
+    };
+    if (versions.length < 2 || (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngradeEnabled */ .tc)(observed) || !hosts.every(isClear))
+        return undefined;
+    return {
+        ok: true,
+        release: { ...desired.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), kept: true },
+        logLine: 'version is not set: each member keeps the version that it runs',
+    };
+};
 /**
  * Returns the release that all members run and would start again, or findings if there is none. Half a
  * downgrade is undone, because the consent to it was for one run.
  */
 const releaseOfCluster = (desired, { hosts, cluster }) => {
-    const members = hosts.map((host) => ({ host, runs: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .a)(host, cluster) }));
+    const members = hosts.map((host) => ({ host, runs: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .aw)(host, cluster) }));
     const versions = new Set(members.map(({ runs }) => runs));
     const findings = members.flatMap(({ host, runs }) => {
         const problems = [
@@ -14645,7 +15513,7 @@ const releaseOfCluster = (desired, { hosts, cluster }) => {
             kind: 'version-ambiguous',
             about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(host.member),
             problem: problems.join(', and '),
-            next: SET_VERSION,
+            next: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersions */ .RI)({ hosts, cluster }).length > 1 ? SET_VERSION_OR_STAGE : SET_VERSION,
         });
     });
     const newest = [...versions].sort(_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .compareMinors */ .I2).at(-1) ?? '';
@@ -14795,8 +15663,8 @@ var plan_kind = __webpack_require__(93095);
 var plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
-// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 11 modules
-var planners = __webpack_require__(31317);
+// EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
+var planners = __webpack_require__(87452);
 // EXTERNAL MODULE: ./src/plan/steps/forecast.ts
 var forecast = __webpack_require__(51738);
 // EXTERNAL MODULE: ./src/plan/users/client-access.ts + 1 modules
@@ -14909,7 +15777,7 @@ const userChange = (user, question) => {
 ;// CONCATENATED MODULE: ./src/plan/users/connected-clients.ts
 
 
-const CLOSE_WATCHES = 'to close them, run the operation restart after this deploy';
+const CLOSE_WATCHES = 'to close them, run the restart operation after this deploy';
 /**
  * Warns of watches that outlive their permission. etcd checks it only when a watch is created
  * (server/etcdserver/api/v3rpc/watch.go, isWatchPermitted).
@@ -15030,7 +15898,9 @@ const planUsers = (desired, observed) => {
     const endsOn = desired.authentication ?? seen.isOn;
     const work = usersWorkOf(desired, observed, { seen, authConfigs });
     const { changes, switches } = work;
-    const { version } = desired.release;
+    // Between the stages of an upgrade, some members run an older release than the requested one.
+    const running = observed.cluster?.statuses?.map((status) => status.version) ?? [];
+    const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, ...running]);
     const hasWork = changes.length + switches.length > 0;
     const auth = { authConfigs, seen, endsOn, changes };
     const access = (0,client_access/* checkClientAccess */.W)(desired, auth);
@@ -15040,7 +15910,7 @@ const planUsers = (desired, observed) => {
             kind: 'release-before-users',
             about: (0,plan/* aboutInput */.qj)('version'),
             problem: `the members of etcd ${version} can end up with different data once authentication is on`,
-            next: `set version to ${FIRST_SOUND_RELEASE} or later; the same run then sets up the users`,
+            next: `set version to ${FIRST_SOUND_RELEASE} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
         }),
         ...missingProgramFindings(observed, work),
         ...(0,client_auth/* lockOutFindings */.u0)(desired, auth),
@@ -15089,7 +15959,7 @@ const refusalOfUnreadUsers = (observed) => {
         kind: 'users-unread',
         about: plan/* ABOUT_CLUSTER */.Dw,
         problem: `its users cannot be read: ${observed.usersUnread ?? 'no member answers'}`,
-        next: 'check it with operation health, then run again',
+        next: 'check it with the health operation, then run again',
     };
     return (0,blocked/* blocked */.Z5)('users and authentication cannot be compared with the inputs', {
         findings: denied.length > 0 ? denied : [unread],
@@ -15181,9 +16051,12 @@ const withoutComparedPasswords = (observed) => {
 /* harmony export */   wd: function() { return /* binding */ stoppedForGood; }
 /* harmony export */ });
 /* unused harmony export idleDependentWarnings */
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(74445);
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
+/** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
+
 
 
 
@@ -15204,32 +16077,32 @@ const STARTING = [
 /** Returns the members whose etcd stays stopped after these stages. */
 const stoppedForGood = (stages) => {
     // A restore also switches the hosts that leave, but its verdict is only about those that stay.
-    const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'verify');
-    const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
-    return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
+    const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'verify');
+    const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
+    return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
 };
 const startedByCancel = (stages) => stages.flatMap(({ kind, items }) => kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : []);
 /**
  * Returns the members that these stages start and leave running. The units that depend on them must run
  * afterwards too.
  */
-const startedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, ...STARTING), ...startedByCancel(stages)])].filter((member) => !stoppedForGood(stages).includes(member));
+const startedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, ...STARTING), ...startedByCancel(stages)])].filter((member) => !stoppedForGood(stages).includes(member));
 /** Returns the members that these stages stop for longer than a restart. */
 const pausedIn = (stages) => [
-    ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
+    ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
     ...stages.flatMap(({ kind, items }) => kind === 'make-ready' ? items.flatMap(({ act, member }) => (act === 'clear' ? member : [])) : []),
 ];
 /**
  * Returns the names of units for a message: sorted, on one line, and cut to a limit. Control characters are
  * made harmless, because the names come from a host.
  */
-const listUnits = (units) => (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .visibleLine */ .P8)([...units].sort().join(', '), 1000);
+const listUnits = (units) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .visibleLine */ .P8)([...units].sort().join(', '), 1000);
 const effectOnRunningDependents = (stages, member) => {
     if (stoppedForGood(stages).includes(member))
         return 'stopped with etcd, and not started again';
     if (pausedIn(stages).includes(member))
         return 'stopped with etcd, and started again once it is back';
-    return (0,_stage_js__WEBPACK_IMPORTED_MODULE_0__/* .membersIn */ .Jp)(stages, 'roll', 'restart', 'bootstrap').includes(member)
+    return (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'roll', 'restart', 'bootstrap').includes(member)
         ? 'restarted with etcd'
         : undefined;
 };
@@ -15237,8 +16110,8 @@ const dependentEffects = (stages, hosts) => hosts.flatMap(({ member, service: { 
     const fate = effectOnRunningDependents(stages, member);
     const stopped = notedDependents.filter((unit) => !dependents.includes(unit));
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(fate !== undefined && dependents.length > 0, `${member}: ${listUnits(dependents)} will be ${fate}`),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(stopped.length > 0 && startedIn(stages).includes(member), `${member}: ${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(fate !== undefined && dependents.length > 0, `${member}: ${listUnits(dependents)} will be ${fate}`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(stopped.length > 0 && startedIn(stages).includes(member), `${member}: ${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`),
     ];
 });
 /**
@@ -15249,7 +16122,7 @@ const dependentEffects = (stages, hosts) => hosts.flatMap(({ member, service: { 
 const idleDependentWarnings = (stages, hosts) => hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
     const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit));
     return idle.length > 0 && startedIn(stages).includes(member)
-        ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with systemctl start: ${listUnits(idle)}`
+        ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${idle.toSorted()}`}`
         : [];
 });
 /** Returns a warning for each host with units that an earlier run has started in vain. */
@@ -15330,7 +16203,7 @@ const flagsDroppedFrom = (asked, observed, member) => {
     if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !isTheirs))
         return [];
     const flagsAfter = isTheirs
-        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .servedVersion */ .a)(host, observed.cluster))
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .servedVersion */ .aw)(host, observed.cluster))
         : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member);
     return running.flatMap(({ name, value, from }) => {
         // Our unit has only flags, and leaves the variables around it as they are.
@@ -15849,4 +16722,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e9a03bb947452f2410678bf384a7f57aedb69aa5a94467f77541dc81faa4b50f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');
