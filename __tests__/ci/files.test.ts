@@ -151,6 +151,11 @@ describe('the dotenv file for GitLab', () => {
     expect(formatDotenv(outputs, SHELL).leftOut).toEqual([])
   })
 
+  it.each(['[]', 'null'])('gives up no other value for remaining=%s', (remaining) => {
+    const others = Array.from({ length: 20 }, (_, index) => [`output-${index}`, 'a value'] as const)
+    expect(formatDotenv(new Map([...others, ['remaining', remaining]]), GITLAB).leftOut).toEqual([])
+  })
+
   it('has at most 20 variables: it drops empty outputs first, then the longest, and reports those', () => {
     const outputs = new Map(
       Array.from({ length: 24 }, (_, at) => [`v-${at}`, at % 12 === 0 ? '' : 'x'.repeat(at)] as const),

@@ -35,6 +35,9 @@ export const GITLAB: DotenvForm = {
  */
 const PREFIX = 'ETCD_DEPLOY_OUTPUT_'
 
+/** Outputs that are set even in runs that have nothing to list in them. */
+const LISTS = ['snapshots', 'findings', 'remaining']
+
 /**
  * Formats outputs as lines `ETCD_DEPLOY_OUTPUT_NAME=value`. If the file is too large, the longest values are
  * emptied. If there are too many lines, empty ones are dropped first, then the longest. `leftOut` names the
@@ -47,7 +50,7 @@ export const formatDotenv = (
   const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]))
   // Lines that say nothing must not take the place, or the bytes, of a value.
   const blank = [...outputs].filter(
-    ([name, value]) => value === '' || (['snapshots', 'findings'].includes(name) && value === '[]'),
+    ([name, value]) => value === '' || (LISTS.includes(name) && ['[]', 'null'].includes(value)),
   )
   for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines))) lines.delete(name)
   const leftOut: string[] = []

@@ -146,6 +146,7 @@ const EMPTY = [
   'downtime-ms',
   'clusters',
   'waves',
+  'remaining',
   'diagnosis',
   'findings',
   'metrics',
