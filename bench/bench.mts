@@ -19,7 +19,7 @@ import { machineSpecs } from './machine.js'
 import { measureOperations } from './operations.js'
 import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
-import { readWish, type Wish } from './wish.js'
+import { readWish, type Wish } from './options.js'
 
 /** Patch releases of one minor version, so that the benchmark can upgrade and downgrade between them. */
 const VERSIONS = ['3.5.30', '3.5.16'] as const

@@ -7,7 +7,7 @@ import type { Lab } from '../lab/lab.js'
 import type { RollPhase } from '../src/cluster/roll/phase.js'
 import type { Outcome } from '../src/report/outcome.js'
 import { type Bundles, expectRolled, inTurn } from './bundles.js'
-import type { Doors } from './doors.js'
+import type { Doors } from './ssh-routes.js'
 import type { BigRoll } from './result.js'
 
 const WRITE_EVERY_MS = 10

@@ -9,7 +9,7 @@ import {
   inTurn,
   type MeasuredRun,
 } from './bundles.js'
-import type { Doors } from './doors.js'
+import type { Doors } from './ssh-routes.js'
 import type { Floor } from './floor.js'
 import type { Case, Measured } from './result.js'
 

@@ -8,7 +8,7 @@ import { outcome } from '../__tests__/report/samples.js'
 import type { Lab } from '../lab/lab.js'
 import { BUNDLE } from '../lab/runner.js'
 import { renderReportJson } from '../src/report/json.js'
-import { delayed } from './doors.js'
+import { delayed } from './ssh-routes.js'
 import { median, ratios, spread } from './figures.js'
 
 /** The fleet benchmarks: what each compares, and the highest allowed ratio. */

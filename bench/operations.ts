@@ -5,13 +5,13 @@ import { type Bundles, bundlesOf } from './bundles.js'
 import { measureCases } from './cases.js'
 import { measureChanges } from './changes.js'
 import type { Checkpoint } from './checkpoint.js'
-import { delayed, straight } from './doors.js'
+import { delayed, straight } from './ssh-routes.js'
 import { floorOf } from './floor.js'
 import { measureKeys } from './keys.js'
 import { describeMachine, stolenPercent, type Ticks, watchTicks } from './machine.js'
 import { measureRestore } from './restore.js'
 import type { Measured, Result } from './result.js'
-import type { Wish } from './wish.js'
+import type { Wish } from './options.js'
 
 export interface Setting {
   readonly lab: Lab

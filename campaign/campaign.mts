@@ -8,12 +8,12 @@ import { parseArgs } from 'node:util'
 import { labUp } from '../lab/lab.js'
 import { type Chain, chainsOf, NAMES } from './chains.js'
 import type { Ground } from './cluster.js'
-import { IGNORABLE } from './harm.js'
+import { IGNORABLE } from './violations.js'
 import { asPlayed, type Outcome, playChain } from './play.js'
 import { bundleWithout, RULES } from './rules.js'
 import { shorten } from './shorten.js'
 import { type Result, tally } from './tally.js'
-import { HOSTS } from './wanted.js'
+import { HOSTS } from './desired-state.js'
 
 const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] [--only NAME,...]
                        [--action FOLDER [--ignore JUDGE,...] | --without RULE] [--shorten N]

@@ -6,7 +6,7 @@ import type { FormName } from '../lab/layouts/lay-out.js'
 import { type FaultName, FAULTS } from './faults.js'
 import { OPERATION_NAMES, type OperationName } from './operations.js'
 import { type Random, randomOf } from './random.js'
-import { WISHES, type WishName } from './wishes.js'
+import { WISHES, type WishName } from './requested-changes.js'
 
 export interface Step {
   readonly operation: OperationName

@@ -1,5 +1,5 @@
 /**
- * The clients that use the cluster throughout a chain. They only record what they see; judges.ts checks it.
+ * The clients that use the cluster throughout a chain. They only record what they see; checkers.ts checks it.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { below, type Connection, connectionTo, headerOf, isTimeout, type Way } from './etcd.js'

@@ -9,7 +9,7 @@ import { labAuthority, type Pair } from '../lab/layouts/authority.js'
 import type { StartOptions } from '../lab/runner.js'
 import { type Clients, startClients } from './clients.js'
 import { type Connection, connectionTo, type Way } from './etcd.js'
-import { HOSTS, type Texts, type Wanted } from './wanted.js'
+import { HOSTS, type Texts, type Wanted } from './desired-state.js'
 
 /** What all chains of a campaign share. */
 export interface Ground {

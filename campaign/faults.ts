@@ -6,7 +6,7 @@ import type { Cluster } from './cluster.js'
 import { powerOn } from './hosts.js'
 import { type Job, runJob, startJob, WITHOUT_PLAN } from './jobs.js'
 import type { Random } from './random.js'
-import { HOSTS } from './wanted.js'
+import { HOSTS } from './desired-state.js'
 
 /** The context of a fault: a command has reached a host, and is held there. */
 interface Moment {

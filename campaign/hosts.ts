@@ -1,7 +1,7 @@
 /** Direct changes to the hosts, which simulate an administrator or an accident. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lab } from '../lab/lab.js'
-import { DISKS } from './wanted.js'
+import { DISKS } from './desired-state.js'
 
 const DISK_SIZE = '4G'
 

@@ -5,8 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { type RunResult, start, type StartedRun, type StartOptions } from '../lab/runner.js'
 import type { Cluster } from './cluster.js'
-import { Harm } from './harm.js'
-import { HOSTS, type Texts, type Wanted, withInputs } from './wanted.js'
+import { Harm } from './violations.js'
+import { HOSTS, type Texts, type Wanted, withInputs } from './desired-state.js'
 
 /** One job of a workflow. */
 export interface Job {

@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { FAILS_AT_START, START_FAILURE } from '../lab/start-failure.js'
 import type { Backup, Cluster } from './cluster.js'
 import { below, headerOf } from './etcd.js'
-import { Harm } from './harm.js'
+import { Harm } from './violations.js'
 import { eventually, loseData, reinstall, releasesOf, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
-import { FIXED, judgeBackup, judgeDiagnosis, judgeStage, reportsUnreadDatabase } from './judges.js'
+import { FIXED, judgeBackup, judgeDiagnosis, judgeStage, reportsUnreadDatabase } from './checkers.js'
 import type { Random } from './random.js'
-import { hasOwnLayout, spareHosts, withInputs } from './wanted.js'
-import { type Wish, WISHES, type WishName } from './wishes.js'
+import { hasOwnLayout, spareHosts, withInputs } from './desired-state.js'
+import { type Wish, WISHES, type WishName } from './requested-changes.js'
 
 export interface Operation {
   /** The values of the input `operation` that it uses. */

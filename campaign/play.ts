@@ -7,13 +7,13 @@ import type { Chain } from './chains.js'
 import { Cluster, type Ground } from './cluster.js'
 import { headerOf } from './etcd.js'
 import { disturbJob } from './faults.js'
-import { Harm, type Judge } from './harm.js'
+import { Harm, type Judge } from './violations.js'
 import { reinstall, releasesOf, startDependent } from './hosts.js'
 import { DEPLOY, finishJob } from './jobs.js'
-import { FIXED_KEYS, judgeMemberIds, judgeService, SNAPSHOT_DIR, SNAPSHOTS_KEPT } from './judges.js'
+import { FIXED_KEYS, judgeMemberIds, judgeService, SNAPSHOT_DIR, SNAPSHOTS_KEPT } from './checkers.js'
 import { randomOf } from './random.js'
 import { type Played, playStep } from './step.js'
-import { HOSTS, OWN_SETTINGS, withInputs } from './wanted.js'
+import { HOSTS, OWN_SETTINGS, withInputs } from './desired-state.js'
 
 /** How a chain has ended. */
 export interface Outcome {

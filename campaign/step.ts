@@ -2,7 +2,7 @@
 import type { Step } from './chains.js'
 import type { Cluster } from './cluster.js'
 import { type Disturbance, disturbJob, type FaultName, FAULTS } from './faults.js'
-import { Harm } from './harm.js'
+import { Harm } from './violations.js'
 import { eventually, reinstall, startDependent } from './hosts.js'
 import {
   advisedFirst,
@@ -14,10 +14,10 @@ import {
   runJob,
   WITHOUT_PLAN,
 } from './jobs.js'
-import { judgeService, judgeStep } from './judges.js'
+import { judgeService, judgeStep } from './checkers.js'
 import { type Operation, type OperationName, OPERATIONS } from './operations.js'
 import { type Random, randomOf } from './random.js'
-import { backTo, hasOwnLayout, HOSTS, type Wanted } from './wanted.js'
+import { backTo, hasOwnLayout, HOSTS, type Wanted } from './desired-state.js'
 
 /**
  * What actually ran in a step. It can differ from the chain if an operation does not apply to the cluster.

@@ -1,4 +1,4 @@
-import type { CommandLine } from './command-line/words.js'
+import type { CommandLine } from './command-line/arguments.js'
 import { main } from './main.js'
 import { clusterNamesToComplete } from './terminal/cluster-names.js'
 

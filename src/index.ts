@@ -3,7 +3,7 @@ import { isatty } from 'node:tty'
 import { version } from '../package.json'
 import { detectSystem, isInCi } from './ci/port.js'
 import { answerWithoutRun } from './command-line/help.js'
-import { parseProgramArguments } from './command-line/words.js'
+import { parseProgramArguments } from './command-line/arguments.js'
 import { whyNodeTooOld } from './old-node.js'
 
 const failToStart = (message: string): void => {

@@ -5,7 +5,7 @@ import { sh } from '../../src/host/scripts.js'
 import type { Site } from '../../src/host/site.js'
 import { connectFailure } from '../../src/ssh/connect-failure.js'
 import { rejectedPasswordFailure } from '../../src/ssh/sudo-failure.js'
-import { type ConnectTrouble, TroubleError } from '../../src/ssh/trouble.js'
+import { type ConnectTrouble, TroubleError } from '../../src/ssh/failure-kinds.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 
 /** The result of one poll: the host's answer, or a lost connection and the result of the next login. */

@@ -43,7 +43,7 @@ describe('the operations of the campaign', () => {
     const { inputs } = parse(readFileSync('action.yml', 'utf8')) as { inputs: object }
     expect(
       [...changed, ...Object.values(UNCHANGED).join(' ').split(' ')].sort(),
-      'list a new input in UNCHANGED, or change it in campaign/wishes.ts',
+      'list a new input in UNCHANGED, or change it in campaign/requested-changes.ts',
     ).toEqual(Object.keys(inputs).sort())
   })
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { answerWithoutRun } from '../../src/command-line/help.js'
-import { parseProgramArguments } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { Failure } from '../../src/failure.js'
 import { readInputs } from '../../src/inputs/read.js'
 import { collectInputTexts, userKnownHosts } from '../../src/inputs/source.js'

@@ -3,7 +3,7 @@ import { readAction, readGroups } from '../../script/generators/action-tables.js
 import { OPERATION_WORDS } from '../../src/cluster/operations.js'
 import { answerWithoutRun } from '../../src/command-line/help.js'
 import { inputsUsedBy } from '../../src/command-line/inputs-used.js'
-import { COMMANDS, INIT_FLAGS, parseProgramArguments } from '../../src/command-line/words.js'
+import { COMMANDS, INIT_FLAGS, parseProgramArguments } from '../../src/command-line/arguments.js'
 import { HIDDEN_INPUTS, INPUT_NAMES } from '../../src/inputs/table.js'
 import { ACTION_YML } from '../inputs/setting.js'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { INIT_FLAGS, parseProgramArguments } from '../../src/command-line/words.js'
+import { INIT_FLAGS, parseProgramArguments } from '../../src/command-line/arguments.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
 import { readPage } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'

@@ -5,7 +5,7 @@ import type { ClusterView, RollListener, RollTask, ClusterDriver } from '../../s
 import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
 import { mentioning } from '../plan/findings.js'
-import { CLUSTER_ID } from '../simulation/look.js'
+import { CLUSTER_ID } from '../simulation/observe.js'
 import { defaultAdvice, failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const MIB = 1024 ** 2

@@ -5,7 +5,7 @@ import { wordsForTask } from '../../src/engine/stop.js'
 import { Failure } from '../../src/failure.js'
 import { OpenFailure } from '../../src/ssh/port.js'
 import { mentioning } from '../plan/findings.js'
-import { CLUSTER_ID } from '../simulation/look.js'
+import { CLUSTER_ID } from '../simulation/observe.js'
 import { defaultAdvice, failureOf, missingLink, POLICY, setUp } from './rolling.fixture.js'
 
 type Members = Readonly<Record<string, Partial<RollTask['members'][number]>>>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterView, RollTask, ClusterDriver } from '../../src/engine/port.js'
 import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
-import { CLUSTER_ID } from '../simulation/look.js'
+import { CLUSTER_ID } from '../simulation/observe.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 type Left = Awaited<ReturnType<NonNullable<ClusterDriver['leftChange']>>>

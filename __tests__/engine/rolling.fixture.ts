@@ -6,7 +6,7 @@ import { createState } from '../../src/engine/work.js'
 import { mentioning } from '../plan/findings.js'
 import { Cluster } from '../simulation/cluster.js'
 import type { Behaviour, Build } from '../simulation/host.js'
-import { CLUSTER_ID } from '../simulation/look.js'
+import { CLUSTER_ID } from '../simulation/observe.js'
 import { QUIET } from '../simulation/scenario.js'
 import { startRun } from '../simulation/world.js'
 
@@ -78,7 +78,7 @@ export const defaultAdvice = (cancelled = false): string | undefined => {
   return rollFailure(work, { what: '', cancelled }).facts.next
 }
 
-/** Matches the reason for a missing link to that member. judge-links.test.ts checks its wording. */
+/** Matches the reason for a missing link to that member. check-links.test.ts checks its wording. */
 export const missingLink = (to: string): unknown => mentioning('connection', to, '"dial"')
 
 /** Returns an `observe` in which the link from one member to another is down in that direction only. */

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { sh } from '../../src/host/scripts.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 /** A stub systemctl. The file `UNIT` holds the unit's state, and a start copies `UNIT.next` over it. */
 const SYSTEMCTL = `#!/bin/sh

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { sh } from '../../src/host/scripts.js'
 import { localSession } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 /** A stub systemctl that reports every service as loaded and stopped. */
 const SYSTEMCTL = `#!/bin/sh

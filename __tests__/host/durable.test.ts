@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSyn
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { shellScript } from '../../script/generators/shell-json.js'
 import { localSession, SHELLS, SYNC } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
   let root: string

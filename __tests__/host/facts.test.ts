@@ -9,7 +9,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { type FactsRequest, readFacts as readHost } from '../../src/host/facts.js'
 import type { Site } from '../../src/host/site.js'
 import { type LocalSession, localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 let folder: string

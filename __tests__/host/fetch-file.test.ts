@@ -7,7 +7,7 @@ import { Failure } from '../../src/failure.js'
 import { fetchFile, type Seal } from '../../src/host/snapshot.js'
 import type { Command } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 let folder: string
 beforeEach(() => {

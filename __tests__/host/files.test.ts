@@ -9,7 +9,7 @@ import { type FileToPut, putFiles } from '../../src/host/files.js'
 import type { Command } from '../../src/ssh/port.js'
 import { IS_LONG_RUN } from '../long.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 const owner = execFileSync('id', ['-un'], { encoding: 'utf8' }).trim()
 let folder: string

@@ -5,7 +5,7 @@ import { sh } from '../../src/host/scripts.js'
 import { parseServiceState } from '../../src/host/service.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 const USER = userInfo().username
 

@@ -6,7 +6,7 @@ import { streamKeySizes } from '../../src/host/diagnosis.js'
 import { boltFile, type Revision, VALUE_BYTE } from '../etcd/bolt-file.js'
 import { BIG_ENDIAN_SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const revisions = fc.array(

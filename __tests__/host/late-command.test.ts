@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { readdirSync, rmSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
 import { memberPrefix } from '../../src/host/as-member.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 test.skipIf(process.getuid?.() !== 0)(
   'a command that outlives its run does not recreate its temporary directory',

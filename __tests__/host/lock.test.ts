@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { type HeldLock, holdLock } from '../../src/host/lock.js'
 import type { Command } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 const info = { run: 'https://ci/run "7"', actor: "o'neil", since: '2026-11-23T08:00:00Z' }
 let folder: string

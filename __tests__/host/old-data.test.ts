@@ -5,7 +5,7 @@ import { removeOldFolder } from '../../src/host/old-data.js'
 import { findSnapshotOnHost, inspectSnapshot } from '../../src/host/stored-snapshots.js'
 import { oldDataOn } from '../../src/observe/old-data.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 const OLD = 'member.removed-a1-20261201T030000Z'
 const LINK = 'member.removed-a2-20261201T030000Z'

@@ -21,7 +21,7 @@ import { armRevert, disarmRevert, revertNow } from '../../src/host/revert.js'
 import { type NextFiles, stageNext, swapStaged } from '../../src/host/roll.js'
 import { changeState } from './change-state.js'
 import { localSession } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 import { stubSystemd } from './stub-systemd.js'
 

@@ -18,7 +18,7 @@ import { cgroupOwner, parseEtcds } from '../../src/host/parse-etcds.js'
 import { sh } from '../../src/host/scripts.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession, SHELLS } from './local-session.js'
-import { SOMEBODY } from './somebody.js'
+import { SOMEBODY } from './unprivileged-user.js'
 
 describe('cgroupOwner', () => {
   const units: readonly [name: string, cgroup: string, unit: string][] = [

@@ -87,13 +87,13 @@ describe.each(SHELLS)('portable shell functions under $name', ({ argv }) => {
   it('the architecture warning of etcd 3.4 on arm64 is not parsed as its version', async () => {
     const notice = 'running etcd on unsupported architecture "arm64" since ETCD_UNSUPPORTED_ARCH is set'
     const lines = `'${notice}' 'etcd Version: 3.4.45' 'Git SHA: 0'`
-    const { stdout } = await run(`. lib/any-machine.sh\nprintf '%s\\n' ${lines} | version_line`)
+    const { stdout } = await run(`. lib/unsupported-arch.sh\nprintf '%s\\n' ${lines} | version_line`)
     expect(stdout).toBe('etcd Version: 3.4.45\n')
   })
 
   it('skips the protobuf warning of later 3.4 releases when it reads the version', async () => {
     const lines = `'WARNING: Package "generator" is deprecated.' '\tA future release' '' 'etcd Version: 3.4.45'`
-    const { stdout } = await run(`. lib/any-machine.sh\nprintf '%s\\n' ${lines} | version_line`)
+    const { stdout } = await run(`. lib/unsupported-arch.sh\nprintf '%s\\n' ${lines} | version_line`)
     expect(stdout).toBe('etcd Version: 3.4.45\n')
   })
 })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { pruneReleases } from '../../src/host/release.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 let folder: string

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { putUnit } from '../../src/host/files.js'
 import type { HostSession } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 let folder: string

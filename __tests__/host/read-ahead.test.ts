@@ -4,7 +4,7 @@ import { totalmem } from 'node:os'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { preloadDatabase } from '../../src/host/read-ahead.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const DB = 'data/member/snap/db'

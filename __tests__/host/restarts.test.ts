@@ -16,7 +16,7 @@ import { unwantedServicesFile } from '../../src/plan/restart/neighbours.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 /** The real programs that the scripts may use. Programs that report on packages and disks are stubs. */
 const TOOLS =

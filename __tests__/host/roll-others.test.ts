@@ -4,7 +4,7 @@ import { dirname } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { SHELLS } from './local-session.js'
 import { oneMember } from './one-member.js'
-import { processOf } from './somebody.js'
+import { processOf } from './unprivileged-user.js'
 
 let host: ReturnType<typeof oneMember>
 let other: ChildProcess

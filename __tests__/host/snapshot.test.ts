@@ -16,7 +16,7 @@ import { checkSnapshot, discardSnapshot, keepSnapshot, prepareSnapshot } from '.
 import { listSnapshots, protectSnapshot, unprotectSnapshots } from '../../src/host/stored-snapshots.js'
 import { IS_LONG_RUN } from '../long.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 let folder: string
 beforeEach(() => {

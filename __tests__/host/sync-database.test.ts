@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { syncDatabase } from '../../src/host/sync-database.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 describe.each(SHELLS)('syncDatabase under $name', ({ argv }) => {
   it('syncs the database directory, and returns the reason if it is missing or not a directory', async () => {

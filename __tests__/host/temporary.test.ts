@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { withScratchFolder } from '../../src/host/scratch-member.js'
 import { removeTemporary } from '../../src/host/temporary.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const TEMPORARY = [

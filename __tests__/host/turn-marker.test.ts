@@ -14,7 +14,7 @@ import { changed } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
 import { localSession, SHELLS } from './local-session.js'
 import { oneMember } from './one-member.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const USER = userInfo().username

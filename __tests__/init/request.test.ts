@@ -11,7 +11,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
-import { parseProgramArguments } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { writeNewFiles } from '../../src/init/files.js'
 import { readInitRequest } from '../../src/init/request.js'
 import { findRoute } from '../../src/terminal/ssh-route.js'

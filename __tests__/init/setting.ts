@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { onTestFinished } from 'vitest'
-import { parseProgramArguments } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { writeNewFiles } from '../../src/init/files.js'
 import { describeInRepository } from '../../src/init/repository.js'
 import type { InputTexts } from '../../src/init/decisions.js'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { parseProgramArguments } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { LISTS } from '../../src/inputs/empty-items.js'
 import { collectInputTexts } from '../../src/inputs/source.js'

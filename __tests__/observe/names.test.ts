@@ -8,7 +8,7 @@ import type { ClusterObserved } from '../../src/cluster/observed.js'
 import { observeUnresolvedNames } from '../../src/observe/names.js'
 import { unresolvedNameFindings } from '../../src/plan/checks/names.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/own-folder.js'
+import { ownFolder } from '../host/private-directory.js'
 import { siteOf } from '../host/site.js'
 import * as w from '../plan/world.js'
 

@@ -6,7 +6,7 @@ import { memberRowsOn, observeRaftMembers } from '../../src/observe/raft-members
 import { GROWN } from '../etcd/database.fixture.js'
 import { snapshotFile } from '../etcd/raft-snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/own-folder.js'
+import { ownFolder } from '../host/private-directory.js'
 import { siteOf } from '../host/site.js'
 
 const OLD = { voters: ['1', '3'], learners: [] }

@@ -9,7 +9,7 @@ import { prepareSource, type SourceContext } from '../../src/run/restore/source.
 import { newRun, type NewRun, type Run } from '../../src/run/run.js'
 import { altered, BIG_ENDIAN_SNAPSHOT, SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/own-folder.js'
+import { ownFolder } from '../host/private-directory.js'
 import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
 
 const digest = (bytes: Uint8Array): Buffer => createHash('sha256').update(bytes).digest()

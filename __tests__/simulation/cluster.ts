@@ -2,7 +2,7 @@ import { createHost, entriesOf, isOlder, noteHealth, quorumIn, replicate } from 
 import { restartsOnRevert, restoreFiles } from './host.js'
 import type { Build, Host } from './host.js'
 import { elect, handOver } from './leadership.js'
-import { foundLife, hasWal, lifeFor, type Life } from './lives.js'
+import { foundLife, hasWal, lifeFor, type Life } from './incarnations.js'
 import { boot, hasParted, notify, part } from './machine.js'
 import {
   areLinked,

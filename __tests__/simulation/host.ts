@@ -1,5 +1,5 @@
 import { quorumOf } from '../../src/cluster/member.js'
-import type { Life } from './lives.js'
+import type { Life } from './incarnations.js'
 import { freshRaft, type Raft } from './raft.js'
 
 /** How a build of etcd (binary, flags, certificates: anything that a roll changes) behaves once started. */
@@ -145,7 +145,7 @@ export const restoreFiles = (host: Host): void => {
 export const restartsOnRevert = ({ kept, process, notedPid }: Host): boolean =>
   kept !== undefined && process?.pid !== notedPid
 
-/** What left-change.sh prints. */
+/** What unconfirmed-change.sh prints. */
 export const leftChangeOf = (host: Host): 'same-process' | 'started' | undefined => {
   if (host.timerAt === undefined) return undefined
   if (!restartsOnRevert(host)) return 'same-process'

@@ -1,6 +1,6 @@
 import { AUTO_RESTART_MS, type Cluster } from './cluster.js'
 import { type Host, restoreFiles } from './host.js'
-import { heldOf } from './lives.js'
+import { heldOf } from './incarnations.js'
 import { areLinked } from './raft.js'
 
 /** Replaces the disk of a running member with an empty one. systemd then restarts the member. */

@@ -5,7 +5,7 @@ import { Failure } from '../../src/failure.js'
 import { stageKindsOf } from '../../src/plan/stages/planners.js'
 import type { Cluster } from './cluster.js'
 import type { Host } from './host.js'
-import { CLUSTER_ID, peerUrlOf } from './look.js'
+import { CLUSTER_ID, peerUrlOf } from './observe.js'
 import { isSaved, saveSnapshots, worksOf } from './raft.js'
 import { finishTurnsStage, withHooks } from './turns.js'
 

@@ -17,7 +17,7 @@ import { issueForMembers } from '../pki/issue-for-members.js'
 import { authorityOf } from '../pki/members.js'
 import { actsOf, blockedOf, readyOf } from '../plan/acts.js'
 import { expectWording, mentioning } from '../plan/findings.js'
-import { situation } from '../plan/restore/scenes.js'
+import { situation } from '../plan/restore/fixtures.js'
 import { carryOut, clusterBefore, inputsFor, look, type Model, type Wishes } from '../plan/steps/model.js'
 import * as w from '../plan/world.js'
 

@@ -19,7 +19,7 @@ import { changed, cluster, running } from '../plan/change/worlds.js'
 import { lookWith } from '../plan/members/interrupted.js'
 import { rows, worldOf } from '../plan/members/worlds.js'
 import { lost, waits, world } from '../plan/recovery/worlds.js'
-import * as restore from '../plan/restore/scenes.js'
+import * as restore from '../plan/restore/fixtures.js'
 import { writesOfRun } from '../plan/steps/writes.js'
 import * as w from '../plan/world.js'
 

@@ -26,7 +26,7 @@ import {
 } from '../../src/host/release.js'
 import type { Command } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from '../host/local-session.js'
-import { ownFolder } from '../host/own-folder.js'
+import { ownFolder } from '../host/private-directory.js'
 
 let archives: string
 let folder: string

@@ -7,8 +7,8 @@ import { holdLock } from '../../src/host/lock.js'
 import type { HeldCommand } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { OLDER_LOCK_SCRIPT } from '../host/older-lock-script.js'
-import { ownFolder } from '../host/own-folder.js'
-import { processOf } from '../host/somebody.js'
+import { ownFolder } from '../host/private-directory.js'
+import { processOf } from '../host/unprivileged-user.js'
 
 const info = { run: 'https://ci/run/7', actor: 'octocat', since: '2026-11-23T08:00:00Z' }
 let folder: string

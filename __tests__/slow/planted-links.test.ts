@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { correctKeyAndEnableService } from '../../src/host/files.js'
 import { discardSnapshot } from '../../src/host/snapshot.js'
 import { siteOf } from '../host/site.js'
-import { type Host, hostFor, saved, snapshots, WORKS } from '../host/works.js'
+import { type Host, hostFor, saved, snapshots, WORKS } from '../host/operations.js'
 
 /** A non-root user that exists on every system. */
 const SOMEBODY = 1

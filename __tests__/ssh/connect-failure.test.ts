@@ -8,7 +8,7 @@ import {
   type LoginAttempt,
   type LoginEnding,
   TroubleError,
-} from '../../src/ssh/trouble.js'
+} from '../../src/ssh/failure-kinds.js'
 import { failureOf } from './open.js'
 import { userKey } from './server.js'
 

@@ -3,7 +3,7 @@ import { connect as netConnect, type AddressInfo, type Socket } from 'node:net'
 import ssh2, { type AuthenticationType, type Connection, type ParsedKey, type ServerChannel } from 'ssh2'
 import { ROOT_PATH } from './as-root.js'
 import { openSshKey, parsed } from './keys.js'
-import { closeSession, passComplaints, refuse, sayAndClose } from './server-words.js'
+import { closeSession, passComplaints, refuse, sayAndClose } from './server-messages.js'
 
 export interface TestServerOptions {
   readonly hostKeys?: readonly string[]

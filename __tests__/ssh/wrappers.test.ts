@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { Failure } from '../../src/failure.js'
-import { isOutputSafeToLog } from '../../src/host/harmless.js'
+import { isOutputSafeToLog } from '../../src/host/loggable-output.js'
 import { sh } from '../../src/host/scripts.js'
 import type { Command, CommandResult, HostSession } from '../../src/ssh/port.js'
 import { withCancellation, withTranscript } from '../../src/ssh/wrappers.js'

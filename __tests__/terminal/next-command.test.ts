@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { parseProgramArguments } from '../../src/command-line/words.js'
+import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import type { AdvisedRun } from '../../src/failure.js'
 import { collectInputTexts } from '../../src/inputs/source.js'
 import { makeRedactor } from '../../src/report/redact.js'

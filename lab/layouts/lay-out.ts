@@ -9,7 +9,7 @@ import { labAuthority, type Pair } from './authority.js'
 import { docker, staticPod } from './containers.js'
 import { type Entry, type Form, type Installation, type MemberPlaces, quote, url } from './form.js'
 import { autobase, autoTls, hostNames, plainHttp, rpm } from './guides.js'
-import { motley } from './motley.js'
+import { motley } from './heterogeneous.js'
 import { byHand, configFile, debian, etcdadm, kubeasz, kubespray } from './services.js'
 
 /** The layouts that need their own tests, because they lack a CA, a direct start, IP addresses or peers. */

@@ -37,7 +37,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   [/^src\/(engine|ssh|host\/sh\/(lib|facts))\//, SHARDS],
   [/^src\/.*(restore|snapshot|keys|scratch|destroy|defrag|backup)/, ['data']],
   [
-    /^src\/(plan\/(adopted|new-layout|unset-inputs|locate)\/|.*(places|etcds)|etcd\/(drop-in\/|.*-start|settings\/config-))/,
+    /^src\/(plan\/(adopted|new-layout|unset-inputs|locate)\/|.*(places|old-data-paths|etcds)|etcd\/(drop-in\/|.*-start|settings\/config-))/,
     ['adopted', 'data'],
   ],
   [/^src\/(plan\/members\/|apply\/stages\/members\.ts)/, ['members', 'recovery', 'adopted']],

@@ -1,7 +1,7 @@
 /** Issues and stages the new pairs of members that keep another tool's layout. */
 import type { Member } from '../cluster/member.js'
 import { toolkitOf } from '../host/as-member.js'
-import { type PairInPlace, stagePairsInPlace } from '../host/their-pairs.js'
+import { type PairInPlace, stagePairsInPlace } from '../host/adopted-pairs.js'
 import { adoptedRenewal } from '../plan/adopted/certificates.js'
 import { hostOf } from '../plan/state/hosts.js'
 import type { ApplyContext, CertificatePair, HostContext } from './context.js'

@@ -1,7 +1,7 @@
 /** The scripts with which shells complete a command line. */
 import { OPERATION_WORDS } from '../cluster/operations.js'
 import { type CliOption, INIT_OPTIONS, INPUT_OPTIONS, optionSummary, OWN_OPTIONS } from './options.js'
-import { COMMANDS, INPUT_FLAGS, SWITCHES } from './words.js'
+import { COMMANDS, INPUT_FLAGS, SWITCHES } from './arguments.js'
 
 const SHELLS: Readonly<Record<string, () => string>> = {
   bash: () => bashCompletionScript(),

@@ -18,7 +18,7 @@ import {
   OWN_OPTIONS,
   plainDescription,
 } from './options.js'
-import { type CommandLine, NEVER_FOR_ALL, RESULTS_DIR, SWITCHES } from './words.js'
+import { type CommandLine, NEVER_FOR_ALL, RESULTS_DIR, SWITCHES } from './arguments.js'
 
 interface Entry {
   /** What it does, for its one line in the main help: at most 64 characters. */

@@ -2,7 +2,7 @@
 import action from '../inputs/action.json'
 import type { InputSpec } from '../inputs/spec-types.js'
 import { CREDENTIAL_INPUTS, type InputName, specOf } from '../inputs/table.js'
-import { INIT_FLAGS, needsNoValue, OWN_FLAGS, RESULTS_DIR } from './words.js'
+import { INIT_FLAGS, needsNoValue, OWN_FLAGS, RESULTS_DIR } from './arguments.js'
 
 export interface CliOption {
   readonly name: string

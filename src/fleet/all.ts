@@ -10,7 +10,7 @@ import {
   OPERATIONS,
 } from '../cluster/operations.js'
 import { AT_TERMINAL, isStartedAtTerminal } from '../ci/port.js'
-import { NEVER_FOR_ALL } from '../command-line/words.js'
+import { NEVER_FOR_ALL } from '../command-line/arguments.js'
 import { Failure } from '../failure.js'
 import type { DescribedCluster } from '../inputs/clusters-file.js'
 import { readTextFile } from '../inputs/source.js'

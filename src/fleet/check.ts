@@ -1,6 +1,6 @@
 /** Checks all clusters of a file without a host and without secrets, and sorts them into waves. */
 import type { SshTarget } from '../cluster/member.js'
-import { remembered } from '../cluster/remembered.js'
+import { remembered } from '../cluster/memoize.js'
 import type { ClustersFile, DescribedCluster } from '../inputs/clusters-file.js'
 import { readPorts } from '../inputs/etcd.js'
 import { type Form, openForm, rejectMisplacedSecrets } from '../inputs/form.js'

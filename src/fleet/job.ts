@@ -1,6 +1,6 @@
 /** The operations `clusters` and `overview`, and what `--all` shares with them. */
 import { type Ci, isInCi } from '../ci/port.js'
-import type { CommandLine } from '../command-line/words.js'
+import type { CommandLine } from '../command-line/arguments.js'
 import { Failure } from '../failure.js'
 import { clusterOfName, openClustersFile } from '../inputs/chosen-cluster.js'
 import { type ClustersFile, type DescribedCluster, MAX_PROBLEMS } from '../inputs/clusters-file.js'

@@ -19,7 +19,7 @@ type ClientFiles = NonNullable<Toolkit['tls']>
 
 /**
  * Returns the arguments with which a script assumes the permissions of an etcd process
- * (sh/lib/member-rights.sh).
+ * (sh/lib/member-permissions.sh).
  */
 export const processArguments = ({ pid, uid, gid, groups, container }: EtcdProcess): readonly string[] =>
   [pid, uid, gid, groups, container].map(String)

@@ -35,7 +35,7 @@ export const findDestroyed = async (session: HostSession): Promise<readonly Etcd
   const label = 'look for destroyed members'
   const { stdout } = await runScript(session, {
     label,
-    script: sh['destroy-notes'],
+    script: sh['destroy-markers'],
     args: [STATE_DIR],
     timeoutMs: 30_000,
   })
@@ -65,7 +65,7 @@ export const inspectServiceAndData = async (session: HostSession, home: MemberHo
   const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
   const { stdout } = await runScript(session, {
     label,
-    script: sh['destroy-look'],
+    script: sh['destroy-inspect'],
     args: destroyScriptArguments(home),
     ...limits,
   })

@@ -171,7 +171,7 @@ const writeNote = async (session: HostSession, path: string, text: string): Prom
   const folder = folderOf(path)
   await runScript(session, {
     label: `create ${folder}`,
-    script: sh['own-folder'],
+    script: sh['make-state-directory'],
     args: [folder],
     timeoutMs: 15_000,
   })

@@ -7,7 +7,7 @@ export const describeHost = (session: HostSession): string => `${session.member}
 
 export type FailuresByExitCode = Readonly<Record<number, Partial<FailureFacts>>>
 
-/** Exit code of a script if a user other than root could change one of its paths (sh/lib/private-way.sh). */
+/** Exit code of a script if a user other than root could change one of its paths (sh/lib/path-checks.sh). */
 const EXPOSED = 29
 
 /** The state after EXPOSED: a script checks all its paths before it changes anything. */

@@ -92,7 +92,7 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
 }
 
 /**
- * Parses the output of sh/restore/restore-look.sh into the record of a host's latest restore, and what could
+ * Parses the output of sh/restore/restore-inspect.sh into the record of a host's latest restore, and what could
  * hinder a new one. Throws Failure if the record is damaged.
  */
 export const parseRestoreTraces = (member: string, stdout: string): RestoreTraces => {
@@ -113,7 +113,7 @@ export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
     site.member,
     await runRestoreScript(site, {
       label: 'inspect the directories for a restore',
-      script: sh['restore-look'],
+      script: sh['restore-inspect'],
     }),
   )
 
@@ -218,7 +218,7 @@ export const askClosedMember = (
       .slice(1, 3)
       .filter((word) => /^[a-z]+$/.test(word))
       .join(' ')}`,
-    script: sh['restore-ask'],
+    script: sh['restore-query'],
     args: [...restoreScriptArguments(site.layout), wholeSecondsArgument(timeoutMs), ...argv],
     timeoutMs: timeoutMs + 15_000,
     mostBytes: MAX_ANSWER_BYTES,
@@ -296,6 +296,6 @@ export const putOldDataBack = (
 ): Promise<unknown> =>
   runRestoreScript(site, {
     label: 'roll back to the old data',
-    script: sh['restore-put-back'],
+    script: sh['restore-roll-back'],
     args: [suffix, wasRunning ? 'start' : '', keepsRecord ? 'keep' : ''],
   })

@@ -73,7 +73,7 @@ export const readUnconfirmedChange = async (
 ): Promise<'same-process' | 'started' | undefined> => {
   const { stdout } = await runScript(site, {
     label: 'read the state of an unconfirmed change',
-    script: sh['left-change'],
+    script: sh['unconfirmed-change'],
     args: [rollStateDir(site.layout, roots), site.layout.serviceName],
     timeoutMs: 15_000,
   })

@@ -121,7 +121,7 @@ export const withScratchRelease = async <T>(
   work: (folder: string) => Promise<T>,
 ): Promise<T> => {
   const label = `look for ${release.binDir}`
-  const command = { label, script: sh['nearest-folder'], args: [release.binDir], timeoutMs: 15_000 }
+  const command = { label, script: sh['nearest-directory'], args: [release.binDir], timeoutMs: 15_000 }
   const [parent = ''] = linesIn((await runScript(session, command)).stdout)
   return withFolder(session, { parent, mode: '0711' }, async (binDir) => {
     await uploadArchive(session, { ...release, binDir })

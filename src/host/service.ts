@@ -163,7 +163,7 @@ export const writeAuditEntry = async (session: HostSession, entry: AuditEntry): 
 export const walDirectoryExists = async (session: HostSession, directory: string): Promise<boolean> => {
   const { stdout } = await runScript(session, {
     label: 'look for the log of the member',
-    script: sh['log-there'],
+    script: sh['wal-exists'],
     args: [directory],
     timeoutMs: 15_000,
     what: `cannot look for ${directory}`,

@@ -318,7 +318,7 @@ export const streamFromHost = async (
 export const queryFreeSpace = async (session: HostSession, directory: string): Promise<number> => {
   const { stdout } = await runScript(session, {
     label: 'read the free space',
-    script: sh['free-room'],
+    script: sh['free-space'],
     args: [directory],
     timeoutMs: 15_000,
     what: `cannot read the free space of ${directory}`,

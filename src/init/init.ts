@@ -3,7 +3,7 @@
  * steps.
  */
 import { relative } from 'node:path'
-import type { CommandLine } from '../command-line/words.js'
+import type { CommandLine } from '../command-line/arguments.js'
 import { Failure } from '../failure.js'
 import { planLines } from '../report/lines.js'
 import { layOutError } from '../report/error-layout.js'

@@ -10,7 +10,7 @@ import type { HostSession } from '../ssh/port.js'
 import { openAll } from '../ssh/session.js'
 import { isSudoPasswordRequired } from '../ssh/sudo-failure.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
-import { type ConnectTrouble, troublesIn } from '../ssh/trouble.js'
+import { type ConnectTrouble, troublesIn } from '../ssh/failure-kinds.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import type { InitEnvironment } from './request.js'
 

@@ -1,5 +1,5 @@
 /** The questions of `init` about how a cluster is deployed: its workflows and its wave. */
-import { type CommandLine, INIT_FLAGS } from '../command-line/words.js'
+import { type CommandLine, INIT_FLAGS } from '../command-line/arguments.js'
 import { Failure } from '../failure.js'
 import { type DescribedCluster, MAX_WAVE } from '../inputs/clusters-file.js'
 import type { InitRequest } from './decisions.js'

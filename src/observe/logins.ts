@@ -157,7 +157,7 @@ const tryOverGateway = async (
         problems.push(`${user.name}, at the JSON gateway, ${fault}`)
         break
       }
-      // This has no token, and no Accept header (plan/users/lent-name.ts).
+      // This has no token, and no Accept header (plan/users/gateway-identity.ts).
       if (!user.isRoot && !lendsName)
         lendsName = await gatewayPost(
           agent,

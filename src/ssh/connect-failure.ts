@@ -8,7 +8,7 @@ import { describeProxyFailure } from './dial.js'
 import { explainHostKey } from './host-key.js'
 import { formatAddress } from './known-hosts.js'
 import { explainLogin } from './login.js'
-import { TroubleError, type ConnectTrouble, troublesIn } from './trouble.js'
+import { TroubleError, type ConnectTrouble, troublesIn } from './failure-kinds.js'
 
 /** The destination of a connection, as its failure names it. */
 export interface ConnectPlace {

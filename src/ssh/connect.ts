@@ -12,7 +12,7 @@ import { CHACHA, loadCiphers, nodeSsh } from './library.js'
 import { createLoginRecorder } from './login.js'
 import type { UsableKey } from './private-key.js'
 import { commandStarter, type StartedCommand, offerOnlyKey, sendSignatureWithKey } from './session-channel.js'
-import { TroubleError, type ConnectTrouble, type LoginEnding, type Stage } from './trouble.js'
+import { TroubleError, type ConnectTrouble, type LoginEnding, type Stage } from './failure-kinds.js'
 import { nameOfKey } from './wire.js'
 
 /** The time for an orderly disconnect, after which the socket is destroyed. */

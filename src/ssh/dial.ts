@@ -3,7 +3,7 @@ import { Duplex, type Readable, type Writable } from 'node:stream'
 import type { SshTarget } from '../cluster/member.js'
 import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
-import { TroubleError } from './trouble.js'
+import { TroubleError } from './failure-kinds.js'
 
 /**
  * Opens a byte stream to an SSH server: directly, by a command or through jump hosts. Rejects with

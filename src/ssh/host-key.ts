@@ -10,7 +10,7 @@ import {
   parseKnownHosts,
   type HostKeyVerdict,
 } from './known-hosts.js'
-import type { ConnectTrouble } from './trouble.js'
+import type { ConnectTrouble } from './failure-kinds.js'
 import { fingerprintOf, hostKeyAlgorithms, keyTypeOf, nameOfKey, type KeyName } from './wire.js'
 
 export type HostKeyChecking = 'strict' | 'accept-new'

@@ -3,7 +3,7 @@ import { shell } from '../advised-command.js'
 import { visibleLine } from '../text.js'
 import { certifiedKeys, identityAgent, type CertifiedKey, type Credentials } from './agent.js'
 import { ssh2 } from './library.js'
-import type { LoginAttempt, LoginEnding } from './trouble.js'
+import type { LoginAttempt, LoginEnding } from './failure-kinds.js'
 import { describeCertificate, type SshCertificate, nameOfKey, type KeyName } from './wire.js'
 
 /** Explains why certificates were rejected, or lack their key. Undefined if the login had none. */

@@ -19,7 +19,7 @@ import { checkPrivateKey } from './private-key.js'
 import { explainSudo, sudoFailure } from './sudo-failure.js'
 import { FIND_RECORDED, recordedIn, type RecordedStreams } from './sudo-log.js'
 import type { SudoLogins } from './sudo-password.js'
-import { TroubleError } from './trouble.js'
+import { TroubleError } from './failure-kinds.js'
 import { readSshCertificate } from './wire.js'
 
 /** The jump hosts of a run, connected once and shared by all hosts. */

@@ -2,7 +2,7 @@
 import { constants } from 'node:os'
 import { flushStreams, openCi } from '../ci/open.js'
 import { isInCi } from '../ci/port.js'
-import type { CommandLine } from '../command-line/words.js'
+import type { CommandLine } from '../command-line/arguments.js'
 import { readEtcdctlCall } from '../etcd/api/etcdctl-call.js'
 import { readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'

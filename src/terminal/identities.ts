@@ -1,6 +1,6 @@
 /** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when needed. */
 import { shell } from '../advised-command.js'
-import { remembered } from '../cluster/remembered.js'
+import { remembered } from '../cluster/memoize.js'
 import { Failure, errorSentence } from '../failure.js'
 import { readTextFile } from '../inputs/source.js'
 import { agentIdentities, signByAgent, signWithKey } from '../ssh/agent.js'

@@ -2,7 +2,7 @@
 import { shell } from '../advised-command.js'
 import { isOperationWord, operationAndMode, type OperationWord } from '../cluster/operations.js'
 import { inputsUsedBy } from '../command-line/inputs-used.js'
-import { INPUT_FLAGS, SWITCHES } from '../command-line/words.js'
+import { INPUT_FLAGS, SWITCHES } from '../command-line/arguments.js'
 import { isSecretVariable, redactWords } from '../etcd/settings/hidden.js'
 import { RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { looksSecret } from '../inputs/looks-secret.js'

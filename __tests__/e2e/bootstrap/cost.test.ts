@@ -5,7 +5,7 @@
 import { statSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { COUNTING_DELAYS_MS } from '../../../bench/delay-proxy.js'
-import { delayed } from '../../../bench/doors.js'
+import { delayed } from '../../../bench/ssh-routes.js'
 import { run } from '../../../lab/runner.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 

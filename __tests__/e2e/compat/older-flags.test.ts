@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { parseProgramArguments } from '../../../src/command-line/words.js'
+import { parseProgramArguments } from '../../../src/command-line/arguments.js'
 import { collectInputTexts } from '../../../src/inputs/source.js'
 import { olderAction, RELEASED, type Released, releasedSince } from '../support/older-action.js'
 

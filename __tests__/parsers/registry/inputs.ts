@@ -1,4 +1,4 @@
-import { parseProgramArguments } from '../../../src/command-line/words.js'
+import { parseProgramArguments } from '../../../src/command-line/arguments.js'
 import { openForm } from '../../../src/inputs/form.js'
 import { itemsWithEmpty, listParser, parseList, listRows } from '../../../src/inputs/list.js'
 import { readMembers } from '../../../src/inputs/members.js'

@@ -5,7 +5,7 @@ import { planRestore } from '../../../src/plan/restore/restore.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { finding } from '../findings.js'
 import { CLUSTER, planOf, rows, stopped, worldOf } from '../members/worlds.js'
-import { proven, situation } from '../restore/scenes.js'
+import { proven, situation } from '../restore/fixtures.js'
 import * as w from '../world.js'
 
 const emptyHosts = 'items 2 and 3 of 3 are empty'

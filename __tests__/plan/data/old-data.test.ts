@@ -3,7 +3,7 @@ import { type OldData, setAsideFolderIn, timeSetAside } from '../../../src/clust
 import type { EtcdCandidate } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { oldDataAdvice } from '../../../src/plan/checks/old-data-advice.js'
-import { oldDataPlaces } from '../../../src/plan/data/old-data-places.js'
+import { oldDataPlaces } from '../../../src/plan/data/old-data-paths.js'
 import { chooseOldData, planOldDataRemoval } from '../../../src/plan/data/old-data.js'
 import { running } from '../change/worlds.js'
 import * as w from '../world.js'

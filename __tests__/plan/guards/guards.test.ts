@@ -13,7 +13,7 @@ import { stagesOf } from '../acts.js'
 import { type Change, changed, cluster, service } from '../change/worlds.js'
 import { expectWording } from '../findings.js'
 import { lost, stopped, waits, world } from '../recovery/worlds.js'
-import { findingsIn, interrupted, record } from '../restore/scenes.js'
+import { findingsIn, interrupted, record } from '../restore/fixtures.js'
 import * as w from '../world.js'
 
 const ALL = Object.keys(OPERATIONS) as Operation[]

@@ -4,7 +4,7 @@ import type { Desired } from '../../../src/cluster/desired.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import * as w from '../world.js'
-import { findingsIn, holding, OLD_ID, record, shared } from './scenes.js'
+import { findingsIn, holding, OLD_ID, record, shared } from './fixtures.js'
 
 type Host = typeof w.bareHost
 

@@ -7,7 +7,7 @@ import { newRestoreRecord, planRestore } from '../../../src/plan/restore/restore
 import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
 import { digestFor } from '../digest.fixture.js'
 import * as w from '../world.js'
-import { findingsIn, interrupted, proven, record, situation } from './scenes.js'
+import { findingsIn, interrupted, proven, record, situation } from './fixtures.js'
 
 type Leases = RestoreAsked['leases']
 

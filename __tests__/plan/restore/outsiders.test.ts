@@ -3,7 +3,7 @@ import type { MemberListed } from '../../../src/cluster/status/answers.js'
 import { oldMembersNotInHosts, outsiderFindings } from '../../../src/plan/restore/outsiders.js'
 import { planRestore } from '../../../src/plan/restore/restore.js'
 import * as w from '../world.js'
-import { type Changes, contents, interrupted, OLD_ID, proven, situation } from './scenes.js'
+import { type Changes, contents, interrupted, OLD_ID, proven, situation } from './fixtures.js'
 
 describe('the check for old members that are not in hosts', () => {
   it("considers the snapshot's members only if a blank host was one of them", () => {

@@ -28,7 +28,7 @@ import {
   situation,
   shared,
   snapshot,
-} from './scenes.js'
+} from './fixtures.js'
 
 const kinds = (findings: readonly Pick<Finding, 'kind'>[]) => findings.map(({ kind }) => kind)
 const HOUR = 3_600_000

@@ -34,7 +34,7 @@ import {
   situation,
   shared,
   snapshot,
-} from './scenes.js'
+} from './fixtures.js'
 
 const outsider = (name: string, answers: boolean) => ({
   ...w.cluster.members[0]!,

@@ -11,7 +11,7 @@ import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
 import { expectWording, finding, mentioning } from '../findings.js'
-import { interrupted, proven, situation, snapshot } from '../restore/scenes.js'
+import { interrupted, proven, situation, snapshot } from '../restore/fixtures.js'
 import * as w from '../world.js'
 
 const RUNS = '3.5.30'

@@ -29,7 +29,7 @@ import {
   withState,
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
-import { requireEtcdAcceptsNewPair } from '../judge-pair.js'
+import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { sendRelease, type StoredRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 

@@ -23,7 +23,7 @@ import {
   itemsWithHosts,
 } from '../context.js'
 import { waitingForDependentUnits } from '../dependents.js'
-import { requireEtcdAcceptsKeptPair, requireEtcdAcceptsNewPair } from '../judge-pair.js'
+import { requireEtcdAcceptsKeptPair, requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
 import { leftoversTask, renewalTask, rollTask } from '../tasks.js'

@@ -11,7 +11,7 @@ import { closeTurn, forgetTurn, openTurn, thawService } from '../../host/restart
 import { type AuditEntry, restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { pendingEdits } from '../../plan/checks/edits.js'
-import { comebackFindings } from '../../plan/restart/comeback.js'
+import { comebackFindings } from '../../plan/restart/start-obstacles.js'
 import { adviceOnServicesDown, strandedServiceFindings } from '../../plan/restart/neighbours.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import {

@@ -43,7 +43,7 @@ import {
   withState,
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
-import { requireEtcdAcceptsNewPair } from '../judge-pair.js'
+import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { etcdBinary, sendRelease } from '../release.js'
 import type { RestoreSource, RestoreContext } from '../restore-work.js'
 import { waitUntilActive } from '../serving.js'

@@ -24,7 +24,7 @@ import { listedAt } from '../state/member-list.js'
 import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, maybeSecret } from '../state/present-members.js'
 import { listUnits } from '../warnings/dependents.js'
-import { layoutLastRemedy, layoutRemedies } from './remedies.js'
+import { layoutLastRemedy, layoutRemedies } from './advice.js'
 
 export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { members } = desired

@@ -1,7 +1,7 @@
 /** The phases that only refuse, and the checks of the step that another phase has planned. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import { planContainers, refusalOfIncompleteAdopted } from '../adopted/not-ours.js'
+import { planContainers, refusalOfIncompleteAdopted } from '../adopted/unmanaged.js'
 import { blockedIfAny, refusalOfDivergence } from '../blocked.js'
 import {
   clientNameFindings,

@@ -5,7 +5,7 @@ import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { NEAR_QUOTA_ADVICE } from '../../cluster/sizes.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
-import { containerFindings } from '../adopted/not-ours.js'
+import { containerFindings } from '../adopted/unmanaged.js'
 import { blockedIfAny, refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
 import { frozenHosts } from '../checks/frozen.js'
@@ -30,7 +30,7 @@ import {
 } from '../stages/restart-turns.js'
 import { listUnits } from '../warnings/dependents.js'
 import { fullDatabases } from '../warnings/risks.js'
-import { comebackFindings } from './comeback.js'
+import { comebackFindings } from './start-obstacles.js'
 import {
   downServiceFindings,
   neighbourFindings,

@@ -4,7 +4,7 @@ import type { Desired } from '../../cluster/desired.js'
 import { when } from '../findings.js'
 import type { Finding } from '../plan.js'
 import { type ClusterAuth, ownNames } from './client-auth.js'
-import { judgeLentNames } from './lent-name.js'
+import { judgeLentNames } from './gateway-identity.js'
 
 /** Reports clients that would get more access than their user has, and certificates that have no user. */
 export const checkClientAccess = (

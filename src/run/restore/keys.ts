@@ -17,7 +17,7 @@ import {
   refusalOfWrites,
   writableMembers,
 } from '../../plan/restore/keys.js'
-import { programsToOpen } from '../../plan/restore/programs.js'
+import { programsToOpen } from '../../plan/restore/binaries.js'
 import { createApplyContext } from '../context/context.js'
 import { finalChecks } from '../deploy/final-checks.js'
 import { showPlan } from '../deploy/show-plan.js'

@@ -9,7 +9,7 @@
 # Exit codes: 21 the copy failed, 22 the member exited, 23 it was not ready in time, 24 the record was not written.
 
 service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 offset=$8 record=$9 inherited=${10-} newest=
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/pin.sh
 . lib/as-user.sh
 . lib/dependents.sh

@@ -3,7 +3,7 @@
 #
 # The file is read as the owner of data-dir, so that a link in it cannot lead to root's files.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/as-user.sh
 
 approach "$1" && cd -P "./$last" && as_user "$(stat -c %U .)" || exit 21

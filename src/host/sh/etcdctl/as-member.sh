@@ -1,5 +1,5 @@
 # Runs a binary that was discovered from an etcd process, as that process's user and inside its container.
-# Arguments: the five values of lib/member-rights.sh, CA, certificate and key (or ''), a private directory (or
+# Arguments: the five values of lib/member-permissions.sh, CA, certificate and key (or ''), a private directory (or
 # ''), then the program and its arguments.
 #
 # With a directory, the program works in its subdirectory `scratch`. If the directory has a snapshot.db, the
@@ -7,8 +7,8 @@
 
 pid=$1 uid=$2 gid=$3 groups=$4 container=$5 ca=$6 cert=$7 key=$8 folder=$9
 shift 9
-. lib/member-rights.sh
-. lib/private-way.sh
+. lib/member-permissions.sh
+. lib/path-checks.sh
 stop() { echo "Error: $1" >&2; exit 126; }
 owner=$uid:$gid
 # The program must not inherit the working directory or the extra file descriptors of the calling script.

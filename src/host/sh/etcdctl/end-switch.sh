@@ -5,7 +5,7 @@
 # - `forget` stops the timer unconditionally.
 
 state=$1
-. lib/unproven-switch.sh
+. lib/unverified-auth.sh
 
 case $2 in
   confirm)

@@ -5,7 +5,7 @@
 
 state=$1 cluster=$2 seconds=$3 script=$4
 shift 4
-. lib/unproven-switch.sh
+. lib/unverified-auth.sh
 
 # The timer needs the password to log in.
 IFS= read -r password || stop 24 'no input'

@@ -9,7 +9,7 @@
 LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
 state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
-. lib/unproven-switch.sh
+. lib/unverified-auth.sh
 
 {
   IFS= read -r seconds

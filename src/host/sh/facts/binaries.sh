@@ -2,7 +2,7 @@
 # the others in `$unknown`; `binary NAME` examines one of those.
 
 . lib/unprivileged.sh
-. lib/any-machine.sh
+. lib/unsupported-arch.sh
 # Prints the version of an unverified binary. It runs as root only if the user nobody cannot read it.
 own_version() {
   as=unprivileged

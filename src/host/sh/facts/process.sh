@@ -19,7 +19,7 @@ if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
   ! suspension_of "$pid" || say suspended "$suspension"
   shown=$slow
   shown_property ExecMainStartTimestamp && started_at=$value
-. lib/born.sh
+. lib/process-start-time.sh
   compared=$(compare_with_record)
   printf '%s\n' "$compared"
   ! is_unit_loaded || say unit-loaded yes

@@ -3,10 +3,10 @@
 # Prints a line for each pair: `missing`, `unsafe`, or MODE OWNER GROUP and the content in base64. The content
 # of a program is its version.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/pin.sh
 . lib/unprivileged.sh
-. lib/any-machine.sh
+. lib/unsupported-arch.sh
 
 content() { dd if="./$last" iflag=nofollow,nonblock bs=262144 count=1; }
 while [ $# -ge 2 ]; do

@@ -12,7 +12,7 @@ say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
 . lib/raft-snapshot.sh
 
 say clock "$(date +%s%N)"
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/show-service.sh
 . lib/dependents.sh
 

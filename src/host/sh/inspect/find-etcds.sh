@@ -8,7 +8,7 @@
 units=$1
 say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
 field() { printf '\t'; head -c 65536 | base64 -w0; }
-. lib/member-rights.sh
+. lib/member-permissions.sh
 exec 2>/dev/null
 
 pid=1 unit='' service='' data='' wal='' found_no_processes=yes

@@ -1,7 +1,7 @@
 # Prints, writes or deletes the marker file with a member's health before its restart.
 # Arguments: `read`, `write` (from stdin) or `delete`, and the file.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/own-state.sh
 action=$1 file=$2 state=${2%/*}

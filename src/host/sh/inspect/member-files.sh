@@ -1,16 +1,16 @@
 # Checks which programs and TLS files of a running etcd can be used. Writes nothing, and prints no key.
-# Arguments: the five values of lib/member-rights.sh, the service whose key pairs may be replaced (or ''),
+# Arguments: the five values of lib/member-permissions.sh, the service whose key pairs may be replaced (or ''),
 # then KIND PATH for each file (see WantedFile).
 # Prints a line for each pair: `missing`, `unsafe`, or `ok` with the text in base64 and MODE OWNER GROUP MTIME
 # OBSTACLE. Exits with 22 if reading a file takes too long, which does not show that it is missing.
 
 pid=$1 uid=$2 gid=$3 groups=$4 container=$5 service=$6
 shift 6
-. lib/member-rights.sh
+. lib/member-permissions.sh
 . lib/pair-rules.sh
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/pin.sh
-. lib/any-machine.sh
+. lib/unsupported-arch.sh
 member_user
 for helper in ${drop:+setpriv} ${container:+setpriv nsenter unshare}; do
   command -v "$helper" >/dev/null || { echo "$helper" >&2; exit 21; }
@@ -22,7 +22,7 @@ is_safe() {
   if [ "$uid" = 0 ]; then [ "$owner" = 0 ] && approach "$1"
   else [ "$owner" = 0 ] || [ "$owner" = "$uid" ] || [ "$owner" = "$(stat -L -c %u "/proc/$pid/exe")" ]; fi
 }
-# `obstacle KIND PATH` prints why lib/their-pairs.sh would refuse to replace a file, so that a plan can report
+# `obstacle KIND PATH` prints why lib/adopted-pairs.sh would refuse to replace a file, so that a plan can report
 # it.
 obstacle() {
   [ -n "$service" ] && [ "$1" != text ] || return 0

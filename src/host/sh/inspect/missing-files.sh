@@ -6,6 +6,6 @@ unit=$1
 shift
 for file; do [ -f "$file" ] || printf 'missing\t%s\n' "$file"; done
 [ -f "$unit" ] || exit 0
-. lib/coded.sh
+. lib/base64-file.sh
 printf 'unit\t'
 coded 262144 "$unit"

@@ -7,7 +7,7 @@
 # - `born` SECONDS: the start of its process
 
 service=$1 units=$2
-. lib/coded.sh
+. lib/base64-file.sh
 . lib/unit-files.sh
 exec 2>/dev/null
 
@@ -39,6 +39,6 @@ group=${group:-$(id -gn -- "$user")}
 groups=$({ id -G -- "$user" | tr ' ' '\n'; getent group "$group" $more | cut -d : -f 3; } | sort -un | paste -s -d ,)
 printf 'rights\t%s\t%s\t%s\t%s\t%s\n' "$user" "$group" "$(id -u -- "$user")" "$(getent group "$group" | cut -d : -f 3)" "$groups"
 
-. lib/born.sh
+. lib/process-start-time.sh
 . facts/environment.sh
 exit 0

@@ -5,7 +5,7 @@
 # The writes run as the service user, so that a link in the directory cannot lead to root's files. dd's times
 # exclude opening the file. No program may open it through /proc with O_CREAT, which SELinux logs as a denial.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/pin.sh
 . lib/as-user.sh

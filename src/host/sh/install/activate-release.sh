@@ -2,7 +2,7 @@
 # Arguments: bin-dir, name of the release store in bin-dir, name of the release in the store.
 
 set -e
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/intact.sh
 
 . lib/switch-to.sh

@@ -1,10 +1,10 @@
 # Checks that the staged keys and certificates can replace an adopted member's files. Changes none of them.
-# Arguments: state directory, then the five values of lib/member-rights.sh.
+# Arguments: state directory, then the five values of lib/member-permissions.sh.
 
 state=$1 pid=$2 uid=$3 gid=$4 groups=$5 container=$6
 . lib/roll.sh
-. lib/member-rights.sh
-. lib/their-pairs.sh
+. lib/member-permissions.sh
+. lib/adopted-pairs.sh
 
 take_lock
 # The service user may be able to edit its configuration, and must not make root replace another user's key.

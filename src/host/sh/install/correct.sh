@@ -3,7 +3,7 @@
 
 set -e
 service=$1 user=$2 key=$3
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/with-group.sh
 

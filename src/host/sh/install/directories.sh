@@ -7,7 +7,7 @@
 set -e
 user=$1
 shift
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/as-user.sh
 . lib/with-group.sh

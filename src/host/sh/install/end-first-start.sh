@@ -2,7 +2,7 @@
 # Arguments: the paths of both files.
 
 set -e
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 guard "${1%/*}/"

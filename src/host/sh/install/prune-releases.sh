@@ -3,7 +3,7 @@
 
 bin=$1 store=$2 states=$3
 shift 3
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 guard "$bin/$store" "$states"

@@ -8,7 +8,7 @@
 
 set -e
 kind=$1 path=$2 mode=$3 owner=$4 group=$5 detail=$6
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/as-user.sh
 . lib/pin.sh

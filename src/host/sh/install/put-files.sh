@@ -12,7 +12,7 @@ trap 'sweep; exit 143' HUP INT TERM
 # Writing to a closed connection must not kill the script before it cleans up.
 trap '' PIPE
 stop() { echo "$2" >&2; sweep; exit "$1"; }
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/with-group.sh
 

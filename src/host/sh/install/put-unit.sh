@@ -2,7 +2,7 @@
 # looks like a change waiting for a restart.
 # Arguments: PATH SIZE. The text comes on stdin.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 guard "${1%/*}/"

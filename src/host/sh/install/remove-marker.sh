@@ -2,7 +2,7 @@
 
 set -e
 [ -e "$1" ] || exit 0
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 guard "${1%/*}"

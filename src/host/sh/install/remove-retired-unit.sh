@@ -3,7 +3,7 @@
 # Arguments: PATH.
 
 set -e
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 for root in /run /usr/local/lib /usr/lib /lib; do

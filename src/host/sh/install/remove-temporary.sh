@@ -3,7 +3,7 @@
 # Arguments: state directory, bin-dir, ca-dir, snapshot-dir, directory of the locks (lock.sh).
 
 state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/temporary.sh
 

@@ -1,7 +1,7 @@
 # Validates flags with `etcd --version`, which parses all of them first. Arguments: the binary, its flags.
 
 . lib/unprivileged.sh
-. lib/any-machine.sh
+. lib/unsupported-arch.sh
 binary=$1
 shift
 as=unprivileged

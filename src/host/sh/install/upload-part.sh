@@ -1,7 +1,7 @@
 # Saves one part of an archive from stdin. upload-release.sh runs concurrently, reads the part and cleans up.
 # Arguments: the working directory that upload-release.sh creates, and the part's offset in the archive.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 
 tries=0
 until enter "$1"; do

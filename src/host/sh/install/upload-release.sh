@@ -3,12 +3,12 @@
 # Arguments: store, directory of the release, digest, size, version, `yes` to record etcd's own digest, and
 # the directory to work in.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/intact.sh
 . lib/sha256.sh
 . lib/unprivileged.sh
-. lib/any-machine.sh
+. lib/unsupported-arch.sh
 
 store=$1 release=$2 digest=$3 size=$4 version=$5 hashing=$6 work=$7
 stop() { echo "$2" >&2; exit "$1"; }

@@ -9,7 +9,7 @@
 # shellcheck disable=SC2034 # not every script needs the note
 state=$1 service=$2 operation=$3 note=$1/$3 unwanted=$1/$3-without
 shift 3
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/own-state.sh
 . lib/property.sh

@@ -7,7 +7,7 @@
 # written.
 
 # shellcheck source=/dev/null # most scripts have it already, and ShellCheck misreads a second copy
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/own-state.sh
 
 # Sets $_note to the path of the marker file that lists a service's dependent units.

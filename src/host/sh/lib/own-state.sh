@@ -1,5 +1,5 @@
 # `own_state DIRECTORY` creates a state directory that only root can read. It also restricts an existing one
-# and its parent, which earlier versions left world-readable. Needs private-way.sh.
+# and its parent, which earlier versions left world-readable. Needs path-checks.sh.
 
 . lib/durable.sh
 

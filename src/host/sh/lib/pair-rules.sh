@@ -1,4 +1,4 @@
-# The checks that lib/their-pairs.sh makes before it replaces a file. member-files.sh makes them for a plan.
+# The checks that lib/adopted-pairs.sh makes before it replaces a file. member-files.sh makes them for a plan.
 
 # Root works in a subdirectory next to the file. Its name is this prefix followed by the service name.
 # shellcheck disable=SC2034 # the caller reads it

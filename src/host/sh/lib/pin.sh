@@ -1,4 +1,4 @@
-# Safe access to directories of an adopted member that the service user owns. Needs lib/private-way.sh.
+# Safe access to directories of an adopted member that the service user owns. Needs lib/path-checks.sh.
 #
 # `pin PATH` enters the parent of PATH like `approach`. It also accepts a path that non-root users can write
 # to, if the kernel confirms that no symlink was followed. The caller must not follow `./$last`, which may

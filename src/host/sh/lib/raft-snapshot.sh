@@ -1,7 +1,7 @@
 # `raft_snapshot DATA` prints `raft`, a tab and the newest raft snapshot in that data directory, in base64.
 # The value is empty if there is no snapshot yet. Prints nothing if there is no member.
 
-. lib/coded.sh
+. lib/base64-file.sh
 raft_snapshot() {
   [ -d "$1/member/snap" ] || return 0
   # The names are TERM-INDEX.snap with fixed widths, so the newest sorts last.

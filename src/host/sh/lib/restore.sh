@@ -9,7 +9,7 @@ shift 5
 new=$data/.etcd-deploy-restore new_log=${log:+$log.etcd-deploy-restore}
 fence=/etc/systemd/system/$service.service.d/etcd-deploy-restore.conf
 turn=/run/etcd-deploy/$service.restore
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/as-user.sh
 . lib/property.sh

@@ -3,7 +3,7 @@
 # process that a rollback restarted. `previous/` exists while a change is unconfirmed.
 
 stop() { echo "$2" >&2; exit "$1"; }
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/own-state.sh
 

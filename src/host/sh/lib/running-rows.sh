@@ -8,7 +8,7 @@ case $1 in pid:*) pid=${1#pid:} ;; esac
 # If the cgroup has exactly one process, that is the main process. Otherwise ask systemd.
 [ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$1.service" 2>/dev/null) || pid=
 pid=${pid#MainPID=} pid=${pid:-0}
-. lib/coded.sh
+. lib/base64-file.sh
 # The first line of the unit shows who wrote it.
 [ ! -f "$4" ] || { read -r line <"$4"; printf 'heading\t%s\n' "$line"; }
 [ ! -f "$2" ] || { printf 'certificate\t' && coded 262144 "$2"; }
@@ -25,5 +25,5 @@ fi
 . lib/sockets-of-process.sh
 . lib/environment-rows.sh
 . lib/environment-of-process.sh
-. lib/born.sh
+. lib/process-start-time.sh
 } 2>/dev/null

@@ -9,7 +9,7 @@
 
 . lib/listens.sh
 . lib/as-user.sh
-. lib/any-machine.sh
+. lib/unsupported-arch.sh
 gentle() {
   as_user "$1" || return
   gently='nice -n 19'

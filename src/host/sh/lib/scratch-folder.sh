@@ -5,7 +5,7 @@
 # too.
 # `hold_scratch SECONDS` prints `ready`, and returns when stdin ends or is silent for that long.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 scratch_group=

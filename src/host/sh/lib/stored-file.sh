@@ -1,7 +1,7 @@
 # Safe access to snapshots and old data directories. The service user controls the path to old data, so no
 # symlink is followed there.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 
 # `enter_plain DIRECTORY` enters a directory. Fails if the path has a symlink that a non-root user controls.
 enter_plain() {

@@ -2,7 +2,7 @@
 # the latest destroy and the latest restore, in base64. The other lines are database pages. Read-only.
 # Arguments: the service's state directory, the data directory, the cluster's ID.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/database-pages.sh
 
 guard "$1"

@@ -6,7 +6,7 @@ seconds=$1
 shift
 . lib/restore.sh
 . lib/listens.sh
-. lib/any-machine.sh
+. lib/unsupported-arch.sh
 trust "$1"
 take_turn || exit
 

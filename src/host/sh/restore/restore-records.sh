@@ -1,7 +1,7 @@
 # Prints the records of all unfinished restores on the host, one per line. Argument: the action's state
 # directory.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 
 for file in "$1"/*/restore; do
   [ -f "$file" ] || continue

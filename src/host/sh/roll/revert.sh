@@ -13,7 +13,7 @@ state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/roll.sh
 . lib/hand-over.sh
 . lib/move.sh
-. lib/their-pairs.sh
+. lib/adopted-pairs.sh
 . lib/dependents.sh
 
 # Only a run of the action or another rollback can hold this lock.

@@ -8,7 +8,7 @@ shift 4
 
 . lib/roll.sh
 . lib/with-group.sh
-. lib/their-pairs.sh
+. lib/adopted-pairs.sh
 
 [ -d "$state" ] || exit 21
 take_lock

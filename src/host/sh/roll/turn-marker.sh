@@ -1,7 +1,7 @@
 # Writes or deletes the marker file of a member whose step in a rolling operation is unfinished.
 # Arguments: the text of the file, or '' to delete it, then its paths.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/own-state.sh
 text=$1

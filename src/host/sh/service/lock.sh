@@ -11,7 +11,7 @@
 file=$1/etcd-deploy-$2.lock own=$1/etcd-deploy
 lock=$own/$2.lock
 command -v flock >/dev/null || { echo no-flock; exit 22; }
-. lib/private-way.sh
+. lib/path-checks.sh
 
 guard "$1"
 locked_by() { echo "locked-by $(head -c 4096 <"$1")"; exit 21; }

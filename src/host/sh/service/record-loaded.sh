@@ -4,7 +4,7 @@
 state=$1 service=$2 units=$3 tab='	' end='
 '
 shift 3
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/own-state.sh
 . lib/show-service.sh
 . lib/loaded.sh
@@ -15,7 +15,7 @@ shown_property MainPID && pid=$value
 [ -n "$invocation_id" ] && [ "${pid:-0}" != 0 ] || exit 0
 shown_property ExecMainStartTimestamp && started_at=$value
 start_time() {
-. lib/born.sh
+. lib/process-start-time.sh
 }
 start_time >/dev/null
 own_state "$state" || exit

@@ -2,7 +2,7 @@
 # etcd's own `snapshot status` does not notice.
 # Argument: the snapshot as etcd sent it.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/sha256.sh
 
 file=$1 folder=${1%/*}

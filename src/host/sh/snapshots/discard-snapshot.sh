@@ -1,6 +1,6 @@
 # Deletes an unfinished snapshot. Argument: the directory that prepare-snapshot.sh created.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 guard "${1%/*}"

@@ -3,7 +3,7 @@
 # data directory or of its `member` subdirectory, describes the database in it.
 # Argument: the path.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 
 [ -e "$1" ] || exit 0
 for database in "$1/member/snap/db" "$1/snap/db"; do [ ! -f "$database" ] || set -- "$database"; done

@@ -4,7 +4,7 @@
 # the metadata to store beside it, then the names to delete. The metadata file is hidden, so that users'
 # scripts see only snapshots.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 dir=$1 folder=$2 names=$3 record=$4

@@ -2,7 +2,7 @@
 # followed by `in-use` if an unfinished restore needs it.
 # Argument: the directory.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/unmounted.sh
 
 must_be_mounted "$1"

@@ -1,7 +1,7 @@
 # Checks the free space, creates a private directory for a snapshot, and prints its path.
 # Arguments: directory, bytes needed.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/unmounted.sh
 . lib/free-bytes.sh

@@ -1,7 +1,7 @@
 # Records the snapshot that a restore is using, so that keep-snapshot.sh does not delete it.
 # Arguments: the directory, and the snapshot's name. An empty name removes the record.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 
 record=$1/.in-use

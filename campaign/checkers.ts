@@ -9,9 +9,9 @@ import type { RunResult } from '../lab/runner.js'
 import { type Acknowledged, type Call, type Clients, LEDGER, type Seen } from './clients.js'
 import type { Backup, Cluster } from './cluster.js'
 import { below, type Connection, connectionTo, headerOf } from './etcd.js'
-import { Harm, type Judge } from './harm.js'
+import { Harm, type Judge } from './violations.js'
 import { DEPENDENT, eventually } from './hosts.js'
-import { hasOwnLayout, hasTls, type Texts } from './wanted.js'
+import { hasOwnLayout, hasTls, type Texts } from './desired-state.js'
 
 /** The keys below this prefix are written once, and every member must always have them. */
 export const FIXED = 'fixed/'

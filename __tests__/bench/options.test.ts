@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readWish } from '../../bench/wish.js'
+import { readWish } from '../../bench/options.js'
 
 it('only a long benchmark may write the published figures', () => {
   expect(() => readWish(['--write'], {})).toThrow('--write needs --long')

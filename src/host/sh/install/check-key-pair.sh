@@ -6,7 +6,7 @@
 
 scratch=$1 etcd=$2 etcdctl=$3 user=$4 known=$5
 shift 5
-. lib/private-way.sh
+. lib/path-checks.sh
 . lib/durable.sh
 . lib/free-bytes.sh
 . lib/with-group.sh

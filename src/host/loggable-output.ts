@@ -13,7 +13,7 @@ const HARMLESS: ReadonlySet<string> = new Set([
   sh.directories,
   // It asks etcd about members, health and alarms. Keys are read by other scripts.
   sh.etcdctl,
-  sh['free-room'],
+  sh['free-space'],
   sh['keep-snapshot'],
   sh['make-user'],
   sh['prepare-snapshot'],

@@ -1,11 +1,11 @@
 /*
  * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So the etcd that
- * will use a certificate checks it, in a scratch member on the host (host/judge-pair.ts). If that check
+ * will use a certificate checks it, in a scratch member on the host (host/check-key-pair.ts). If that check
  * cannot run, the run continues: a restart or renewal that fails is still rolled back.
  */
 import { whyKeyPairRejected } from '../etcd/exit-reason.js'
 import { Failure } from '../failure.js'
-import { tryKeyAndCertificate, type PairToCheck } from '../host/judge-pair.js'
+import { tryKeyAndCertificate, type PairToCheck } from '../host/check-key-pair.js'
 import { describeHost } from '../host/refusal.js'
 import type { Site } from '../host/site.js'
 import { membersIn } from '../plan/stage.js'

@@ -9,7 +9,7 @@ import { readFacts } from '../../src/host/facts.js'
 import { checkMemberFiles } from '../../src/host/find-etcds.js'
 import { addressesOfName, decodeSocket, readRunningFacts } from '../../src/host/network.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 let folder: string

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, test } from 'vitest'
 import { shellScript } from '../../script/generators/shell-json.js'
 import { localSession, SHELLS } from './local-session.js'
-import { ownFolder } from './own-folder.js'
+import { ownFolder } from './private-directory.js'
 
 /** A user that every system has and that is not root. */
 const SOMEBODY = 1
@@ -23,7 +23,7 @@ const make = (name: string, mode = 0o755, owner?: number): string => {
 }
 
 const SCRIPT = shellScript(`set -e
-. lib/private-way.sh
+. lib/path-checks.sh
 ended=0
 "$1" "$2" || ended=$?
 printf '%s %s %s' "$ended" "$PWD" "$([ "$ended" -eq 29 ] && echo "$exposed $openness" || echo "\${last-}")"
@@ -49,7 +49,7 @@ describe.each(SHELLS)('the path safety check under $name', ({ argv }) => {
       symlinkSync(at('a'), at('link'))
       const { stdout } = await localSession(argv).run({
         label: 'ahead',
-        script: shellScript(`set -e\n. lib/private-way.sh\nahead "$@"\nprintf '%s\\n' "$private_ways"`),
+        script: shellScript(`set -e\n. lib/path-checks.sh\nahead "$@"\nprintf '%s\\n' "$private_ways"`),
         args: [
           at('a/b'),
           at('blank '),
@@ -79,7 +79,7 @@ describe.each(SHELLS)('the path safety check under $name', ({ argv }) => {
         // Simulates a world-writable / with safe directories below it.
         script: shellScript(`set -e
 stat() { command stat "$@" | sed 's,^\\(0 d[^ ]* \\)[0-9]* //$,\\1777 //,; s,^0 755$,0 777,'; }
-. lib/private-way.sh
+. lib/path-checks.sh
 cd /
 ahead "$@"
 private && echo private || echo exposed $exposed`),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { programsToOpen } from '../../../src/plan/restore/programs.js'
+import { programsToOpen } from '../../../src/plan/restore/binaries.js'
 import { running } from '../change/worlds.js'
 import * as w from '../world.js'
 

@@ -5,7 +5,7 @@ import {
   judgeQuorum,
   judgeWatch,
   reportsUnreadDatabase,
-} from '../../campaign/judges.js'
+} from '../../campaign/checkers.js'
 import { decode, encode } from '../../campaign/protobuf.js'
 import { tally, upperBound } from '../../campaign/tally.js'
 

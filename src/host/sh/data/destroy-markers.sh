@@ -1,7 +1,7 @@
 # Prints the members that `destroy` has started or finished removing, one per line.
 # Argument: the action's state directory.
 
-. lib/private-way.sh
+. lib/path-checks.sh
 
 for file in "$1"/*/destroyed/member; do
   [ -f "$file" ] || continue

@@ -35,7 +35,7 @@ export const tryKeyAndCertificate = async (
   )
   const { code, stdout, stderr } = await site.run({
     label: 'check the key and certificate with etcd',
-    script: sh['judge-pair'],
+    script: sh['check-key-pair'],
     args: [
       scratch,
       etcd,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { INPUT_FLAGS, parseProgramArguments, SWITCHES } from '../../src/command-line/words.js'
+import { INPUT_FLAGS, parseProgramArguments, SWITCHES } from '../../src/command-line/arguments.js'
 
 const flagsOf = (...words: string[]) => Object.fromEntries(parseProgramArguments(words).flags)
 const faultsOf = (...words: string[]) =>

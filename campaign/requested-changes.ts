@@ -8,7 +8,7 @@ import {
   type Wanted,
   withInputs,
   withMembers,
-} from './wanted.js'
+} from './desired-state.js'
 
 export interface Wish {
   /** The inputs that it may change. */

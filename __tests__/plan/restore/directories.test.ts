@@ -3,7 +3,7 @@ import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { planRestoredHost, restoreHostFindings } from '../../../src/plan/restore/hosts.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
-import { situation, snapshot } from './scenes.js'
+import { situation, snapshot } from './fixtures.js'
 
 describe('a restore while one unit has another data-dir', () => {
   const member = w.members[0]!
