@@ -129,7 +129,7 @@ describe('shrinking a chain that violates an invariant', () => {
     expect(await shorten(chain, doesHarm, () => true)).toBe(chain))
 })
 
-it('each safety rule can be removed from the bundle', async () => {
+it("the fault campaign can disable each of the action's safety checks, and the bundle still parses", async () => {
   const edited = Object.keys(RULES).reduce((bundle, rule) => without(rule, bundle), await readBundle())
   for (const text of edited.values()) expect(() => new Script(text)).not.toThrow()
   expect(() => without('gate', new Map())).toThrow('the bundle has no')

@@ -80,7 +80,7 @@ describe('the error of a stopped rolling change', () => {
 })
 
 it.each([{ next: 'free some space' }, retryAfter('free some space'), RETRY, RESUME])(
-  'says "run again" once after $next',
+  'an error advises "run again" exactly once if its next step is $next',
   (step) => {
     expect(thenRunAgain(step).next.split('run again')).toHaveLength(2)
     expect(thenRunAgain(step).nextRun).toEqual({})

@@ -61,7 +61,7 @@ describe('the keys that init stored', () => {
     expect(caKeyLack).toBe('the key of ca-cert is not in ~/.config/etcd-deploy/192.0.2.4/ca-key.pem')
   })
 
-  it('are found through known_hosts in a directory without an index file', async () => {
+  it('are found by the host addresses in their known_hosts file if nothing else lists the hosts', async () => {
     const folder = '.config/etcd-deploy/192.0.2.9-2'
     const { find } = homeWith({
       ...folderOf(folder),

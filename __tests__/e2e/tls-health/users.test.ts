@@ -200,7 +200,7 @@ describe('authentication by password in an adopted plain HTTP cluster', () => {
     await expectNothingLeft()
   })
 
-  test('is disabled at once by a run with the earlier inputs, which have no login', async () => {
+  test('is disabled at once by a deploy without credentials, after the run that enabled it was killed', async () => {
     await killInProof({ 'health-timeout': '1h' })
     expect((await cluster.succeed('deploy')).outputs).toMatchObject({ changed: 'true', healthy: 'true' })
     expect(await isOn()).toBe(false)

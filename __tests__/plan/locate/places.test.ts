@@ -110,7 +110,7 @@ describe('the selection of a cluster on the hosts', () => {
     expect(choose(main)).toMatchObject({ facts: { next: expect.stringMatching(/^list the addresses /) } })
   })
 
-  it('keeps port 443, which a URL leaves out', () => {
+  it('matches and keeps client port 443, although URL parsing drops it as the HTTPS default', () => {
     const usual = running('usual', 444)
     expect(chooseCluster([{ member, etcds: [main, usual] }], { clientPort: 443 })).toMatchObject({
       model: usual,

@@ -106,7 +106,7 @@ describe('omitted inputs', () => {
     expectKept([first[0]!, second[1]!, w.bareHost(w.members[2]!)], texts, texts)
   })
 
-  it('keep the shared mode of two members whose certificates were issued separately', async () => {
+  it('keep certificate-mode shared for two members whose certificates were issued separately', async () => {
     const given = {
       hosts: '10.0.0.1,10.0.0.2',
       'allow-even-members': 'true',
@@ -152,7 +152,7 @@ describe('omitted inputs', () => {
     expect(fillUnsetInputs(settled, later).members[0]?.name).toBe('a')
   })
 
-  it('keep inherited flags with a member whose name is found later', async () => {
+  it("keep a member's existing etcd flags when its name is read from its host", async () => {
     const hosts = await deployed({ hosts: '10.0.0.1 name=a\n10.0.0.2\n10.0.0.3' })
     const inherited = [{ member: w.names[0]!, flags: [], urls: [], lines: [] }]
     const settled = { ...asked(), etcd: { ...asked().etcd, inherited } }

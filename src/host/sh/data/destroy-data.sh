@@ -1,7 +1,7 @@
 # Renames or deletes a stopped member's data, and removes the unit and drop-ins that this action wrote.
-# Arguments: those of lib/destroy.sh, cluster ID, timestamp, `set-aside` or `delete`, and `ours` if this
-# action wrote the unit.
-# Exit code 21: the data is in use.
+# Arguments: state directory, unit directory, service, data-dir, WAL directory or '', cluster ID, timestamp,
+# `set-aside` or `delete`, and `ours` if this action wrote the unit.
+# Exits with 21 if the data is in use.
 
 set -e
 . lib/destroy.sh
@@ -19,7 +19,7 @@ retire() (
 )
 [ -z "$log" ] || retire "$log"
 retire "$data/member"
-# An unfinished restore built these directories from a snapshot. They hold no client writes.
+# An unfinished restore may have left data that it built from a snapshot. Delete it: it has no client writes.
 (reach "$data" && durable_remove -r "$at/.etcd-deploy-restore")
 [ -z "$log" ] || (reach "${log%/*}/" && durable_remove -r "$at/${log##*/}.etcd-deploy-restore")
 
@@ -38,7 +38,8 @@ for name in $state_files; do set -- "$@" "${state:?}/$name" "$state/$name.part";
 durable_remove -r "$@" "$state"/turn-*
 durable_remove "${state%/*}/.${state##*/}.loaded"
 systemctl daemon-reload
-# The drop-in that blocks starts is needed only if a unit remains, such as a packaged one that ours overrode.
+# If the service has no unit file left, nothing can start it, so delete the drop-in that blocks its start. A
+# packaged unit that ours overrode still needs that drop-in.
 [ "$(property "$service" LoadState)" != not-found ] || durable_remove "$fence"
 durable_rmdir "$drops"
 systemctl reset-failed -- "$service.service" 2>/dev/null || :

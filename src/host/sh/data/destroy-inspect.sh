@@ -1,5 +1,6 @@
 # Prints the state of a member's service and directories, as rows with a name and a base64 value. Rows without
-# a name are database pages. Read-only. Arguments: those of lib/destroy.sh.
+# a name are database pages. Read-only. Arguments: state directory, unit directory, service, data-dir, WAL
+# directory or ''.
 
 . lib/destroy.sh
 . lib/database-pages.sh
@@ -22,11 +23,11 @@ for file in "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$
   [ ! -e "$file" ] || say ours yes
 done
 for file in "$notes/unfinished" "$state/restore"; do [ ! -f "$file" ] || row note <"$file"; done
-# The marker file of a finished destroy is out of date if the member is running or has data.
+# Report an earlier, finished destroy only if the member is still stopped and has no data.
 if [ -f "$notes/member" ] && [ ! -e "$data/member" ] && is_stopped; then row note <"$notes/member"; fi
 for folder in "$data/member" ${log:+"$log"}; do
   [ ! -e "$folder" ] || say data "$folder"
-  # The test(1) of uutils reads only the mode bits, even for root, so this uses the shell's own.
+  # Use the shell's built-in test, because test(1) of uutils reads only the mode bits, even for root.
   if [ -L "$folder" ] || mountpoint -q -- "$folder" || ! inside "${folder%/*}/" sh -c '[ -w . ]' 2>/dev/null; then say fixed "$folder"; fi
   for old in "$folder".removed-* "$folder".kept-* "$folder".moved-*; do [ ! -e "$old" ] || say aside "$old"; done
 done

@@ -1,13 +1,14 @@
 # Records that a member is being destroyed, then disables and stops its service. A drop-in keeps it stopped,
 # because systemd starts even a disabled unit if another unit wants it.
-# Arguments: those of lib/destroy.sh, the content of the marker file.
+# Arguments: state directory, unit directory, service, data-dir, WAL directory or '', and the text of the
+# marker file that records the destroy.
 
 . lib/destroy.sh
 take_lock
 write() { printf '%s\n' "$2" | durable_write "$notes/$1"; }
 
 { durable_mkdir "$notes" && write user "$user" && write unfinished "$1" && write member "$1"; } || exit 23
-# Rolling back an unconfirmed change would start the member again.
+# Cancel any rollback timer, because a rollback would start the member again.
 end_timer "etcd-deploy-revert-$service" "$units"
 [ "$(property "$service" LoadState)" = not-found ] || durable_disable "$service" --no-reload || exit 23
 (

@@ -1,5 +1,5 @@
-# Copies a member's data and starts it once with force-new-cluster. Then restarts it normally, except on etcd
-# 3.6. Prints the paths of the copies.
+# Backs up a member's data and starts the member once with force-new-cluster. Then restarts it normally,
+# except on etcd 3.6. Prints the paths of the backups.
 # Arguments: service, service user, data-dir, WAL directory or '', suffix of the copies, start timeout in
 # seconds, then:
 # - on etcd 3.6, `right` or `old` for the member list in the newest raft snapshot; otherwise ''
@@ -17,9 +17,9 @@ service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 offset=$8 record
 . lib/systemd-version.sh
 
 as_user "$user" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
-# The member's configuration is not edited. The flag is set in an environment file that systemd deletes once
-# the member is ready or has failed, even if this script is killed. A later start with the flag would split
-# the member from all members that have joined since.
+# The member's configuration is not edited. force-new-cluster is set in an environment file that systemd
+# deletes once the member is ready or has failed, even if this script is killed. A later start with the flag
+# would split the member from all members that have joined since.
 folder=/run/systemd/system/$service.service.d
 guard "$folder"
 # An interrupted run may have left this script running. If so, wait for its result.
@@ -36,7 +36,7 @@ sweep() {
 }
 trap 'sweep; exit 143' HUP INT TERM
 stop() { sweep; exit "$1"; }
-# Exits with the code for a failed start. timeout(1) returns 124 if it took too long.
+# `failed STATUS` exits with 23 if etcd's start timed out (status 124 of timeout(1)), and otherwise with 22.
 failed() { if [ "$1" -eq 124 ]; then stop 23; else stop 22; fi; }
 sweep
 note_dependents "$service" && systemctl stop -- "$service.service" || exit
@@ -62,13 +62,14 @@ cd / || exit
 # shellcheck disable=SC2086,SC2015 # word splitting is intended, and either failure stops
 if [ -n "$record" ]; then
   for log in "${wal:-$data/member/wal}"/*.wal; do :; done
-  # Write the record only into unused (zeroed) space.
+  # Write the given WAL record only into unused (zeroed) space, so that it overwrites no entry.
   [ -z "$($as od -An -v -tx1 -j "$offset" -N 64 -- "$log" | tr -d ' \n0')" ] &&
     printf %s "$record" | base64 -d | $as dd of="$log" bs=1 seek="$offset" conv=notrunc,fsync 2>/dev/null || stop 24
 fi
 
-# With an outdated member list in its raft snapshot, the member would never become leader. Without that
-# snapshot it starts from the previous one, or replays its whole log. The backup copy keeps the snapshot.
+# If the newest raft snapshot has an outdated member list, the member would never become leader, so rename
+# that snapshot. etcd then starts from the previous one, or replays its whole log. The backup keeps the
+# snapshot.
 if [ "$members" = old ]; then
   for newest in "$data"/member/snap/*-*.snap; do :; done
   acting_as "$as" durable_rename "$newest" "$newest.old" || stop 22
@@ -78,11 +79,12 @@ allow_start "$service"
 start() {
   systemctl daemon-reload
   systemctl reset-failed -- "$service.service" 2>/dev/null
-  # The member is ready once it has a quorum, which it now forms alone.
+  # systemctl waits until the member is ready. That needs a quorum, which the member now forms alone.
   timeout "$seconds" systemctl "$1" -- "$service.service" >&2
 }
 [ -d "$folder" ] || mkdir -m 0755 -- "$folder" || stop 22
-# Only root can delete the environment file. The + prefix, which runs a command as root, needs systemd 231.
+# The unit must delete the file that sets force-new-cluster as root. Use the + prefix for that, or
+# PermissionsStartOnly before systemd 231.
 as_root='' remove="+/bin/rm -f $flag_file"
 if [ "$(systemd_version)" -lt 231 ] 2>/dev/null; then as_root=PermissionsStartOnly=yes remove=${remove#+}; fi
 printf '%s\n' '[Service]' "EnvironmentFile=-$flag_file" "ExecStartPost=$remove" "ExecStopPost=$remove" ${as_root:+"$as_root"} >"$once" || stop 22

@@ -1,5 +1,5 @@
-# Stops a member, moves its directories, and starts it with the staged unit. The rollback timer must be
-# running.
+# Stops a member, moves its directories, and starts it with the staged unit. The timer that rolls back an
+# unconfirmed change must be running.
 # Prints the original directories that remain after a copy to another disk.
 #
 # The script finishes even if the runner disconnects. On any exit it starts the rollback unit, which keeps the
@@ -27,9 +27,10 @@ trap 'exit 143' INT TERM
 
 all_free() { while [ $# -ge 2 ]; do [ ! -e "$2" ] || stop 22 "$2 already exists"; shift 2; done; }
 all_writable() { while [ $# -ge 2 ]; do [ ! -e "$1" ] || [ -w "$1" ] || stop 22 "$1 is on a read-only file system"; shift 2; done; }
-# After a failed move, the member must be able to start from its old directories.
+# Refuse to move from a read-only file system: after a failed move, the member must be able to start there.
 all_writable "$@"
-# An older version of the action may have partly moved a stopped member without recording it.
+# Require unused destinations only if the member is running. An older version of the action may have partly
+# moved a stopped member without recording it.
 [ "$(started "$service")" = 0 ] || all_free "$@"
 { : >"$previous/swapped" && flush_new "$previous/swapped" && durable_rename "$state/next/moves" "$previous/moves"; } || exit 1
 { note_dependents "$service" && stop_for_move; } || exit 1
@@ -38,7 +39,8 @@ step=0
 while [ $# -ge 2 ]; do
   step=$((step + 1))
   on_folder check "$1" "$2" || exit 22
-  # Record both paths for list-old-data.sh: old data may remain at a path that is no longer in the unit.
+  # Record the old and the new path, so that later runs can find old data at a path that is no longer in the
+  # unit.
   { printf '%s\n' "$1" "$2" >>"$state/data-folders" && flush_new "$state/data-folders"; } || exit 1
   printf '%s\n' "$1" "$2" | durable_write "$previous/move-$step" || exit 1
   on_folder there "$1" "$2" || exit 22

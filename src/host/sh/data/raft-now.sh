@@ -8,7 +8,7 @@
 id=$(property "$1" InvocationID)
 pid=$(property "$1" MainPID)
 [ "${pid:-0}" -ne 0 ] || exit 0
-# Before systemd 232 there is no invocation ID, so only the PID matches.
+# Before systemd 232 there is no invocation ID, so the journal is searched only by PID.
 id=${id:-none}
 # Search backwards, so that a timeout cannot return an older line as the last one.
 line=$(
@@ -26,6 +26,7 @@ active=$(property "$1" ActiveEnterTimestampMonotonic)
 [ "${began:-0}" -ne 0 ] && [ "${active:-0}" -ne 0 ] || exit 0
 read -r up _ </proc/uptime
 up=${up%.*}
-# All times are whole seconds before now, and each may be off by one.
+# Compare the age of the raft snapshot with the times since etcd started and became active. Allow two seconds,
+# because each value is rounded.
 age=$(($(date +%s) - written))
 if [ "$age" -gt $((up - began / 1000000 + 2)) ] || [ "$age" -lt $((up - active / 1000000 - 2)) ]; then echo snapshot; fi

@@ -1,4 +1,4 @@
-# Prints excerpts of a member's data. Arguments: its WAL directory, its database.
+# Prints these excerpts of a member's data. Arguments: its WAL directory, its database.
 # 1. The first bytes of the newest WAL file, in hex.
 # 2. An offset that is a multiple of eight, and in base64 the last 256 KiB written to the file from there.
 #    etcd preallocates 64 MiB.
@@ -27,7 +27,7 @@ printf '%s ' "$from"
 tail -c +$((from + 1)) -- "$last" | head -c $((to - from)) | base64 -w0
 echo
 # A member publishes its client URLs through the log once it is up (server/etcdserver/server.go, publish).
-# Releases up to 3.5 use this path.
+# Up to 3.5 that entry contains the following key, which therefore shows that the member has started.
 published='/0/members/[0-9a-f]{1,16}/attributes'
 moved='[{]"id":[0-9]+,"peerURLs":\[("[^" ]+",?)+][}]'
 found=$(cat -- "$1"/*.wal "${2%/*}"/*.snap 2>/dev/null | tr -d '\0' | LC_ALL=C timeout 60 grep -aoE "$published|$moved")

@@ -14,16 +14,17 @@ service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
 case $(property "$service" LoadState) in
   not-found) ;;
   *)
-    # Record the dependent units, so that they are started again if the host gets a new member.
+    # Record the units that depend on etcd, so that they are started again if the host gets a new member.
     note_dependents "$service"
     durable_disable "$service"
     systemctl stop -- "$service.service"
-    # A removed member exits at each start. With Restart=always its unit may have failed, which triggers
-    # alerts.
+    # A removed member exits at each start, so with Restart=always its unit may have failed. Clear that state,
+    # because it triggers alerts.
     systemctl reset-failed -- "$service.service" 2>/dev/null || : ;;
 esac
 
-# A later member on this host must not inherit this member's health baseline or unfinished restart.
+# Delete the marker files with this member's earlier health and unfinished restart, so that a later member on
+# this host does not inherit them.
 for marker in "/var/lib/etcd-deploy/$service/health-before" "/var/lib/etcd-deploy/$service/turn"; do
   [ ! -e "$marker" ] || { guard "${marker%/*}" && durable_remove "$marker"; }
 done

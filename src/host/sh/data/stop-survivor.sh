@@ -1,6 +1,7 @@
-# Stops the member that force-new-cluster.sh will start again. Argument: service.
+# Stops the surviving member of a cluster that has lost its quorum, before force-new-cluster.sh restarts it
+# alone. Argument: service.
 
 . lib/dependents.sh
-# An interrupted run may have left force-new-cluster.sh running.
+# Wait for any force-new-cluster.sh that an interrupted run left running, by taking its lock.
 exec 9>>"/run/etcd-deploy-force-$1.lock"
 flock 9 && note_dependents "$1" && systemctl stop -- "$1.service"

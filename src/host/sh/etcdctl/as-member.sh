@@ -1,6 +1,6 @@
 # Runs a binary that was discovered from an etcd process, as that process's user and inside its container.
-# Arguments: the five values of lib/member-permissions.sh, CA, certificate and key (or ''), a private directory (or
-# ''), then the program and its arguments.
+# Arguments: etcd's PID, UID, GID, groups and container cgroups (or ''); the paths of CA, certificate and key
+# (or ''); a private directory (or ''); then the program and its arguments.
 #
 # With a directory, the program works in its subdirectory `scratch`. If the directory has a snapshot.db, the
 # program can read it as descriptor 6. Otherwise the snapshot.db that the program writes is moved there.
@@ -11,7 +11,7 @@ shift 9
 . lib/path-checks.sh
 stop() { echo "Error: $1" >&2; exit 126; }
 owner=$uid:$gid
-# The program must not inherit the working directory or the extra file descriptors of the calling script.
+# Close extra file descriptors and leave the working directory, so that the program inherits neither.
 exec 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 cd /
 
@@ -29,8 +29,9 @@ if [ -z "$container" ]; then
 else
   [ "$(base64 -w0 2>/dev/null <"/proc/$pid/cgroup")" = "$container" ] || stop 'the container of etcd has stopped during this run'
   if [ "$uid" = 0 ]; then
-    # Root would keep all host capabilities, so run as a reserved UID without an account instead. Pass the TLS
-    # files as descriptors 3 to 5: in-memory files that are unlinked before they are written.
+    # If the container runs etcd as root, entering it as root would keep all host capabilities. Run as a
+    # reserved UID without an account instead. Pass the TLS files as descriptors 3 to 5: in-memory files that
+    # are unlinked before they are written.
     owner=65533:65533 number=3
     for path in ${ca:+"$ca" "$cert" "$key"}; do
       { copy=$(mktemp /run/etcd-deploy-XXXXXXXX) && eval "exec $number<\"\$copy\"" && rm -- "$copy" &&
@@ -41,7 +42,8 @@ else
   fi
   set -- setpriv --no-new-privs -- nsenter --target "$pid" --mount --pid --ipc --uts --net --root "--wd${folder:+=.}" \
     --setuid "${owner%:*}" --setgid "${owner#*:}" -- "$@"
-  # A detached mount has no parent, so `..` does not lead from the working directory to the host's files.
+  # Give the program a detached mount as its working directory, so that `..` cannot lead from the container to
+  # the host's files.
   # shellcheck disable=SC2016 # the inner shell expands it
   [ -z "$folder" ] || set -- unshare --mount sh -c \
     'mount --make-rprivate / && mount -n --bind "$0" "$0" && cd "$0" && umount -n -l "$0" && exec "$@"' "$folder/scratch" "$@"
@@ -50,11 +52,12 @@ fi
 
 guard "$folder"
 file=$folder/snapshot.db
-# Never create the parent directory here: it may already have been cleaned up after an interrupted run.
+# Do not use mkdir -p: it would recreate a private directory that was cleaned up after an interrupted run.
 mkdir -- "$folder/scratch" 2>/dev/null
 { chown -- "$owner" "$folder/scratch" && cd -- "$folder/scratch"; } || stop "cannot create $folder/scratch"
 [ ! -f "$file" ] || exec "$@" 6<"$file"
 "$@" || exit
-# Move the file before checking it, so that the program cannot replace it after the check.
+# Move the snapshot out of etcdctl's reach before checking its type and owner, so that it cannot be replaced
+# after the check.
 mv -T -- snapshot.db "$file" && [ "$(stat -c '%F %h %u' -- "$file")" = "regular file 1 ${owner%:*}" ] || stop 'etcdctl wrote no snapshot'
 chown 0:0 -- "$file" && chmod 0644 -- "$file"

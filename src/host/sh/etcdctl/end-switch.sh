@@ -1,4 +1,5 @@
-# Ends the period in which authentication is enabled but the logins are not yet verified.
+# Ends the period in which authentication is enabled but the logins are not yet verified. During that period,
+# a timer waits to disable authentication again.
 # Arguments: state directory, and one of these actions:
 # - `confirm` stops the timer. Exit code 21 if the timer has started to disable authentication.
 # - `undo` makes the timer disable authentication now. Exit code 21 if there is no timer, or it fails.

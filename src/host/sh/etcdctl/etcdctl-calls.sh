@@ -1,5 +1,6 @@
-# Runs the etcdctl calls on stdin one after another, and prints a row for each (lib/ask-etcdctl.sh).
-# Arguments: timeout per call in seconds, logged-in.sh, stdin-as-file.sh, then the program.
+# Runs the etcdctl calls on stdin one after another, and prints each one's exit status and output as a row.
+# Arguments: timeout per call in seconds, the texts of the scripts logged-in.sh and stdin-as-file.sh, then the
+# program.
 #
 # stdin has an empty line, then one line per call. Each field is `=` followed by base64: the user to log in as
 # (may be empty), `file` if the call's stdin must be a file, a substring of an error that does not stop the

@@ -1,5 +1,6 @@
-# Runs the first command and, if it succeeds, the others in parallel. Prints a row for each.
-# Arguments: etcdctl commands (lib/ask-etcdctl.sh).
+# Runs the first etcdctl command and, if it succeeds, the others in parallel. Prints each one's exit status
+# and output as a row.
+# Arguments: for each command a timeout in seconds, an argument count, and the arguments.
 
 . lib/ask-etcdctl.sh
 ask_first "$@" || exit 0

@@ -1,5 +1,6 @@
 # Enables authentication, after starting a timer that disables it again unless the logins are verified.
-# Arguments: state directory, the cluster's ID, seconds, switch-timer.sh, then etcdctl with its flags.
+# Arguments: state directory, the cluster's ID, seconds, the text of the timer's script (switch-timer.sh),
+# then etcdctl with its flags.
 # stdin is a line with the password of the login, which may be empty.
 # Exit codes 22 to 24: authentication was not changed.
 
@@ -7,7 +8,7 @@ state=$1 cluster=$2 seconds=$3 script=$4
 shift 4
 . lib/unverified-auth.sh
 
-# The timer needs the password to log in.
+# Read the password now, because the timer must log in to disable authentication.
 IFS= read -r password || stop 24 'no input'
 command -v systemd-run >/dev/null || stop 23 'systemd-run'
 take_lock
@@ -20,9 +21,10 @@ start_timer() {
   systemd-run --quiet --unit="$unit" --property=SyslogIdentifier=etcd-deploy \
     --description='Switch authentication off unless etcd-deploy has proven the logins' /bin/sh "$note/timer"
 }
-# systemd may not have unloaded the unit of an earlier timer yet.
+# Retry once, because systemd may not have unloaded the unit of an earlier timer yet.
 start_timer 2>/dev/null || { sleep 1; start_timer; } || undo 22
-# A pipe keeps the password off the disk and out of the unit, which every user can read.
+# Send the timer its password and command through a pipe. That keeps them off the disk and out of its unit,
+# which every user can read.
 # shellcheck disable=SC2016 # the inner shell expands it
 {
   printf '%s\n' "$seconds" "$password"

@@ -5,7 +5,7 @@
 # The timeout, the password and the etcdctl command arrive through a pipe and stay in memory. The timer
 # therefore does not survive a reboot, but its marker file does, and the next deploy finishes the work.
 
-# systemd starts this script, so it sets the environment of src/ssh/shell.ts itself.
+# systemd starts this script, so it sets the locale and PATH that other scripts get from src/ssh/shell.ts.
 LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
 state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
@@ -26,7 +26,8 @@ switch_off() (
   unproven || exit 0
   mark_undone
   listed=$(ask "$@" member list) || exit
-  # Check the cluster ID first, because a restore may have replaced the cluster.
+  # Disable authentication only if the cluster ID is unchanged, because a restore may have replaced the
+  # cluster.
   case $listed in
     *"$(printf '%u' "0x$(cat -- "$note/cluster")")"*)
       ask "$@" auth disable >/dev/null || exit

@@ -31,7 +31,7 @@ status=$(
       echo "$?" >&5
     } | {
       read -r _ && read -r _ && read -r _ || exit
-      # The handshake may still be running in the background.
+      # Wait briefly before timing the write, because etcdctl's TLS handshake may still be running.
       sleep 0.1
       echo now
       echo >&3

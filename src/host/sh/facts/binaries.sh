@@ -1,9 +1,10 @@
-# Prints digest and version of the binaries in `$bin` that match their release's manifest. Leaves the names of
-# the others in `$unknown`; `binary NAME` examines one of those.
+# Prints digest and version of the etcd binaries in `$bin` that are unchanged since this action installed
+# them. Leaves the names of the others in `$unknown`; `binary NAME` examines one of those.
 
 . lib/unprivileged.sh
 . lib/unsupported-arch.sh
-# Prints the version of an unverified binary. It runs as root only if the user nobody cannot read it.
+# Prints the version of an unverified binary. Runs it as the user `nobody`, or as root if that user cannot
+# read it.
 own_version() {
   as=unprivileged
   nobody_reads "$1" || as=''

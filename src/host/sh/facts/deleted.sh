@@ -4,12 +4,13 @@
 
 . lib/has-open.sh
 database=$data/member/snap/db deleted='' rewritable=''
-# The process may use other directories than the requested ones, as it does before a data move.
+# Look for deleted files among all that etcd has open. It may use other directories than the requested ones,
+# as it does before a data move.
 if [ "$pid" != 0 ] && { [ -z "$first_log" ] || ! has_open "$pid" "$database"; }; then
   # shellcheck disable=SC2012 # one process reads all links
   unlinked=$(ls -l "/proc/$pid/fd" 2>/dev/null | sed -nE 's,.* -> (/.*(/member/snap/db|\.wal)) \(deleted\)$,\1,p')
-  # etcd itself replaces its database and purges WAL files while they are open, but then has newer files open
-  # too.
+  # Ignore a deleted file if etcd also has a newer one open: etcd itself replaces its database and purges WAL
+  # files while they are open.
   while IFS= read -r file; do
     case $file in
       *.wal) has_open "$pid" "/proc/$pid/root${file%/*}"/*.wal || { deleted=${file%/*}; break; } ;;
@@ -21,7 +22,8 @@ EOF
 fi
 if [ -z "$deleted" ] && [ ! -e "$database" ] && [ -n "$first_log" ] && [ -d "$data/member" ]; then deleted=$database; fi
 if [ -n "$deleted" ] && [ -n "$first_log" ] && [ "${deleted%/db}" -ef "$data/member/snap" ]; then
-  # To start, etcd needs either a raft snapshot or the WAL from its first entry.
+  # Report a lost database as rewritable only if etcd can start again, which needs either a raft snapshot or
+  # the WAL from its first entry.
   case $first_log in */0000000000000000-*.wal) rewritable=rewritable ;; esac
   for file in "$data"/member/snap/*.snap; do [ ! -e "$file" ] || rewritable=rewritable; done
 fi

@@ -20,12 +20,13 @@
 found_flags='name|data-dir|wal-dir|config-file|listen-peer-urls|listen-client-urls|initial-advertise-peer-urls|advertise-client-urls'
 # systemd's unit directories; the first match wins (systemd.unit(5)).
 found_roots="$units /run/systemd/system /run/systemd/transient /run/systemd/generator /usr/local/lib/systemd/system /usr/lib/systemd/system"
-# These two are usually the same directory.
+# Search /lib only if it is not the same directory as /usr/lib.
 [ /lib/systemd/system -ef /usr/lib/systemd/system ] || found_roots="$found_roots /lib/systemd/system"
 found_late() { [ "$1" -ne 124 ] || say unsearched "$2"; } # STATUS WHAT
 found_coded() { head -c 16384 | base64 -w0; }
 found_vars() { grep -E '^ETCD_(NAME|DATA_DIR|WAL_DIR|CONFIG_FILE|LISTEN_PEER_URLS|LISTEN_CLIENT_URLS|INITIAL_ADVERTISE_PEER_URLS|ADVERTISE_CLIENT_URLS)=' | head -n 64; }
-# Prints the prefix that runs a command as a process's user. Any user can put any path on a command line.
+# Prints the prefix that runs a command as a process's user. Files named on its command line are read that
+# way, because any user can put any path there.
 found_rights() { # PID
   awk -v own="$(id -u)" '/^Uid:/ { uid = $2 } /^Gid:/ { gid = $2 } /^Groups:/ { for (i = 2; i <= NF; i++) more = more "," $i }
     END { if (uid == "") exit 1; if (uid != own) print "setpriv --no-new-privs --reuid=" uid " --regid=" gid " --groups=" gid more " --" }' "/proc/$1/status" ||
@@ -66,8 +67,8 @@ found_dirs() { # KEY WORKING-DIRECTORY, texts on stdin: the directories that the
     ! found_member "$found_dir" || say holds "$1" "$found_dir"
   done
 }
-# Succeeds for a process that is only named etcd, which any user can arrange: it is not root's, is not in a
-# container, does not listen, and has no member's data open.
+# Succeeds for a process that is named etcd but is not a member, which any user can start. Such a process
+# meets all of these conditions: not root, not in a container, no listening port, no etcd data open.
 found_namesake() { # PID
   [ "$(stat -c %u -- "/proc/$1")" != 0 ] && [ "/proc/$1/root" -ef / ] && found_open=$(ls -l "/proc/$1/fd") || return 1
   case $found_open in *' -> '*/member/*) return 1 ;; esac
@@ -114,7 +115,7 @@ for found in $found_named $found_worded; do
 done
 [ $found_count -eq 0 ] || say first "$(base64 -w0 </proc/1/cgroup)"
 
-# Units of any name and state that start etcd, directly or through a shell or a container engine.
+# Find units of any name and state that start etcd, directly or through a shell or a container engine.
 found_globs=
 for found_root in $found_roots; do
   [ ! -d "$found_root" ] || found_globs="$found_globs $found_root/*.service $found_root/*.service.d/*.conf"
@@ -152,10 +153,10 @@ for found_name in $found_names; do
   { [ "$found_file" != "$unit" ] && { [ -n "$found_file" ] || [ "$found_name" != "$service.service" ]; }; } || continue
   if [ -L "$found_file" ]; then
     found_file=$(readlink -f -- "$found_file")
-    # An alias, like Debian's etcd2, is reported under the name of its file.
+    # Report a unit alias, like Debian's etcd2.service, under the name of the unit that it links to.
     case ${found_file##*/} in *@.service) ;; *.service) found_name=${found_file##*/} found_stem=${found_name%.service} ;; esac
     [ "$found_file" != "$unit" ] || continue
-    # A unit in /etc, such as ours, overrides a packaged unit of the same name.
+    # Skip a packaged unit if a unit of the same name in /etc, such as ours, overrides it.
     [ ! -f "$units/$found_name" ] || [ "$units/$found_name" -ef "$found_file" ] || continue
   fi
   case $found_name,$found_files in *@*,*) ;; *,*" $found_file "*) continue ;; esac
@@ -195,7 +196,7 @@ fi
 # If our own unit is stopped, check its directories too: they may differ from those in the inputs.
 [ "$pid" -ne 0 ] || [ ! -f "$unit" ] || found_dirs "$service.service" / <"$unit"
 
-# Static pods: those of kubeadm and OpenShift, and of RKE2.
+# Find etcd's static pods, where kubeadm, OpenShift and RKE2 keep their manifests.
 for found in /etc/kubernetes/manifests/*.yaml /etc/kubernetes/manifests/*.yml /etc/kubernetes/manifests/*.json \
   /var/lib/rancher/rke2/agent/pod-manifests/etcd*.yaml; do
   [ -f "$found" ] || continue
@@ -206,7 +207,8 @@ for found in /etc/kubernetes/manifests/*.yaml /etc/kubernetes/manifests/*.yml /e
   printf '%s\n' "$found_lines" | found_dirs "$found" ''
 done
 
-# Stopped containers. Docker and Podman keep their configuration, whose mounts lead to the data on the host.
+# Find stopped etcd containers. Docker and Podman keep their configuration, whose mounts lead to the data on
+# the host.
 found_docker='' found_files=''
 [ ! -f /etc/docker/daemon.json ] ||
   found_docker=$(sed -nE 's/.*"data-root"[[:space:]]*:[[:space:]]*"(\/[^"]+)".*/\1/p' /etc/docker/daemon.json)
@@ -226,7 +228,7 @@ while IFS= read -r found_file; do
   )
   [ -n "$found_held" ] || continue
   found_name=$(printf '%s\n' "$found_text" | grep -oE '"Name":"/[^"]+"' | head -n 1 | sed -E 's/.*"\/(.*)"/\1/')
-  # Paths inside the container mean nothing on the host.
+  # Omit a container's --data-dir and --wal-dir, because paths inside it mean nothing on the host.
   found_lines=$(printf '%s\n' "$found_text" | grep -oE -e "--($found_flags)=[^[:space:]\"']+" | grep -vE '^--(data|wal)-dir=' | head -n 64)
   say container "$found_id" "${found_name:-$found_id}" "$(printf '%s\n' "$found_lines" | found_coded)"
   say start "$found_id" "$(printf '%s\n' "$found_text" | grep -oE '"ETCD_[A-Z_]+=[^"]*"' | tr -d '"' | found_vars | grep -vE '^ETCD_(DATA|WAL)_DIR=' | found_coded)"
@@ -235,7 +237,7 @@ done <<EOF
 $found_files
 EOF
 
-# Common data directories of distributions, installers and manual setups.
+# Look for etcd data in the common data directories of distributions, installers and manual setups.
 for found in /var/lib/etcd /var/lib/etcd/* /var/lib/etcd-events /var/lib/etcd2 \
   /var/lib/rancher/*/server/db/etcd /var/lib/minikube/etcd /var/snap/etcd/current /var/snap/etcd/common \
   /var/snap/microk8s/common/etcd /var/snap/microk8s/current/etcd /var/lib/k0s/etcd /var/lib/origin/etcd \

@@ -1,11 +1,12 @@
-# Prints the member's files, its directories with their file systems, and the identity of its data.
+# Prints the member's files, its directories with their file systems, and the member ID and cluster ID in its
+# data.
 
 # `text LABEL PATH` prints a file in base64, at most 256 KiB: no valid file of these kinds is larger.
 text() {
   [ -f "$2" ] || return 0
   size=${stats#*"$tab$2$tab"} size=${size#*"$tab"} size=${size%%"$tab"*}
   printf 'text\t%s\t' "$1"
-  # The usual case needs only one process.
+  # A file within the size limit is encoded directly, which saves a process.
   if [ "$size" -le 262144 ] 2>/dev/null; then base64 -w0 -- "$2"; echo; else coded 262144 "$2"; fi
 }
 
@@ -40,11 +41,13 @@ for label in data wal bin ca unit temp state snapshot; do
   [ ! -w "$near" ] || writable=yes
   for entry in "$path"/* "$path"/.[!.]* "$path"/..?*; do
     { [ -e "$entry" ] || [ -L "$entry" ]; } || continue
-    # Ignore lost+found, and the temporary files and old data that this action left.
+    # When testing whether a directory is empty, ignore lost+found, and the temporary files and old data that
+    # this action left.
     case ${entry##*/} in lost+found | *.removed-* | *.moved-* | *.kept-* | *.etcd-deploy-restore | .etcd-deploy-sync) continue ;; esac
     empty=no named=$((named + 1))
     case $label in data | wal) ;; *) break ;; esac
-    # The service user may have chosen this name, so make sure that it cannot inject an output row.
+    # Print only file names with safe characters: the service user could choose one that injects an output
+    # row.
     case ${entry##*/} in *[!A-Za-z0-9._+-]*) ;; *) say entry "$label" "${entry##*/}" ;; esac
     [ $named -lt 5 ] || break
   done
@@ -65,13 +68,13 @@ for file; do
   [ -e "$file" ] || continue
   first_log=$file
   say data yes
-  # The head of the WAL has the member ID and the cluster ID.
+  # Print the start of the WAL, which has the member ID and the cluster ID.
   printf 'log\t'
   coded 160 "$file"
   break
 done
 . facts/deleted.sh
-# The names are TERM-INDEX.snap with fixed widths, so the newest sorts last.
+# Raft snapshots are named TERM-INDEX.snap with fixed widths, so the newest sorts last.
 for file in "$data"/member/snap/*-*.snap; do newest=${file##*/}; done
 say snap "$newest"
 raft_snapshot "$data"

@@ -18,6 +18,7 @@ done
 for file in "$state"/turn "$state"/turn-*; do [ ! -f "$file" ] || say turn "${file##*/}" "$(noted "$file")"; done
 [ ! -e "$data/.etcd-deploy-restore" ] || say newdata yes
 for file in "$data"/member.*Z ${wal:+"$wal".*Z "$wal"/wal.*Z}; do
-  # The service user can give a directory any name, even one with a line break.
+  # Skip names with unusual characters: the service user could put a line break in one to inject an output
+  # row.
   case ${file#"$data/"} in *[!A-Za-z0-9/._-]*) ;; *) [ ! -d "$file" ] || say aside "$file" ;; esac
 done

@@ -1,9 +1,9 @@
 # `lasting PATH` prints `fleeting KIND PATH PLACE` if the path would be unavailable after a reboot without
-# manual intervention. PLACE is the mount point or encrypted device that causes this. Files are read below
-# `$root`.
+# manual intervention. PLACE is the mount point or encrypted device that causes this. `$root` is a prefix for
+# system paths, and is empty except in tests.
 
-# `mounted COLUMN PATH` prints a findmnt column of the current mount, `listed COLUMN POINT` of the fstab
-# entry.
+# `mounted COLUMN PATH` prints a findmnt column for the file system that is mounted at a path now.
+# `listed COLUMN POINT` prints it for a mount point's entry in /etc/fstab.
 mounted() { findmnt -n -v -o "$1" -T "$2" | tail -n 1; }
 listed() { findmnt -n -s -F "$root/etc/fstab" -e -o "$1" -M "$2" 2>/dev/null | tail -n 1; }
 fleeting() { say fleeting "$1" "$asked" "$2"; exit; }
@@ -23,15 +23,15 @@ has_mount_unit() {
   case " $unit" in *=enabled\ * | *By=[!\ ]*) ;; *) false ;; esac
 }
 
-# Prints a `fleeting` row and exits, unless this mount point is mounted at boot.
+# Reports a mount point as unavailable after a reboot and exits, unless it is mounted at boot.
 check_mount() {
   options=$(listed OPTIONS "$1") source=$(listed SOURCE "$1")
   case ,$options, in *,x-systemd.automount,*) ;; *,noauto,*) fleeting noauto "$1" ;; esac
   case $source,$type in
     ,zfs) [ "$(zfs get -H -o value canmount,mountpoint "$device" | tr '\n' ' ')" = "on $1 " ] || fleeting unlisted "$1" ;;
     ,*) has_mount_unit "$1" || fleeting unlisted "$1" ;;
-    # findmnt leaves a tag such as UUID= unresolved if no device has it. For btrfs, any member device is
-    # valid.
+    # Report an fstab entry that names another device than the mounted one. findmnt leaves a tag such as UUID=
+    # unresolved if no device has it. btrfs is exempt, because any of its devices is valid.
     *=*) [ ! -b "$device" ] || fleeting other-device "$1" ;;
     *,btrfs) ;;
     /dev/*) [ ! -b "$device" ] || [ "$(stat -L -c %t:%T -- "$source" 2>/dev/null)" = "$(stat -L -c %t:%T -- "$device")" ] ||
@@ -53,7 +53,8 @@ opens_by_itself() {
   [ -e "$root/etc/cryptsetup-keys.d/$1.key" ] || cryptsetup luksDump "$2" 2>/dev/null | grep -q -e clevis -e systemd-tpm2
 }
 
-# Prints a `fleeting` row and exits if the mount's device, or an underlying one, needs a passphrase.
+# Reports a mount as unavailable after a reboot and exits, if its device or an underlying one needs a
+# passphrase.
 check_encryption() {
   if [ "$type" = zfs ]; then
     top=$(zfs get -H -o value encryptionroot "$device" 2>/dev/null)
@@ -71,7 +72,8 @@ $(lsblk -s -n -r -p -o TYPE,NAME -- "$device" 2>/dev/null)
 END
 }
 
-# Checks each mount from a path up to the root. Only the nearest mount stores the path's content.
+# Checks that each mount from a path up to / returns after a reboot. Only the nearest mount stores the path's
+# content, so the others may be in memory.
 check_way() (
   depth=$2 way=$(readlink -f -- "$1") holds=yes
   for one in "$1" "$way"; do

@@ -1,5 +1,6 @@
-# `offers` checks the host prerequisites of src/plan/checks/needs.ts, and prints rows `offer KIND VALUE...`.
-# It needs the arguments of facts.sh.
+# `offers` checks the host's prerequisites: the systemd version, required programs, SELinux and fapolicyd
+# policies, and the service user's access to directories. Prints rows `offer KIND VALUE...`.
+# Needs `$bin`, `$ca`, `$data`, `$wal` and `$user`.
 
 . lib/systemd-version.sh
 
@@ -11,7 +12,7 @@ nearest() {
 
 lacking_programs() {
   for program in adduser awk flock gzip mountpoint runuser setpriv setsid stat systemd-run tar useradd; do
-    # The BusyBox versions of stat and tar may lack options that the scripts use.
+    # Also try the options of stat and tar that the scripts use, because the BusyBox versions may lack them.
     { command -v $program && case $program in
       stat) stat --printf= / ;;
       tar) head -c 10240 /dev/zero | tar -tf - --strip-components=1 --no-same-owner --exclude='*' ;;
@@ -44,7 +45,8 @@ closed_folders() {
   done
 }
 
-# New binaries inherit the SELinux type of their directory. fapolicyd matches the path with symlinks resolved.
+# Prints the SELinux and fapolicyd settings that could keep etcd's binaries from running. New binaries inherit
+# the SELinux type of their directory. fapolicyd matches the path with symlinks resolved.
 program_policies() {
   if command -v getenforce >/dev/null && [ "$(getenforce)" = Enforcing ]; then
     nearest "$bin/.etcd"
@@ -55,7 +57,8 @@ program_policies() {
     ! grep -qE '^permissive *= *1' "$rules/fapolicyd.conf" || return 0
   nearest "$bin"
   say offer fapolicyd "$(readlink -m -- "$bin")" "$(readlink -m -- "$near")"
-  # Ignore rules limited to root, one caller or trusted files. A rule for all binaries is reported as /.
+  # Print the directories in which fapolicyd lets any user run programs, or / if it does so everywhere. Skip
+  # its rules that apply only to root, to one calling program or to trusted files.
   cat "$rules/compiled.rules" "$rules/fapolicyd.rules" | grep -E '^allow[a-z_]* +perm=(any|execute) ' |
     grep -vE ' (trust=1|uid=0|uid=root)( |$)| (exe|comm)=' |
     sed -nE 's#(exec|system)dirs#/usr/#; s#.*: +(all|ftype=application/x-executable) *$#/#p; s#.*:.* dir=([^ ]+).*#\1#p' |

@@ -5,14 +5,15 @@
 . lib/loaded.sh
 name=
 [ "$pid" -eq 0 ] || read -r name 2>/dev/null <"/proc/$pid/comm" || :
-# The process is still systemd, named (etcd), until it executes etcd.
+# Ignore a process named `(etcd)`: that is systemd's child before it has executed etcd.
 case $name in '('*) name= ;; esac
 if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
   printf 'process\t%s\t' "$pid"
   coded 131072 "/proc/$pid/cmdline"
   if [ "/proc/$pid/exe" -ef "$bin/etcd" ]; then say exe same; else
     sum=$(sha256sum <"/proc/$pid/exe")
-    # Hash the installed binary too, because the manifest may not record its digest.
+    # Compare the running binary with the installed one by hashing both, because the digest of the installed
+    # one may not have been recorded.
     [ "$sum" != "$(sha256sum 2>/dev/null <"$bin/etcd")" ] || sum=same
     say exe "${sum%% *}"
   fi

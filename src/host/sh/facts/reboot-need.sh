@@ -1,7 +1,9 @@
-# `reboot_need` prints the row `need` with `yes`, `no` or `unknown`, and a reason. Files are read below `$root`.
+# `reboot_need` prints whether the host needs a reboot, as the row `need yes|no|unknown REASON`. `$root` is a
+# prefix for system paths, and is empty except in tests.
 
-# `is_installed_after FILE SECONDS`. A package gives its files an old mtime, and an SELinux relabel a new ctime.
-# So the ctime is used only if the file system does not record when a file was created.
+# `is_installed_after FILE SECONDS` succeeds if the file was created after that epoch time. The mtime is
+# useless, because packages set an old one. The ctime is only a fallback, because an SELinux relabel changes
+# it.
 is_installed_after() {
   created=$(stat -L -c %W -- "$1")
   case $created in '' | 0 | *[!0-9]*) created=$(stat -L -c %Z -- "$1") ;; esac
@@ -9,15 +11,16 @@ is_installed_after() {
 }
 
 reboot_need() {
-  # Debian and Ubuntu packages create the first file, SUSE packages the second.
+  # To request a reboot, Debian and Ubuntu packages create /run/reboot-required, and SUSE's
+  # /run/reboot-needed.
   for flag in /run/reboot-required /run/reboot-needed; do
     [ -e "$root$flag" ] || continue
     packages=$(sort -u -- "$root$flag.pkgs" 2>/dev/null | head -n 10 | tr '\n' ' ')
     say need yes "$flag exists${packages:+ (${packages% })}"
     return
   done
-  # Compare installation times, not kernel versions: a host pinned to an older kernel would always need a
-  # reboot.
+  # Look for a kernel that was installed after the boot. Do not compare kernel versions: a host pinned to an
+  # older kernel would always need a reboot.
   sees_kernel=$in_container
   if [ -z "$in_container" ]; then
     booted=$(sed -n 's/^btime //p' /proc/stat)
@@ -33,7 +36,8 @@ reboot_need() {
     command -v "${tool%% *}" >/dev/null || continue
     # shellcheck disable=SC2086 # a command with its words
     said=$(timeout 60 $tool 2>&1 </dev/null)
-    # dnf also exits with 1 for an error, such as a missing plugin.
+    # Check the message too: dnf exits with 1 both if a reboot is needed and for an error, such as a missing
+    # plugin.
     case $?,$said in
       0,*) say need no "$tool asks for none" ;;
       102,* | 1,*'Reboot is required'* | 1,*'Reboot is suggested'*) say need yes "$tool asks for it" ;;

@@ -1,5 +1,5 @@
-# Prints inodes and space of the directories in `"$@"`, in the order of their `dir` lines, and then their
-# mounts.
+# Prints the total and free inodes and the free space for each directory in `"$@"`, and then the mountinfo
+# lines of their mounts.
 
 while IFS= read -r line; do [ -z "$line" ] || say storage "$line"; done <<EOF
 $(stat -f -c '%c %d %a %S' -- "$@" 2>/dev/null)

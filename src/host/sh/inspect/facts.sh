@@ -1,7 +1,8 @@
 # Reads all facts of a host. Read-only. Prints lines `KEY<TAB>VALUE...`, with file contents in
 # base64, and `end` last.
-# Arguments: service, bin-dir, ca-dir, data-dir, wal-dir or '', service user, ports ('2379 2380'), marker,
-# unit directory, temporary directory, snapshot-dir or '', then etcdctl commands (lib/ask-etcdctl.sh).
+# Arguments: service, bin-dir, ca-dir, data-dir, wal-dir or '', service user, ports ('2379 2380'), the path of
+# the bootstrap marker file, unit directory, temporary directory, snapshot-dir or '', then etcdctl commands
+# (each a timeout, an argument count and the arguments).
 
 service=$1 bin=$2 ca=$3 data=$4 wal=$5 user=$6 ports=$7 marker=$8 units=$9 temp=${10} snapshot=${11-}
 state=${marker%/*} mounts=

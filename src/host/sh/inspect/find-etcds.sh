@@ -2,7 +2,8 @@
 # process named etcd, so files that other processes refer to are never opened. Read-only.
 # Argument: the unit directory.
 #
-# Prints the rows of facts/etcds.sh, and for each process, with texts in base64:
+# Prints rows for units, static pods, stopped containers and data directories (facts/etcds.sh). Then prints
+# this row for each process, with texts in base64:
 # `running` PID UID GID GROUPS service|container host|own CGROUP PROGRAM ARGV VARIABLES FOLDER DATABASE CONFIG-PATH CONFIG
 
 units=$1
@@ -15,8 +16,8 @@ pid=1 unit='' service='' data='' wal='' found_no_processes=yes
 . facts/etcds.sh
 say first "$(base64 -w0 </proc/1/cgroup)"
 
-# A cgroup v2 host may also list the name=systemd hierarchy for old containers, but its systemd does not use
-# it.
+# Read only the unified hierarchy on a cgroup v2 host. It may also list name=systemd for old containers, but
+# its systemd does not use that.
 hierarchy='^0::|:name=systemd:'
 case $(grep -m 1 '/init\.scope$' /proc/1/cgroup) in 0::*) hierarchy='^0::' ;; esac
 cgroup_of() { grep -m 1 -E "$hierarchy" "/proc/$1/cgroup" | cut -d : -f 3-; }
@@ -25,7 +26,7 @@ top=$(cgroup_of 1)
 for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
   cgroup=$(cgroup_of "$pid") container='' kind=service network=own
   cgroup=${cgroup#"${top%/init.scope}"}
-  # Only root can create cgroups at these paths. Below user.slice, users can choose any name.
+  # Accept only processes in cgroups that root must have created. Below user.slice, users can choose any name.
   case $cgroup in
     /user.slice/*) continue ;;
     /kubepods* | /kubelet.slice/* | /docker/* | /libpod_parent/* | /machine.slice/libpod-* | /system.slice/docker-*.scope | /system.slice/nerdctl-*.scope)
@@ -34,13 +35,14 @@ for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
     *) continue ;;
   esac
   [ ! "/proc/$pid/ns/net" -ef /proc/1/ns/net ] || network=host
-  # A pod with its own network namespace is an application workload, whatever address it advertises.
+  # Skip a pod with its own network namespace: it is an application workload, whatever address it advertises.
   case $network,$cgroup in own,/kube*) continue ;; esac
-  # A member keeps running if its database is deleted or moved away. Its WAL then shows the directory.
+  # Find the data directory from the open database, or else from the open WAL: a member keeps running if its
+  # database is deleted or moved away.
   # shellcheck disable=SC2012,SC2016 # one process for all links, and `$` is sed's last line
   database=$(ls -l "/proc/$pid/fd" | sed -n -e 's,^[^/]* -> \(/.*\)/member/snap/db[^/]*$,\1,p' \
     -e '\,/member/wal/[^/]*\.wal,h' -e '${g;s,^[^/]* -> \(/.*\)/member/wal/[^/]*$,\1,p;}' | head -n 1)
-  # Proxies and tools have no database.
+  # Skip a process without a data directory, such as an etcd proxy or etcdctl.
   [ -n "$database" ] || continue
   read -r uid gid groups <<EOF
 $(awk '/^[UG]id:/ { printf "%s ", $2 } /^Groups:/ { for (i = 2; i <= NF; i++) printf "%s%s", $i, (i < NF ? "," : "") }' "/proc/$pid/status")

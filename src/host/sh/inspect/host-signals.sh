@@ -1,6 +1,8 @@
-# Prints the rows of running.sh, and then those that src/observe/health/host-signals.ts parses. Read-only.
-# Arguments: the five of running.sh; how many seconds a restart counts as recent; the PID of the discovered
-# etcd, or 0; `container` or ''; then `--NAME=VALUE` fallbacks for settings that cannot be read on the host.
+# Prints what a health check needs from a member's host: certificates, command line, environment, sockets,
+# unit state, recent restarts, disk space and missing files. Read-only.
+# Arguments: service; the paths of its certificate, CA and unit; the action's state directory; how many
+# seconds a restart counts as recent; etcd's PID if known, or 0; `container` or ''; then etcd flags
+# (`--NAME=VALUE`) to assume if the real ones cannot be read.
 
 running_rows() {
 . lib/running-rows.sh
@@ -9,7 +11,8 @@ running_rows "$@"
 service=$1 recent=$6 found=$7 container=$8
 shift 8
 say() { printf '%s\t%s\t%s\n' "$1" "${2-}" "${3-}"; }
-# A process blocked on a hung disk cannot be killed, so wait only for the reader of its output.
+# `detached COMMAND...` runs a command for at most four seconds. A process blocked on a hung disk cannot be
+# killed, so wait only for the reader of its output.
 detached() { { exec timeout -k 1 4 "$@" </dev/null 2>/dev/null & } | timeout 4 cat; }
 now=$(date +%s)
 say now "$now"
@@ -22,7 +25,7 @@ InvocationID,WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,Environment,Enviro
 esac
 while IFS= read -r line; do
   case $line in
-    # These lines may contain secrets, and stay on the host.
+    # ExecStart and Environment may contain secrets, so print only whether they set force-new-cluster.
     ExecStart=*)
       command=${line#*path=}
       case $line in *-force-new-cluster\ * | *-force-new-cluster=[tT1]*) say forces ExecStart ;; esac
@@ -52,7 +55,8 @@ EOF
 
 . signals/exits.sh
 
-# The main process of a service may be a script or a container client that starts etcd.
+# Prefer the discovered etcd process to the service's main process, which may be a wrapper script or a
+# container client.
 if [ "$found" -ne 0 ] && [ "$found" -ne "$pid" ]; then
   if [ -n "$container" ] || grep -q -s -F "/$service.service" "/proc/$found/cgroup"; then pid=$found; fi
 fi

@@ -15,13 +15,13 @@
 # consistent without a lock. The formats are those of go.etcd.io/bbolt (page.go) and of mvccpb.KeyValue.
 
 [ -f "$1" ] || { echo "there is no $1" >&2; exit 21; }
-# Keep the file open, because a defragmentation replaces it.
+# Keep the database open, so that all reads see the same file even if a defragmentation replaces it.
 exec 3<"$1"
 gently() {
   set -- nice -n 10 "$@"
   ! ionice -c 2 -n 7 true 2>/dev/null || set -- ionice -c 2 -n 7 "$@"
-  # With autogroups, the kernel divides CPU time among sessions first, and `nice` applies only within a
-  # session.
+  # Run in a new session with a low autogroup priority. The kernel divides CPU time among sessions first, and
+  # `nice` applies only within a session.
   # shellcheck disable=SC2016 # the inner shell expands it
   ! command -v setsid >/dev/null || set -- setsid sh -c '{ echo 10 >/proc/self/autogroup; } 2>/dev/null; exec "$@"' sh "$@"
   "$@"
@@ -81,11 +81,12 @@ function coded(at, end,  text, stop) {
   return text
 }
 
-# Prints a row only if all of it parses, so that no part of a value is ever printed as a key.
+# Prints a key revision only if its whole record parses, so that no part of a value is ever printed as a key.
 function key_row(at, size, end,  revision, named, skip, name, tag, value, lease) {
   revision = big(at + 1, 7)
   if (byte(at + 8) != 95) return ++lost
-  # A restore with --bump-revision writes an empty row (etcdutl/snapshot/v3_snapshot.go).
+  # Accept a revision without a key, which a restore with --bump-revision writes
+  # (etcdutl/snapshot/v3_snapshot.go).
   if (at + size == end) { printf "revision %.0f\n", revision; return }
   if (byte(at + size) != 10) return ++lost
   cursor = at + size + 1; named = varint()
@@ -149,7 +150,7 @@ function page(bucket, number, depth, is_edge, first,  at, more) {
   if (number + more >= pages) return ++lost
   node(bucket, at, at + (more + 1) * page_size, depth, is_edge, first)
 }
-# Each entry of WANTED is a bitmap of 30 pages, which saves memory on a large database.
+# Marks a page to be read later. Each entry of WANTED is a bitmap of 30 pages, which saves memory.
 function mark(bucket, number, depth,  group, bit) {
   if (number >= pages) return ++lost
   group = bucket SUBSEP depth SUBSEP int(number / 30); bit = 2 ^ (number % 30)
@@ -213,7 +214,7 @@ BEGIN {
     if (!("key" in ROOT)) exit 22
     before = compaction(); is_compacting = META["scheduledCompactRev"] + 0 != META["finishedCompactRev"] + 0
     printf "compacted %.0f\n", META["finishedCompactRev"]
-    # Leases come and go all the time, and their number need not be exact.
+    # Ignore unreadable lease pages: leases change all the time, and their number need not be exact.
     n = lost; sweep("lease"); lost = n
     sweep("key")
     if (lost) steady = 0

@@ -1,6 +1,6 @@
 # Checks which programs and TLS files of a running etcd can be used. Writes nothing, and prints no key.
-# Arguments: the five values of lib/member-permissions.sh, the service whose key pairs may be replaced (or ''),
-# then KIND PATH for each file (see WantedFile).
+# Arguments: etcd's PID, UID, GID, groups and container cgroups (or ''); the service whose key pairs may be
+# replaced (or ''); then KIND PATH for each file (`program`, `release`, `certificate`, `key` or `text`).
 # Prints a line for each pair: `missing`, `unsafe`, or `ok` with the text in base64 and MODE OWNER GROUP MTIME
 # OBSTACLE. Exits with 22 if reading a file takes too long, which does not show that it is missing.
 
@@ -22,8 +22,8 @@ is_safe() {
   if [ "$uid" = 0 ]; then [ "$owner" = 0 ] && approach "$1"
   else [ "$owner" = 0 ] || [ "$owner" = "$uid" ] || [ "$owner" = "$(stat -L -c %u "/proc/$pid/exe")" ]; fi
 }
-# `obstacle KIND PATH` prints why lib/adopted-pairs.sh would refuse to replace a file, so that a plan can report
-# it.
+# `obstacle KIND PATH` prints why a deploy would refuse to replace a key or certificate, so that a plan can
+# report it.
 obstacle() {
   [ -n "$service" ] && [ "$1" != text ] || return 0
   if member_read "$2" | holds_key; then held=key; else held=certificate; fi

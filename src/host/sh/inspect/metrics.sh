@@ -19,5 +19,5 @@ get() {
   case $address in *:*) address="[$address]" ;; esac
   request | timeout 5 "$@" openssl s_client -quiet -connect "$address:$port" ${cert:+-cert "$cert" -key "$key"}
 }
-# Most of the text is gRPC counters that are zero.
+# Drop the gRPC counters that are zero, which are most of the text.
 get "$@" | grep -E "$pattern" | grep -v '^grpc_.* 0$' | head -c 262144

@@ -1,5 +1,5 @@
-# Prints the files that are missing, and the unit. Only root can write the unit, whereas any user
-# can fake the command line of a process.
+# Prints which of the given files are missing, and the text of the unit. The unit shows reliably how etcd is
+# configured, whereas any user can fake the command line of a process.
 # Arguments: unit, files.
 
 unit=$1

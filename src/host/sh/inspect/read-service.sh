@@ -1,7 +1,8 @@
 # Reads how systemd starts an adopted service, whether it is running or not. Read-only.
 # Arguments: service, unit directory.
 #
-# Prints nothing if the service has no unit file. Otherwise the rows of facts/environment.sh, and:
+# Prints nothing if the service has no unit file. Otherwise prints an `env` row for each variable that affects
+# etcd, and:
 # - `unit` PATH TEXT: the unit, then each drop-in, in base64
 # - `rights` USER GROUP UID GID GROUPS: the IDs are empty if the user does not exist
 # - `born` SECONDS: the start of its process
@@ -20,7 +21,8 @@ while IFS='=' read -r key value; do
 done <<EOF
 $(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups,ExecMainStartTimestamp -- "$service.service")
 EOF
-# Use the files on disk, even if systemd has not loaded them yet. A transient unit ends with its process.
+# Use the unit on disk, even if systemd has not loaded it yet. Skip a transient unit, which disappears when
+# its process ends.
 [ ! -f "$units/$service.service" ] || unit=$units/$service.service
 case $unit in /run/systemd/transient/*) exit 0 ;; esac
 [ -f "$unit" ] || exit 0

@@ -4,7 +4,8 @@
 printf 'NOW=%s\n' "$(date +%s)"
 systemctl show -p NRestarts -- "$1.service" || exit
 
-# The message IDs are those of src/host/start-history.ts. Only systemd and root can send these entries.
+# The message IDs select systemd's entries on starts, stops, failures and restarts. Match only entries from
+# systemd and root, because other users could forge them.
 # journalctl combines matches on the same field with OR.
 timeout 20 journalctl --no-pager --quiet --output=export --lines=2000 _PID=1 _UID=0 "UNIT=$1.service" \
   MESSAGE_ID=7d4958e842da4a758f6c1cdc7b36dcc5 MESSAGE_ID=39f53479d3a045ac8e11786248231fbf \

@@ -13,8 +13,9 @@
 as_user "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
 if [ -n "${5-}" ]; then pin "$2/."; else approach "$2"; fi || { [ $? -ne 29 ] || not_private; exit 28; }
 cd -P "./$last" || exit 28
-# The file is unlinked at once, so that a power loss leaves nothing behind. btrfs and ZFS do not sync unlinked
-# files, so on other file systems it keeps a fixed name, and the next measurement removes any leftover.
+# On ext4, XFS, overlayfs and tmpfs, unlink the test file at once, so that a power loss leaves nothing behind.
+# Elsewhere keep it, because btrfs and ZFS do not sync unlinked files. The next measurement removes any
+# leftover.
 file=./.etcd-deploy-sync
 case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname='rm' ;; *) unname=: ;; esac
 sweep() { durable_remove "$file"; }
@@ -24,7 +25,7 @@ sweep
 timeout "$4" nice -n 19 $as sh -c '
   exec 3>"$1"
   $3 "$1"
-  # etcd preallocates its WAL too.
+  # Preallocate the test file, as etcd does with its WAL.
   { fallocate -n -l $(($2 * 8192)) /proc/self/fd/3 && truncate -c -s $(($2 * 8192)) /proc/self/fd/3; } 2>/dev/null
   at=0
   while [ $at -lt "$2" ]; do

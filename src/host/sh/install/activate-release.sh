@@ -1,4 +1,5 @@
-# Points the links in bin-dir at a release. Prints `changed` if anything changed.
+# Points the symlinks etcd, etcdctl and etcdutl in bin-dir at an installed release. Prints `changed` if
+# anything changed.
 # Arguments: bin-dir, name of the release store in bin-dir, name of the release in the store.
 
 set -e

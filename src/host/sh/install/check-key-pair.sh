@@ -14,7 +14,7 @@ shift 5
 guard "${scratch%/*}" "${known%/*}/"
 scratch_etcd=
 sweep() {
-  # The directory is removed last, because a running etcd would write into it.
+  # Kill the temporary etcd before removing its directory, or it would write there again.
   [ -z "$scratch_etcd" ] || { kill -s KILL -- "-$scratch_etcd" "$scratch_etcd" 2>/dev/null; wait "$scratch_etcd" 2>/dev/null; }
   durable_remove -r "$scratch"
 }
@@ -22,7 +22,7 @@ trap 'sweep; exit 143' HUP INT TERM
 trap '' PIPE
 stop() { echo "$1" >&2; sweep; exit 21; }
 
-# etcd reserves 128 MiB for its WAL, and running members need space for theirs.
+# Require 512 MiB: the temporary etcd reserves 128 MiB for its WAL, and running members need space for theirs.
 free=$(free_bytes "${scratch%/*}") || exit 21
 [ "$free" -ge 536870912 ] || stop "there is less than 512 MiB of free space in ${scratch%/*}"
 { rm -rf -- "$scratch" && mkdir -m 0711 -- "$scratch"; } || stop "cannot create $scratch"

@@ -11,8 +11,8 @@ found=0
 approach "$key" || found=$?
 [ $found -ne 29 ] || not_private
 if [ $found -eq 0 ] && [ -f "./$last" ]; then
-  # Change the owner before the mode: etcd reads the key at each handshake, and may rely on group or other
-  # access.
+  # Change the private key's owner before its mode: etcd reads it at each handshake, and may rely on group or
+  # other access.
   [ "$(stat -c '%U' -- "./$last")" = "$user" ] || chown -h -- "$(with_group "$user")" "./$last"
   [ "$(stat -c '%a' -- "./$last")" = 600 ] || chmod 0600 -- "./$last"
   flush "./$last"

@@ -18,14 +18,14 @@ newline='
 # Prints a change to the current directory, and adds the directory to the single sync at the end.
 say() { changed=$changed$newline$PWD/; [ $made = yes ] || echo "$1"; }
 reaches() { setpriv --reuid="$id" --regid="$group" --groups="$groups" test -x "$1" 2>/dev/null; }
-# An interrupted run may have created the directory without setting its owner.
+# Succeeds for an empty directory with root's default owner and mode, which an interrupted run may have left.
 is_half_made() { [ "$(stat -c '%u %a' -- "$path")" = '0 700' ] && [ -z "$(ls -A -- "$path")" ]; }
 can_check=no
 if [ "$user" != root ] && command -v setpriv >/dev/null; then
   id=$(id -u -- "$user") group=$(id -g -- "$user") groups=$(id -G -- "$user" | tr ' ' ,) can_check=yes
 fi
 
-# `ahead` ignores the arguments that are not paths.
+# Check the permissions of all paths with one process. `ahead` ignores the arguments that are not paths.
 ahead "$@"
 while [ $# -ge 4 ]; do
   claim=$1 mode=$2 owner=$3 path=$4
@@ -52,7 +52,7 @@ while [ $# -ge 4 ]; do
     made=yes changed=$changed$newline$PWD/$newline$PWD/$last/
     echo "made $path"
   fi
-  # The script works inside the directory from here on, so renaming it cannot redirect the changes.
+  # Enter the directory before changing its owner and mode, so that renaming it cannot redirect the changes.
   { [ "$last" != . ] && [ -d "./$last" ] && cd -P "./$last"; } || stop 28
   [ "$claim" = own ] || private || stop $?
   if [ "$claim" = own ] || [ $made = yes ]; then

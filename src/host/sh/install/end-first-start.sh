@@ -1,4 +1,5 @@
-# Removes the drop-in for a member's first start and its settings, and reloads systemd. Restarts nothing.
+# Removes the drop-in for a member's first start and the settings file that it refers to, and reloads systemd.
+# Restarts nothing.
 # Arguments: the paths of both files.
 
 set -e

@@ -1,5 +1,6 @@
-# Deletes unused releases, and prints their names.
-# Arguments: bin-dir, store in it, parent of all state directories, then the versions to keep (vX.Y.Z).
+# Deletes unused etcd releases from a host, and prints their names.
+# Arguments: bin-dir, name of the release directory in it, parent of all state directories, then the versions
+# to keep (vX.Y.Z).
 
 bin=$1 store=$2 states=$3
 shift 3
@@ -7,7 +8,7 @@ shift 3
 . lib/durable.sh
 
 guard "$bin/$store" "$states"
-# An unconfirmed or staged change may need any of the releases.
+# Delete nothing while any service has a staged or unconfirmed change, which may need any of the releases.
 for pending in "$states"/*/previous "$states"/*/next; do [ ! -d "$pending" ] || exit 0; done
 cd -- "$bin/$store" 2>/dev/null || exit 0
 running=$(ls -l /proc/[0-9]*/exe 2>/dev/null)

@@ -32,7 +32,7 @@ if [ -e "./$last" ] || [ -L "./$last" ]; then
 fi
 [ "$kind" != program ] || [ -e "$detail" ] || exit 0
 
-# The fixed name lets this run remove the leftovers of a killed run.
+# Use a fixed temporary name, so that this run removes the leftovers of a killed run.
 temp=${safe%/}/.$last.etcd-deploy-new
 sweep() { if [ -d "$temp" ]; then rmdir -- "$temp"; else rm -f -- "$temp"; fi; }
 trap sweep EXIT
@@ -46,7 +46,8 @@ esac
 hand_over "$temp"
 [ ! -e "./$last" ] || [ -e "./$last.replaced" ] || durable_rename "./$last" "./$last.replaced"
 durable_rename "$temp" "./$last"
-# Across disks, mv makes a copy that must be synced. Root must not open it, because it may now be a symlink.
+# Across disks, mv makes a copy that must be synced. Do that as the directory's owner, who could have replaced
+# the copy with a symlink.
 if [ "$(stat -c %d -- "$safe")" != "$(stat -c %d .)" ] && as_user "$(stat -c %U .)" && [ -n "$as" ]; then
   acting_as "$as" flush "./$last" 2>/dev/null || :
 fi

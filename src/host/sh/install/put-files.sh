@@ -9,7 +9,7 @@ temp_of() { stem=${1%/*}/.${1##*/}.etcd-deploy- temp=$stem$$; }
 # shellcheck disable=SC2086 # one path a line
 sweep() { set -f; IFS=$newline; rm -f -- $temps; }
 trap 'sweep; exit 143' HUP INT TERM
-# Writing to a closed connection must not kill the script before it cleans up.
+# Ignore SIGPIPE, so that a closed SSH connection does not kill the script before it cleans up.
 trap '' PIPE
 stop() { echo "$2" >&2; sweep; exit "$1"; }
 . lib/path-checks.sh
@@ -24,7 +24,7 @@ stage() {
     [ ! -d "$1" ] || stop 21 "$1"
     [ -d "${1%/*}/" ] || stop 22 "${1%/*}"
     temps=$temps$newline$temp
-    # Killed attempts may have left temporary files.
+    # First delete any temporary files that killed attempts have left.
     { rm -f -- "$stem"* && head -c "$4" >"$temp"; } || stop 23 "$1"
     [ "$(wc -c <"$temp")" -eq "$4" ] || stop 24 "$1"
     { chown -- "$(with_group "$3")" "$temp" && chmod -- "$2" "$temp"; } || stop 23 "$1"
@@ -43,6 +43,6 @@ guard_all "$@"
 stage "$@"
 # shellcheck disable=SC2086 # one path a line
 ( set -f; IFS=$newline; flush $temps ) || stop 23 'sync'
-# From here on, an interruption must not leave a key with the wrong certificate.
+# Ignore signals during the renames, so that an interruption cannot leave a key with the wrong certificate.
 trap '' HUP INT TERM
 commit "$@"

@@ -1,4 +1,4 @@
-# Exits with 0 if a release is complete and unchanged. Argument: its directory.
+# Exits with 0 if an installed etcd release is complete and unchanged. Argument: its directory.
 
 . lib/path-checks.sh
 . lib/intact.sh

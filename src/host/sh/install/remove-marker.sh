@@ -1,4 +1,4 @@
-# Removes a marker, if it exists. Argument: its path.
+# Removes a marker file, if it exists. Argument: its path.
 
 set -e
 [ -e "$1" ] || exit 0

@@ -1,5 +1,5 @@
-# Removes the unit of a former member, and reloads systemd. If the unit overrides a packaged unit, which could
-# then start another etcd, keeps it and prints the path of the packaged unit.
+# Removes the unit of a former member, and reloads systemd. If it overrides a packaged unit, only prints the
+# path of that unit: without the override, it could start another etcd.
 # Arguments: PATH.
 
 set -e
@@ -13,5 +13,5 @@ done
 guard "${1%/*}/"
 durable_remove "$1"
 systemctl daemon-reload
-# systemd keeps listing a failed unit even after its file is deleted.
+# Clear the failed state, because systemd keeps listing a failed unit even after its file is deleted.
 systemctl reset-failed -- "${1##*/}" 2>/dev/null || true

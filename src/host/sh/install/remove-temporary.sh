@@ -8,11 +8,11 @@ state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5
 . lib/temporary.sh
 
 remove() {
-  # Another cluster may share a directory with this one.
+  # Delete nothing while a run holds the lock of another service, because two clusters may share a directory.
   for lock in "$locks"/*.lock; do
     [ ! -f "$lock" ] || [ "${lock##*/}" = "${state##*/}.lock" ] || flock -n "$lock" true || exit 0
   done
-  # A plan takes no service lock. It locks only its own temporary directory.
+  # Skip a temporary directory that is locked. A plan locks only its own directory, and takes no service lock.
   # shellcheck disable=SC2094 # it is opened only for its lock
   ! enter "${1%/*}/" || { flock -n 9 && durable_remove -r "./${1##*/}"; } 9<"./${1##*/}"
 }

@@ -1,7 +1,7 @@
-# Verifies the archive on stdin, and unpacks it into the release store.
+# Verifies the etcd release archive on stdin, and unpacks it into the host's directory of releases.
 # If stdin ends early, the rest of the archive is read from the parts that upload-part.sh has received.
-# Arguments: store, directory of the release, digest, size, version, `yes` to record etcd's own digest, and
-# the directory to work in.
+# Arguments: that directory, the directory of this release, digest, size, version, `yes` to record etcd's own
+# digest, and the directory to work in.
 
 . lib/path-checks.sh
 . lib/durable.sh
@@ -15,11 +15,11 @@ stop() { echo "$2" >&2; exit "$1"; }
 guard "$store" "$release"
 trap 'durable_remove -r "$work"' EXIT
 trap 'exit 143' HUP INT TERM
-# Writing to a closed connection must not kill the script before it cleans up.
+# Ignore SIGPIPE, so that a closed SSH connection does not kill the script before it cleans up.
 trap '' PIPE
 
-# Writes the manifest of a directory. This must come last, because any later change to a file alters its
-# ctime.
+# Writes a release's manifest: the digest, version, size and ctime of each binary. This must come last,
+# because any later change to a file alters its ctime.
 record() {
   for name in etcd etcdctl etcdutl; do
     [ -f "$1/$name" ] || continue
@@ -35,7 +35,8 @@ umask 022
 durable_mkdir "$store" && durable_remove -r "$store"/.upload-* || exit 23
 mkdir -m 0700 -- "$work" && mkdir -- "$work/release" || exit 23
 
-# Prints the archive while it saves it. A failed write is reported on descriptor 3.
+# Saves the uploaded archive, and also copies it to stdout for hashing. A failed write is reported on
+# descriptor 3.
 receive() {
   tee -- "$work/archive" || echo unwritten >&3
   while part=$work/part-$(stat -c %s -- "$work/archive") && [ -f "$part" ]; do
@@ -78,7 +79,8 @@ if ! printed=$(unprivileged env "$any_machine" timeout 20 "$tried" --version 3<"
   built=$(machine "$work/new/etcd")
   [ "$(head -c 4 <"$work/new/etcd" | tr -d '\177')" != ELF ] || [ -z "$built" ] ||
     [ "$built" = "$(machine /proc/self/exe)" ] || stop 27 "$built"
-  # The shell has run the binary as a script, and its error then depends on PATH.
+  # Give a stable error for a binary that cannot be executed. The shell runs it as a script, and the resulting
+  # message depends on PATH.
   case $printed in "$tried: "[0-9]*": "* | "$tried: line "*) printed='Exec format error' ;; esac
   stop 25 "$(echo "$printed" | version_line)"
 fi
@@ -88,7 +90,7 @@ record "$work/new" || exit 23
 if [ ! -e "$release" ]; then
   durable_rename "$work/new" "$release" || exit 23
 elif ! intact "$release"; then
-  # Links point into this directory, so its files are replaced one by one, and none is ever missing.
+  # Repair a damaged release file by file, so that the symlinks in bin-dir never point at a missing binary.
   durable_remove "$release/.manifest"
   for file in "$work/new"/*; do durable_rename "$file" "$release/${file##*/}" || exit 23; done
   record "$release" || exit 23

@@ -20,8 +20,8 @@ workbench() {
 }
 clear_workbench() { workbench "$1" && rm -f -- old key crt && cd -P .. && durable_rmdir "$_bench"; }
 
-# `link_old PATH KIND` enters the working subdirectory, and hard-links the file there as `old`. The file must
-# contain only PEM of that kind.
+# `link_old PATH KIND` hard-links a file as `old` into root's private subdirectory next to it, and enters that
+# subdirectory. Fails unless the file has PEM of the given kind, `key` or `crt`.
 link_old() {
   workbench "$1" && rm -f -- old && ln -T -- "../$leaf" old && [ ! -L old ] && [ -f old ] || return 1
   if holds_key <old; then [ "$2" = key ]
@@ -31,7 +31,8 @@ link_old() {
   }
 }
 
-# `each_pair LIST COMMAND...` runs the command with `$pair`, `$key` and `$crt` set, and then cleans up.
+# `each_pair LIST COMMAND...` runs the command for each key pair in the file LIST, with its name in `$pair`
+# and its paths in `$key` and `$crt`.
 each_pair() (in_each_pair "$@")
 in_each_pair() {
   _list=$1
@@ -45,27 +46,30 @@ in_each_pair() {
   done <"$_list"
 }
 
-# Saves a file with its owner, mode, ACL and SELinux label. A copy from an earlier attempt is kept.
+# Backs up a key or certificate with its owner, mode, ACL and SELinux label. A copy from an earlier attempt is
+# kept.
 save_file() { # PATH KIND
   _saved=$state/previous/$pair.$2
   [ -f "$_saved" ] ||
     { link_old "$1" "$2" && cp -a -- old "$_saved.part" && durable_install "$_saved.part" "$_saved"; }
 }
 save_pair() { save_file "$key" key && save_file "$crt" crt; }
-# Saves all pairs that are about to be replaced, and then lists them for the rollback.
+# Backs up all key pairs that are about to be replaced, and then lists them for the rollback.
 save_pairs() {
   [ -f "$state/next/pairs" ] || return 0
   each_pair "$state/next/pairs" save_pair && cat -- "$state/next/pairs" >>"$state/previous/pairs" &&
     flush_new "$state/previous/pairs"
 }
 
-# Copies a file into the working subdirectory, with the attributes of the file that it will replace.
+# Copies a file into root's private subdirectory next to its target, with the attributes of the file that it
+# will replace.
 prepare_file() { # PATH KIND FOLDER
   workbench "$1" && rm -f -- "$2" && cp -a -- "$state/previous/$pair.$2" "$2" &&
     { [ "$3" = "$state/previous" ] || cat -- "$3/$pair.$2" >"$2"; } &&
     flush "$2"
 }
-# `put_pair FOLDER` installs a pair. etcd reads both files at each handshake, so the renames are adjacent.
+# `put_pair FOLDER` installs a key and its certificate from that directory. Both are renamed in immediate
+# succession, because etcd reads them at each handshake.
 put_pair() {
   prepare_file "$key" key "$1" && exec 5<. || return 1
   _key_leaf=$leaf

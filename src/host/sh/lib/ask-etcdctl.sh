@@ -1,14 +1,14 @@
 # Runs batches of etcdctl commands. Each is passed as a timeout in seconds, an argument count, and the
 # arguments.
 # Each prints the row `etcdctl STATUS STDOUT STDERR`, with texts in base64.
-# A line on stdin is the password for logged-in.sh, and each command gets it as its stdin.
+# A line on stdin is the etcd user's password, and each command gets it as its stdin.
 
 . lib/etcdctl-environment.sh
 
 IFS= read -r password || :
 say_password() { printf '%s\n' "$password"; }
 
-# Runs the first command, and returns its status.
+# Runs the first etcdctl command in its arguments, prints its row, and returns its status.
 ask_first() {
   seconds=$1 count=$2 words='' at=0
   shift 2

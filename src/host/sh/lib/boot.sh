@@ -2,9 +2,9 @@
 # directory, the service, and the operation.
 #
 # Before a member is restarted, a marker file named after the operation is written on its host. The first line
-# is the output of `mark` before the restart. Until the member is done, the second line is `open`, and the
-# rows of `running_services` follow. An operator can list services that need not start again in the file
-# `$unwanted`, which is deleted with the marker file.
+# identifies the boot and the service's start before the restart. Until the member is done, the second line is
+# `open`, and the host's other running services follow. An operator can list services that need not start
+# again in the file `$unwanted`, which is deleted with the marker file.
 
 # shellcheck disable=SC2034 # not every script needs the note
 state=$1 service=$2 operation=$3 note=$1/$3 unwanted=$1/$3-without
@@ -58,8 +58,8 @@ running_services() (
   done
 )
 
-# Prints the state of the unit $1, which ran before the reboot and was of the kind $2. `ended` means that the
-# unit is not running and that this is expected.
+# Prints the state of the unit $1, which ran before the reboot and was of the kind $2 (`boot` if systemd
+# starts it at boot, or `manual`). `ended` means that the unit is not running and that this is expected.
 state_of() {
   facts=" $(systemctl show -p LoadState,ActiveState,Job,Result,UnitFileState,ExecMainStartTimestampMonotonic,ConditionResult,ConditionTimestampMonotonic -- "$1" | tr '\n' ' ')"
   has() { case $facts in *\ $1\ *) ;; *) false ;; esac; }
@@ -69,7 +69,8 @@ state_of() {
   elif has LoadState=not-found || has LoadState=masked; then echo ended
   elif [ "$2" = boot ] && has UnitFileState=disabled; then echo ended
   elif ! has Result=success; then echo failed
-  # The unit ran and exited successfully, or its conditions skipped it in this boot.
+  # A unit is not reported as down if it ran and exited successfully, or its conditions skipped it in this
+  # boot.
   elif ! has ExecMainStartTimestampMonotonic=0; then echo ended
   elif has ConditionResult=no && ! has ConditionTimestampMonotonic=0; then echo ended
   else echo inactive; fi

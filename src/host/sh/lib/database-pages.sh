@@ -14,9 +14,9 @@
 db_numbers() { od -An -v -w16 -t "u$1" -j "$2" -N "$3" -- "$db_file" 2>/dev/null; }
 db_page() {
   db_count=$((db_count + 1))
-  # The pages of a damaged database may form a cycle.
+  # Stop after 100 pages, because the pages of a damaged database may form a cycle.
   [ "$db_count" -le 100 ] || return 1
-  # Rows that are too long for one page overflow into the next ones.
+  # Also print up to three overflow pages, which hold rows that are too long for one page.
   db_more=$(db_numbers 4 $(($1 * db_size + 12)) 4)
   [ "$((db_more))" -le 3 ] || db_more=3
   printf '%s\t' "$1"
@@ -45,7 +45,7 @@ db_walk() {
       while [ $# -ge 4 ]; do
         if [ "$1" -eq 1 ]; then
           db_root=$(db_numbers 8 $((db_at + $2 + $3)) 8)
-          # The smallest buckets are inline, and have no page of their own.
+          # Skip a bucket whose root page is 0: it is stored inline, in the page that was just printed.
           [ "$((db_root))" -eq 0 ] || db_page "$((db_root))" || return
         fi
         db_at=$((db_at + 16))
@@ -75,8 +75,8 @@ database_pages() {
       db_root=$(db_numbers 8 $((db_header + 32)) 8)
       db_walk $((db_root))
     ) || return 0
-    # An unchanged header means that the excerpt is consistent, because only a later transaction reuses freed
-    # pages.
+    # Retry if the database header changed during the read. Otherwise the excerpt is consistent, because only
+    # a later transaction reuses freed pages.
     [ -n "$db_quick" ] || db_newest
     [ "$db_change" -ne "$db_seen" ] || { printf '%s\n' "$db_found"; return 0; }
   done

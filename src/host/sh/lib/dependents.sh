@@ -30,7 +30,7 @@ all_dependents() (
         UnitFileState=*) boot=${word#*=} ;;
         *)
           word=${word#*=}
-          # systemd quotes a name that has a backslash.
+          # Remove the quotes that systemd puts around a unit name with a backslash.
           case $word in \"*) word=$(printf '%s\n' "$word" | sed 's/"//g; s/\\\\/\\/g') ;; esac
           case $word in etcd-deploy-*) continue ;; *.*) ;; *) continue ;; esac
           case $seen in *" $word "*) ;; *) seen="$seen$word " && set -- "$@" "$word" ;; esac ;;
@@ -67,10 +67,11 @@ down_dependents() {
   done <"$_note-down"
 }
 
-# Adds the running dependent units to the marker file. Fails if the file cannot be written.
+# Records the running units that depend on a service in a marker file. Fails if the file cannot be written.
 note_dependents() (
   find_note "$1"
-  # Stop any pending helper unit from start_dependents, which would rename the new marker file.
+  # An earlier start may have left a transient unit that waits to rename the marker file. Stop it, or it would
+  # rename the new file.
   [ ! -f "$_note" ] || systemctl stop -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
   durable_remove "$_note-started"
   running=$(dependents "$1" 2>/dev/null)
@@ -87,7 +88,8 @@ start_dependent() {
   systemctl start --no-block --job-mode=$_mode -- "$1" 2>/dev/null || :
 }
 
-# Starts the recorded units without waiting. They pull in etcd, so call this only if etcd should be running.
+# Starts the units that were recorded as depending on etcd, without waiting. They pull in etcd, so call this
+# only if etcd should be running.
 #
 # Once etcd is active, a transient unit renames the marker file to `dependents-started`, from which the run
 # reads the units to check. This keeps later runs from starting a unit that was deliberately stopped. The file

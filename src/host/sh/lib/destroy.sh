@@ -7,19 +7,21 @@ shift 5
 drops=$units/$service.service.d notes=$state/destroyed
 # While this drop-in exists, systemd refuses to start the service. lib/allow-start.sh removes it.
 fence=$drops/etcd-deploy-destroyed.conf
-# The action's marker files for the cluster. Anything else in the state directory is kept.
+# The marker files that a destroy deletes from the state directory. Anything else there is kept.
 state_files='authentication bootstrap dependents dependents-down dependents-started downgrade health-before next previous .previous .done outcome .outcome reboot reboot-without renamed restart restore restore-log restore-port restored turn users'
 . lib/roll.sh
 . lib/as-user.sh
 
 guard "$notes" "$drops"
-# The unit may be gone already.
+# Read the service user from the unit, or from the destroy's marker file if the unit is already deleted.
 user=$(property "$service" User)
 [ "$(property "$service" LoadState)" != not-found ] || user=$(cat -- "$notes/user" 2>/dev/null) || :
 
-# `reach DIRECTORY` prepares a subshell to work in a directory, and exits it if the directory is missing. Sets
-# `$at` to the directory's path. If a non-root user controls that path, commands run as the service user
-# (`$actor` in lib/durable.sh). Exits with 29 if the service user is root in that case.
+# `reach DIRECTORY` prepares a subshell to change files in a directory safely, and sets `$at` to the path to
+# use. There are three cases:
+# - The directory is missing: the subshell exits with 0.
+# - Only root can modify the path: commands run as root.
+# - Another user can modify the path: commands run as the service user. If that is root, exits with 29.
 reach() {
   _found=0
   approach "$1" || _found=$?

@@ -11,12 +11,13 @@
 
 actor=
 
-# The sync of uutils ignores its paths and syncs every file system. Ubuntu also has GNU's, under another name.
+# Prefer GNU sync, which Ubuntu installs as gnusync: the sync of uutils ignores its paths and syncs every file
+# system.
 sync_program=sync
 ! command -v gnusync >/dev/null || sync_program=gnusync
 
-# `acting_as PREFIX FUNCTION ARGUMENT...` runs the function's commands with a prefix from lib/as-user.sh. Use it
-# in directories that the service user controls.
+# `acting_as PREFIX FUNCTION ARGUMENT...` calls a function of this file as another user. PREFIX is the command
+# that switches to that user, such as setpriv. Use it in directories that the service user controls.
 acting_as() (actor=$1 && shift && "$@")
 
 # `flush PATH...` syncs those of the files and directories that exist.
@@ -48,8 +49,8 @@ flush_data() {
   done; exec "$program" -- "$@" "$0/"' "$1" "$sync_program"
 }
 
-# `durable_rename FROM TO [FROM TO]...` renames what is already on disk, within its file system. No sync comes
-# between the renames.
+# `durable_rename FROM TO [FROM TO]...` renames files whose content is already synced, within their file
+# system. Their directories are synced once, after the last rename.
 durable_rename() (
   _left=$#
   while [ "$_left" -ge 2 ]; do

@@ -1,10 +1,11 @@
-# Filters variables on the host. Unrelated ones never leave it, not even by name. Those that may hold a secret
-# are printed without their value, and proxies without user and password.
+# Functions that print the environment variables that affect etcd. Unrelated ones never leave it, not even by
+# name. Those that may hold a secret are printed without their value, and proxies without user and password.
 
 # Variables that affect etcd or its Go runtime, in addition to ETCD_*.
 env_words='HTTP_PROXY|HTTPS_PROXY|ALL_PROXY|NO_PROXY|http_proxy|https_proxy|all_proxy|no_proxy|GODEBUG|GOGC|GOMAXPROCS|GOMEMLIMIT'
 env_row() { printf 'env\t%s\t%s\t%s\t%s\t%s\n' "$1" "$2" "$3" "$4" "$5"; }
-# The options of --auth-token are paths and parameters (etcd server/auth/options.go). Any other text may be a secret.
+# Matches the known options of --auth-token, which are safe to print (etcd server/auth/options.go). A value
+# with any other text is hidden, because it may be a secret.
 env_token_option='(pub|priv)-key=/[A-Za-z0-9_./@-]+|sign-method=([EHPR]S[0-9]{3}|EdDSA)|ttl=[0-9.hms]+'
 env_is_token_setting() { # WORD
   printf '%s\n' "$1" | tr -d "\"'" |

@@ -1,7 +1,10 @@
-# Migrates a member to a unit with a different user, name or origin, and back. Needs lib/roll.sh and the lock.
-# The file `hand-over` has one line each for the old service and user, the new service and user, the unit
-# directory, data-dir, wal-dir and the key. The remaining lines are the files that the new unit makes
-# obsolete.
+# Moves a member to a new systemd unit, and back on a rollback. The new unit may have another service name or
+# user, or replace one that another tool wrote. The caller must include lib/roll.sh and lock the state
+# directory.
+#
+# The file `hand-over` describes the move, with one line each for: old service, old user, new service, new
+# user, unit directory, data-dir, wal-dir, and the path of the TLS private key. Any further lines are files to
+# delete.
 
 . lib/as-user.sh
 . lib/with-group.sh
@@ -22,7 +25,8 @@ give_data() {
     as_user "$2" && acting_as "$as" flush_data . || return 1
   done
 }
-# `keep_copy PATH` saves a copy in `replaced/` for operators. The copy remains after the change.
+# `keep_copy PATH` saves a copy of a file in `replaced/` in the state directory. The copy is for operators,
+# and remains after the change.
 keep_copy() {
   [ ! -f "$1" ] || { durable_mkdir "$state/replaced" && cp -p -- "$1" "$state/replaced/" && flush_new "$state/replaced/${1##*/}"; }
 }
@@ -54,11 +58,11 @@ EOF
   [ "$old_service" = "$new_service" ] || durable_disable "$old_service" --no-reload || return 1
   durable_rename "$temp" "$_new" || return 1
   printf '%s\n' "$_obsolete" | while IFS= read -r _path; do durable_remove "$_path" || exit; done || return 1
-  # This reloads systemd too.
+  # Enabling the service also reloads systemd.
   durable_enable "$new_service"
 }
 
-# Stops the member and returns its data to the former user. The caller then puts the files back.
+# Stops the member and returns its data to the former service user. The caller then restores the old unit.
 hand_back() {
   read_hand_over <"$state/previous/hand-over" || return 1
   [ "$(property "$new_service" LoadState)" = not-found ] || systemctl stop -- "$new_service.service" || return 1

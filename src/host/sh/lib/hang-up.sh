@@ -11,13 +11,13 @@
 
 hang_up_once_closed() (
   exec </dev/null >/dev/null 2>&1
-  # This directory stays tied to the process, even if its PID is reused.
+  # Work inside /proc/PID, which stays tied to this process even if its PID is reused.
   cd "/proc/$1" && open=$(ls -l fd) || exit 0
   case $open in */member/snap/db*.wal* | *.wal*/member/snap/db*) ;; *) exit 0 ;; esac
   tries=0
   while [ $tries -lt 60 ] && sleep 0.03 && [ -e exe ]; do
     tries=$((tries + 1))
-    # ls fails if a file is closed while it is listed.
+    # Try again if ls fails, which it does if a file is closed while it is listed.
     open=$(ls -l fd) || continue
     case $open in */member/* | *.wal*) ;; *) kill -s HUP "$1"; break ;; esac
   done &

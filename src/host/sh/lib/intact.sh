@@ -1,7 +1,7 @@
 # `intact FOLDER` succeeds if an unpacked release is unchanged since it was verified. Lines of its manifest
 # are NAME SHA256 VERSION SIZE CTIME. A digest that was not recorded is -.
 
-# Size and ctime are enough: the ctime cannot be set by hand, and hashing 60 MB is slow.
+# Compare only each binary's size and ctime: the ctime cannot be set by hand, and hashing 60 MB is slow.
 intact() {
   [ -f "$1/.manifest" ] || return 1
   found=0

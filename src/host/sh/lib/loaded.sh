@@ -12,12 +12,13 @@ shown_property() {
   case $value in *"$end$1="*) value=${value#*"$end$1="} value=${value%%"$end"*} ;; *) value= ;; esac
 }
 
-# The time limit is for the files of an adopted member, which its user could replace with a pipe.
+# Prints the SHA-256 of files. It has a time limit, because an adopted member's user could replace a file with
+# a pipe, which would block forever.
 checksums() { timeout 5 sha256sum -- "$@" 2>/dev/null </dev/null; }
 
-# Prints `loaded<TAB>same|changed<TAB>PATH` for each recorded file about which the record is conclusive.
-# The record also holds for the first process after a reboot, if the file still matches. It does not hold
-# after any other restart, which somebody may have used to try out an edit.
+# Compares files with the checksums that were recorded for the running etcd, and prints
+# `loaded<TAB>same|changed<TAB>PATH` for each. After a reboot, prints only the unchanged files. After any
+# other restart prints nothing, because somebody may have tried out an edit and undone it.
 compare_with_record() {
   [ -f "$record" ] && { read -r recorded_id && recorded=$(cat); } <"$record" || return 0
   shown_property InvocationID && invocation_id=$value
@@ -35,11 +36,12 @@ compare_with_record() {
   done
 }
 
-# `matches_record PATH` needs the output of compare_with_record in `$compared`.
+# `matches_record PATH` succeeds if the running etcd has loaded the file as it is now. `$compared` must have
+# the output of compare_with_record.
 matches_record() { case $compared$end in *"${tab}same$tab$1$end"*) ;; *) return 1 ;; esac; }
 
-# Prints the service's unit and its drop-ins, both those on disk and those that systemd has loaded. Drop-ins
-# for all services belong to the distribution, and come and go with its packages.
+# Prints the service's unit and its drop-ins, both those on disk and those that systemd has loaded. Omits
+# drop-ins for all services, which belong to the distribution, and come and go with its packages.
 files_of_unit() {
   shown_property FragmentPath
   {
@@ -57,7 +59,8 @@ files_of_unit() {
 is_unit_loaded() {
   shown_property NeedDaemonReload
   [ "$value" = yes ] || return 0
-  # The time of the last reload, or else of the boot. Before systemd 250 a reload leaves no time.
+  # Find when systemd last loaded its units. Before systemd 250 a reload is not timestamped, so this is the
+  # time of the boot.
   loaded_at=$(
     systemctl show --timestamp=us+utc -p UnitsLoadStartTimestamp,UnitsLoadTimestamp 2>/dev/null |
       cut -s -d ' ' -f 2,3 | LC_ALL=C sort | tail -n 1

@@ -1,4 +1,5 @@
-# Functions that run with the permissions of an etcd process, because that process chose the paths.
+# Functions that run with the permissions of an etcd process, for reading files at paths that the process
+# chose.
 # They need $pid, $uid, $gid, $groups (with commas) and $container (its cgroups in base64; empty in a service).
 
 # Sets $drop to the prefix that runs a program as the process's user.

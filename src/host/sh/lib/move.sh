@@ -1,5 +1,5 @@
-# Moves a member's directories as part of an unconfirmed change, and back. It needs lib/roll.sh, the lock,
-# `$service` and `$units`.
+# Moves a member's directories as part of an unconfirmed change, and back. The caller must include
+# lib/roll.sh, lock the state directory, and set `$service` and `$units`.
 #
 # These files in `previous/` record a move. Each is synced before the step that depends on it:
 # - `moves` has one line each for the service user and a timestamp.
@@ -27,8 +27,8 @@ on_folder() (
   case $act in
     there) move_folder "$from" "$to" ;;
     back)
-      # Reuse the original only if it equals the copy. Otherwise the member has written and voted since the
-      # move.
+      # When moving data back from another disk, reuse the original directory only if it still equals the
+      # copy. Otherwise the member has written and voted since the move, and the copy must be moved back.
       if [ -e "$to" ] && [ -e "$from.moved-$when" ] && [ "$(sums_of "$to")" = "$(sums_of "$from.moved-$when")" ]; then
         rename_folder "$to" "$to.moving"
         rename_folder "$from.moved-$when" "$from"
@@ -47,13 +47,14 @@ rename_folder() {
   [ ! -e "$2" ] || stop 1 "$2 already exists"
   durable_rename "$1" "$2" || exit 1
 }
-# A copy is complete if its original was renamed. A missing original is not enough, because its disk may be
-# unmounted.
+# Finishes an interrupted move to another disk, if the copy is complete. Only a renamed original shows that: a
+# missing one may just be on an unmounted disk.
 finish_copy() {
   for original in "$1".moved-*; do :; done
   [ -e "$1" ] || [ -e "$2" ] || [ ! -e "$original" ] || [ ! -e "$2.moving" ] || rename_folder "$2.moving" "$2"
 }
-# mv would copy between two mounts of one disk, without a sync. Only the mount's ID reveals a bind mount.
+# Prints the device and mount ID of a directory, to decide whether a rename is possible. Between two bind
+# mounts of one disk, mv would copy without a sync.
 mount_with() { stat -L -c %d -- "$1/" && grep -s '^mnt_id:' /proc/self/fdinfo/0 <"$1/"; }
 move_folder() {
   [ -e "$1" ] || return 0
@@ -81,7 +82,8 @@ stop_for_move() {
   _unit=$units/$service.service _fence='AssertPathExists=!/'
   [ ! -f "$_unit" ] || grep -q -x -F -e "$_fence" -- "$_unit" ||
     { cat -- "$_unit" && printf '\n%s' '[Unit]' '# etcd-deploy is moving the data of this member.' "$_fence" && echo; } | put_unit || return 1
-  # At boot, a stop would cancel the start of the units that wait for etcd.
+  # Stop the service only if it is running. At boot, a stop would cancel the start of the units that wait for
+  # etcd.
   case $(property "$service" ActiveState) in inactive | failed) ;; *) systemctl stop -- "$service.service" ;; esac
 }
 

@@ -1,6 +1,8 @@
-# The checks that lib/adopted-pairs.sh makes before it replaces a file. member-files.sh makes them for a plan.
+# Checks of an adopted member's key and certificate files. A deploy runs them before it replaces a file, and a
+# plan runs them to predict a refusal.
 
-# Root works in a subdirectory next to the file. Its name is this prefix followed by the service name.
+# To replace a key or certificate, root works in a subdirectory next to it. Its name is this prefix followed
+# by the service name.
 # shellcheck disable=SC2034 # the caller reads it
 bench_prefix=.etcd-deploy-
 

@@ -38,7 +38,7 @@ ahead() {
   done
   shift $_given
   [ $# -gt 0 ] || return 0
-  # The slash preserves a space at the end of a name.
+  # Append a slash to each name, so that `read` keeps a trailing space.
   _seen=$(stat -c '%u %A %a %n/' -- / "$@" 2>/dev/null) || :
   while read -r _owner _kind _mode _way; do
     _way=${_way%/}

@@ -1,8 +1,8 @@
 # Safe access to directories of an adopted member that the service user owns. Needs lib/path-checks.sh.
 #
-# `pin PATH` enters the parent of PATH like `approach`. It also accepts a path that non-root users can write
-# to, if the kernel confirms that no symlink was followed. The caller must not follow `./$last`, which may
-# then be a symlink. `$safe` is the nearest directory that only root can write to.
+# `pin PATH` enters the parent of PATH, and sets `$last` to the final component. A path that non-root users
+# can write to is accepted only if the kernel confirms that no symlink was followed. The caller must not
+# follow `./$last`, which may then be a symlink. `$safe` is the nearest directory that only root can write to.
 
 # shellcheck disable=SC2034 # the caller reads $safe
 pin() {

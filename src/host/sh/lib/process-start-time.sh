@@ -1,7 +1,7 @@
 # Prints the row `born` with the start time of the process `$pid` in epoch seconds. The kernel has it in
 # hundredths of a second since boot (proc(5)). Replaces the script's arguments.
 # A backward step of the clock moves that time back too, so that older files would look newer than the process.
-# If `$started_at` has systemd's ExecMainStartTimestamp, which does not move, the later time is used.
+# systemd's ExecMainStartTimestamp does not move, so if `$started_at` has it, the later of the two is printed.
 
 boot=$(grep '^btime ' /proc/stat 2>/dev/null) || boot=
 if [ -n "$boot" ] && read -r line 2>/dev/null <"/proc/$pid/stat"; then

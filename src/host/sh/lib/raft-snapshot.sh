@@ -4,7 +4,7 @@
 . lib/base64-file.sh
 raft_snapshot() {
   [ -d "$1/member/snap" ] || return 0
-  # The names are TERM-INDEX.snap with fixed widths, so the newest sorts last.
+  # Raft snapshots are named TERM-INDEX.snap with fixed widths, so the newest sorts last.
   for _file in "$1"/member/snap/*-*.snap; do :; done
   printf 'raft\t'
   if [ -f "$_file" ]; then coded 262144 "$_file"; else echo; fi

@@ -24,7 +24,7 @@ as=false
 ! id -u -- "$user" >/dev/null 2>&1 || as_user "$user" || stop 23 'the host has neither setpriv nor runuser'
 # shellcheck disable=SC2086 # word splitting is intended
 as_owner() { $with_environment $as "$@" 9>&-; }
-# Runs a function of lib/durable.sh as the service user.
+# Runs a file operation of lib/durable.sh, such as a synced rename, as the service user.
 by_owner() { acting_as "$as" "$@" 9>&-; }
 # `trust PROGRAM` exits if root would run a program that another user can replace.
 trust() { [ "$user" != root ] || guard "$1"; }

@@ -1,4 +1,5 @@
-# Functions for scripts that change a member while its rollback timer runs. The script must set `$state`.
+# Functions for scripts that change a member. A timer on the host rolls the change back unless the run
+# confirms it in time. The script must set `$state`.
 # The first line of `outcome` is `reverting`, `reverted` or `confirmed`. The second is the start time of the
 # process that a rollback restarted. `previous/` exists while a change is unconfirmed.
 
@@ -13,8 +14,9 @@ take_lock() {
   command -v flock >/dev/null || stop 31 'flock'
   own_state "$state" && exec 9>>"${state%/*}/.${state##*/}.lock" || exit 33
   flock -w 60 9 || stop 32 'locked'
-  # Earlier versions lock the directory itself, which any user could open at the time. So wait for that lock
-  # only while systemd shows a rollback in progress, or briefly if this is the rollback ($1 is `revert`).
+  # Also lock the state directory itself, as earlier versions of the action do. Any user could hold that lock,
+  # so wait for it only while systemd shows a rollback in progress. The rollback itself ($1 is `revert`) waits
+  # a second at most.
   exec 8<"$state"
   tries=0
   until flock -n 8; do
@@ -29,7 +31,8 @@ take_lock() {
 }
 outcome() { head -n 1 -- "$state/outcome" 2>/dev/null || :; }
 set_outcome() { printf '%s\n' "$@" | durable_write "$state/outcome"; }
-# Records the outcome and ends the change: a timer that fires after this finds nothing to roll back.
+# Records whether the change was confirmed or rolled back, and retires its backup: a timer that fires after
+# this finds nothing to roll back.
 end_change() { printf '%s\n' "$@" | durable_write "$state/outcome" "$state/previous" "$state/.done"; }
 unconfirmed() { [ -d "$state/previous" ]; }
 # shellcheck disable=SC2034 # whoever calls it reads it
@@ -58,8 +61,8 @@ await_restart() {
     sleep 0.1
   done
 }
-# Removes the rollback timer and its units. The lock is held, so a rollback that just fired is stopped before
-# it begins. With `detached` as $3, systemd's reload is not awaited.
+# Removes the rollback timer and its units. The caller holds the state directory's lock, so a rollback that
+# just fired is stopped before it begins. With `detached` as $3, systemd's reload is not awaited.
 end_timer() {
   systemctl stop -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
   systemctl reset-failed -- "$1.timer" "$1.service" "$1-again.service" 2>/dev/null
@@ -69,5 +72,5 @@ end_timer() {
   [ "${3-}" = detached ] || { forget_unit "$1"; return; }
   (exec </dev/null >/dev/null 2>&1 8<&- 9>&-; forget_unit "$1") &
 }
-# Makes systemd unload a deleted service. It keeps a service that a target wanted at the last reload.
+# Reloads systemd if it still has a deleted service loaded, as it does if a target wanted that service.
 forget_unit() { [ "$(property "$1" LoadState)" = not-found ] || systemctl daemon-reload; }

@@ -1,4 +1,5 @@
-# Prints the rows of running.sh from its arguments, and sets `$pid`.
+# Prints a member's certificate, CA, command line, environment, sockets and start time, and sets `$pid`.
+# Arguments: service, the paths of its certificate, CA and unit, and the action's state directory.
 
 pid=''
 for cgroup in /sys/fs/cgroup /sys/fs/cgroup/systemd; do
@@ -9,7 +10,7 @@ case $1 in pid:*) pid=${1#pid:} ;; esac
 [ -n "$pid" ] || pid=$(systemctl show -p MainPID -- "$1.service" 2>/dev/null) || pid=
 pid=${pid#MainPID=} pid=${pid:-0}
 . lib/base64-file.sh
-# The first line of the unit shows who wrote it.
+# Print the first line of the unit, which shows whether this action wrote it.
 [ ! -f "$4" ] || { read -r line <"$4"; printf 'heading\t%s\n' "$line"; }
 [ ! -f "$2" ] || { printf 'certificate\t' && coded 262144 "$2"; }
 [ ! -f "$3" ] || { printf 'ca\t' && coded 262144 "$3"; }
@@ -19,7 +20,8 @@ if [ -f "$5/$1/authentication/cluster" ]; then
   if systemctl is-active --quiet -- "etcd-deploy-authentication-$1.service" 2>/dev/null; then timer=runs; else timer=gone; fi
   printf 'switched\t%s\n' $timer
 fi
-# A service with systemd sandboxing has its own mount namespace.
+# Report the service as unconfined if it shares PID 1's mount namespace. systemd's sandboxing would give it
+# its own.
 [ ! "/proc/$pid/ns/mnt" -ef /proc/1/ns/mnt ] || echo unconfined
 {
 . lib/sockets-of-process.sh

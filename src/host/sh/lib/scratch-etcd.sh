@@ -31,11 +31,13 @@ start_scratch() {
     } </dev/null >"$_said" 2>&1 &
     scratch_etcd=$!
     _waited=0
-    # etcd logs before it listens, and the log is cheaper to check than the port.
+    # Wait until etcd listens. Check the port only once etcd has logged something, because that test is
+    # cheaper.
     while ! { [ -s "$_said" ] && listens $port; } && kill -0 $scratch_etcd 2>/dev/null && [ $_waited -lt 500 ]; do _waited=$((_waited + 1)); sleep 0.02; done
     kill -0 $scratch_etcd 2>/dev/null && listens $port && return
     _tries=$((_tries + 1))
-    # Another process may have taken the port. A retry is safe: etcd listens before it touches its data.
+    # Retry on another port if some process has taken this one. That is safe: etcd listens before it touches
+    # its data.
     [ $_tries -lt 3 ] && grep -q 'address already in use' "$_said" || return
     wait $scratch_etcd
   done

@@ -1,4 +1,4 @@
-# Functions for a directory that exists only while heartbeats arrive on stdin.
+# Functions for a temporary directory that is deleted once the runner stops sending heartbeats on stdin.
 #
 # `open_scratch FOLDER MODE` creates it, and deletes it when the script ends. The process group $scratch_group
 # is killed first. A lock marks the directory as in use, so unlocked leftovers of a power loss are deleted
@@ -12,7 +12,7 @@ scratch_group=
 close_scratch() {
   trap '' HUP INT TERM
   [ -z "$scratch_group" ] || { kill -s KILL -- "-$scratch_group" "$scratch_group"; wait "$scratch_group"; } 2>/dev/null
-  # A dying process may create one more file.
+  # Retry the deletion once, because a process that was just killed may still create a file in the directory.
   cd / && { durable_remove -r "$scratch_folder" 2>/dev/null || { sleep 1 && durable_remove -r "$scratch_folder"; }; }
 }
 open_scratch() {
@@ -26,7 +26,7 @@ open_scratch() {
   trap close_scratch EXIT
   trap 'exit 143' HUP INT TERM
   trap '' PIPE
-  # Another run may delete the new directory before it is locked.
+  # Retry, because another run may delete the new directory as a leftover before it is locked.
   for _try in 1 2 3; do
     mkdir -m "$2" -- "$1" || exit 23
     ! { command exec 9<"$1" && flock 9 && [ -d "$1" ]; } || return 0

@@ -1,5 +1,5 @@
-# `show_service SERVICE` prints the properties that src/host/service.ts parses. Pass `pid:PID` for a
-# container.
+# `show_service SERVICE` prints the state of a service as systemd properties, `NAME=VALUE`. For etcd in a
+# container, pass `pid:PID` to get equivalent lines.
 
 service_properties="LoadState,ActiveState,SubState,Result,MainPID,NRestarts,UnitFileState,NeedDaemonReload,DropInPaths,\
 FragmentPath,InvocationID,ExecMainStartTimestamp,ActiveExitTimestampMonotonic,ConditionResult,ConditionTimestampMonotonic,\

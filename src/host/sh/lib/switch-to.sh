@@ -1,4 +1,5 @@
-# `switch_to BIN-DIR STORE RELEASE` points the links in bin-dir at a release in the store. Needs set -e.
+# `switch_to BIN-DIR STORE RELEASE` points the symlinks of etcd's binaries in BIN-DIR at those in
+# STORE/RELEASE. Needs set -e.
 
 . lib/keep-binary.sh
 

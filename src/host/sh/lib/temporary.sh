@@ -9,9 +9,10 @@ each_temporary() {
     "$bin"/.etcd/.upload-* "$ca"/.*.etcd-deploy-[0-9]* ${snapshot:+"$snapshot"/.etcd-deploy-snapshot-*}
   # The staged files of an unconfirmed change are left for its rollback to remove.
   for _path in "${state%/*}"/*/next; do [ -d "${_path%/*}/previous" ] || set -- "$@" "$_path"; done
-  # Earlier releases did not sync the deletion of a confirmed change's backup files, such as the old key.
+  # Include the backups of confirmed changes, which may contain an old key. Earlier releases did not sync
+  # their deletion, so a power loss could bring them back.
   set -- "$@" "${state%/*}"/*/.done
-  # A release is tested in the nearest existing parent of bin-dir.
+  # Search every parent of bin-dir too, because a new etcd release is tested in the nearest one that exists.
   while case $_above in */*) ;; *) false ;; esac; do
     _above=${_above%/*}
     set -- "$@" "$_above"/.etcd-deploy-scratch-*

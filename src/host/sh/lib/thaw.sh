@@ -1,9 +1,11 @@
-# `thaw_cgroups SERVICE FILES` thaws the cgroups whose control files `each_freezer` has listed, one per line.
+# `thaw_cgroups SERVICE FILES` thaws a frozen service. FILES has the control files of its frozen cgroups, one
+# per line.
 
 . lib/suspended.sh
 thaw_cgroups() {
   [ -n "$2" ] || return 0
-  # systemd runs no job for a unit that it has frozen, and does not thaw a cgroup that something else has frozen.
+  # Thaw both through systemd and directly. systemd runs no job for a unit that it has frozen, and does not
+  # thaw a cgroup that something else has frozen.
   timeout 10 systemctl thaw -- "$1.service"
   printf '%s\n' "$2" | while IFS= read -r _file; do
     case $_file in

@@ -21,7 +21,7 @@ drop_ins() {
   note_drop_ins "$@"
   [ -z "$drop_files" ] || printf %s "$drop_files" | LC_ALL=C sort -s -u -t '	' -k 1,1 |
     while IFS='	' read -r _ drop_file; do
-      # A symlink to /dev/null masks the other drop-ins with the same name.
+      # Skip a drop-in that is a symlink to /dev/null. It only masks other drop-ins with the same name.
       [ ! -f "$drop_file" ] || printf '%s\n' "$drop_file"
     done
 }

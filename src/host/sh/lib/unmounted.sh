@@ -12,5 +12,5 @@ unmounted() {
   done 2>/dev/null </etc/fstab
 }
 
-# `must_be_mounted PATH` exits if there is such a mount point.
+# `must_be_mounted PATH` exits with 23 if the path is on a file system in /etc/fstab that is not mounted.
 must_be_mounted() { ! unmounted 'listed in /etc/fstab, but not mounted: ' "$1" | grep -m 1 . >&2 || exit 23; }

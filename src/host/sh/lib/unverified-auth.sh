@@ -12,7 +12,8 @@ unproven() { [ -f "$note/cluster" ]; }
 ask() { printf '%s\n' "$password" | $with_environment timeout -k 1 20 "$@"; }
 remove_note() { durable_remove -r "$note"; }
 mark_undone() { : >"$note/undone" && flush_new "$note/undone"; }
-# Removes the marker files and stops the timer. The caller must hold the lock, so that the timer is idle.
+# Stops the timer that would disable authentication, and removes its marker files. The caller must lock the
+# state directory, so that the timer is idle.
 forget() {
   remove_note || return
   systemctl stop -- "$unit.service" 2>/dev/null

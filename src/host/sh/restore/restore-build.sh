@@ -1,7 +1,9 @@
 # Builds a member's new data from a snapshot, beside the old data, which may be in use.
-# Arguments: those of lib/restore.sh, the snapshot in a directory that only root can enter, the cluster token,
-# the tool that restores it, then the flags of that tool.
-# stdin: CA, certificate and key for the temporary etcd of restore-closed.sh, each as one line of base64.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', the snapshot in a
+# directory that only root can enter, the cluster token, the tool that restores it, then the flags of that
+# tool.
+# stdin: CA, certificate and key for the temporary etcd that will verify the new data, each as one line of
+# base64.
 
 set -e
 . lib/restore.sh

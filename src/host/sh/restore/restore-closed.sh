@@ -1,6 +1,7 @@
-# Runs etcd on the new data while heartbeats arrive on stdin. It serves clients only on a free port of
-# 127.0.0.1, and accepts only the certificate that restore-build.sh has left.
-# Arguments: seconds without a heartbeat until it ends, those of lib/restore.sh, etcd, then etcd's flags.
+# Runs a temporary etcd on restored data while heartbeats arrive on stdin. It serves clients only on a free
+# port of 127.0.0.1, and accepts only the certificate that was stored with that data.
+# Arguments: seconds without a heartbeat until it ends, state directory, service, service user, data-dir, WAL
+# directory or '', etcd, then etcd's flags.
 
 seconds=$1
 shift
@@ -10,7 +11,8 @@ shift
 trust "$1"
 take_turn || exit
 
-# This range is below the kernel's ephemeral ports, so it cannot collide with outgoing connections.
+# Pick a free port from 20000 to 28999. That is below the kernel's ephemeral ports, so it cannot collide with
+# outgoing connections.
 while port=$(($(od -An -N2 -tu2 /dev/urandom) % 9000 + 20000)) && listens $port; do :; done
 echo $port >"$state/restore-port" || exit
 for side in '' peer-; do

@@ -1,4 +1,5 @@
-# Deletes the new data of a restore that ended before it recorded anything. Arguments: those of lib/restore.sh.
+# Deletes the new data of a restore that ended before it wrote its marker file.
+# Arguments: state directory, service, service user, data-dir, WAL directory or ''.
 
 set -e
 . lib/restore.sh

@@ -1,5 +1,7 @@
 # Records that a restore has begun, and keeps the service from starting, even after a reboot. A running member
-# keeps serving. Arguments: those of lib/restore.sh, the record.
+# keeps serving.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', and the text of the
+# restore's marker file.
 
 set -e
 . lib/restore.sh

@@ -1,9 +1,9 @@
-# Prints the record of the host's latest restore, and anything that could block a new one. Read-only.
-# Arguments: those of lib/restore.sh.
+# Prints the marker file of the host's latest restore, and anything that could block a new one. Read-only.
+# Arguments: state directory, service, service user, data-dir, WAL directory or ''.
 
 . lib/restore.sh
 
-# A script from an interrupted run may be about to change the record.
+# Wait up to ten seconds for any script of an interrupted run, which may be about to change the marker file.
 [ ! -e "$turn" ] || flock -s -w 10 "$turn" true
 for file in "$state/restore" "$state/restored"; do
   [ -f "$file" ] || continue

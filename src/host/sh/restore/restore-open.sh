@@ -1,6 +1,7 @@
-# Moves the new data into place, and starts the service without waiting for it.
-# Arguments: those of lib/restore.sh, the record, `start`, `enable` (start, and at boot too) or `disable`
-# (the host has no new member), and the token of the data that was verified.
+# Moves the restored data into place, and starts the service without waiting for it.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', the text of the restore's
+# marker file, `start`, `enable` (start, and at boot too) or `disable` (the host has no new member), and the
+# cluster token of the data that was verified.
 # Exit code 21: the new data is missing, or is that of another attempt.
 
 set -e
@@ -15,7 +16,8 @@ if [ "$2" = disable ]; then
   forget_dependents "$service"
 else
   [ ! -e "$new/member" ] || [ -e "$new/$3" ] || exit 21
-  # The temporary etcd of restore-closed.sh may have defragmented the database (see sync-database.sh).
+  # Sync the database's directory: the temporary etcd may have defragmented the database, and older releases
+  # do not sync that rename.
   [ ! -e "$new/member" ] || by_owner flush "$new/member/snap"
   [ -z "$log" ] || rename "$new_log" "$log"
   rename "$new/member" "$data/member"
@@ -27,11 +29,11 @@ else
   [ "$2" != enable ] || durable_enable "$service" --no-reload
 fi
 discard_new
-# These marker files belong to the old cluster.
+# Delete the marker files of the cluster that the restore replaces.
 durable_remove "$state/bootstrap" "$state/downgrade" "$state/health-before" "$state/turn" "$state"/turn-*
 remove_fence
-# The drop-in that blocks starts has no effect once its file is deleted, so only a new unit needs a reload
-# first.
+# Start the service before the slow reload, unless its unit is new or changed. The drop-in that blocked starts
+# has no effect once its file is deleted.
 if [ "$2" != disable ] && [ "$loaded" = 'LoadState=loaded NeedDaemonReload=no ' ]; then
   start
   systemctl daemon-reload

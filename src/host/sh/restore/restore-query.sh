@@ -1,6 +1,7 @@
-# Runs etcdctl against the temporary etcd of restore-closed.sh. If that etcd has exited, prints the end of its
-# log and exits with 22.
-# Arguments: those of lib/restore.sh, seconds, etcdctl, then its arguments.
+# Runs etcdctl against the temporary etcd that serves the restored data before the service starts. If that
+# etcd has exited, prints the end of its log and exits with 22.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', seconds, etcdctl, then its
+# arguments.
 
 . lib/restore.sh
 . lib/listens.sh

@@ -1,4 +1,4 @@
-# Prints the records of all unfinished restores on the host, one per line. Argument: the action's state
+# Prints the marker files of all unfinished restores on the host, one per line. Argument: the action's state
 # directory.
 
 . lib/path-checks.sh

@@ -1,6 +1,7 @@
-# Rolls back an uncommitted restore: deletes the new data, and renames the old data back.
-# Arguments: those of lib/restore.sh, the suffix of the old data, `start` if the member was running, and
-# `keep` if the record stays for now.
+# Rolls back a restore that has not reached its point of no return: deletes the new data, and renames the old
+# data back.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', the suffix of the old
+# data, `start` if the member was running, and `keep` to keep the restore's marker file.
 
 set -e
 . lib/restore.sh
@@ -13,6 +14,6 @@ discard_new
 rename "$data/member.$1" "$data/member"
 remove_fence
 systemctl daemon-reload
-# A member without its WAL could bootstrap an empty cluster.
+# Start the member only if its WAL is back. Without it, etcd could bootstrap an empty cluster.
 if [ "$2" = start ] && as_owner test -d "${log:-$data/member/wal}"; then start; fi
 [ "$3" = keep ] || forget

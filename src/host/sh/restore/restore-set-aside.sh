@@ -1,5 +1,6 @@
 # Renames the data of a stopped member, and prints `snapshot status` of its database if that is readable.
-# Arguments: those of lib/restore.sh, the suffix for the old data, the tool that reads it, seconds for that.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', the suffix for the old
+# data, the tool that reads it, seconds for that.
 
 set -e
 . lib/restore.sh

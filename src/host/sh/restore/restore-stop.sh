@@ -1,5 +1,6 @@
-# Stops the service after restore-fence.sh, and kills etcd if it is still running a second after SIGTERM.
-# Arguments: those of lib/restore.sh, then `kill`, or `wait` if it must not be killed.
+# Stops the service for a restore, and kills etcd if it is still running a second after SIGTERM.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', then `kill`, or `wait` if
+# it must not be killed.
 #
 # The cluster is unavailable during this step, and etcd may wait seconds for watches, or forever for a lost
 # peer. The kill loses nothing that a rollback needs: etcd syncs its WAL before it acknowledges a write, and
@@ -11,12 +12,12 @@ set -e
 . lib/hang-up.sh
 take_turn
 
-# The restore may have been rolled back while this script waited for the lock.
+# Fail if the restore was rolled back while this script waited for the lock.
 [ -f "$fence" ] || stop 23 "$fence is missing"
 pid=$(property "$service" MainPID)
 [ "$pid" != 0 ] || has_unit || exit 0
 (exec 9>&-; hang_up_once_closed "$pid")
-# Units that depend on etcd stop first, with no time limit.
+# Count only the time after etcd got SIGTERM. Units that depend on etcd stop first, with no time limit.
 rounds=0
 until timeout 0.5 systemctl stop -- "$service.service"; do
   [ $? -eq 124 ] || exit 1

@@ -1,6 +1,7 @@
-# Revokes leases in the temporary etcd of restore-closed.sh. A lease may expire meanwhile, so failures are
-# only printed, and the caller must check which leases remain.
-# Arguments: those of lib/restore.sh, etcdctl, then the IDs in hex.
+# Revokes leases in the temporary etcd that serves the restored data. A lease may expire meanwhile, so
+# failures are only printed, and the caller must check which leases remain.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', etcdctl, then the IDs in
+# hex.
 
 . lib/restore.sh
 etcdctl=$1
@@ -8,7 +9,8 @@ shift
 trust "$etcdctl"
 
 read -r port <"$state/restore-port" || exit
-# etcdctl takes one lease at a time. Requests that arrive together share a write to the disk.
+# Run 16 etcdctl processes at once: each takes only one lease, and requests that arrive together share a disk
+# write.
 running=0
 for lease; do
   as_owner timeout -k 1 35 "$etcdctl" --endpoints="https://127.0.0.1:$port" --cacert="$new/ca.pem" --cert="$new/certificate.pem" \

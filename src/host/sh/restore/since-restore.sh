@@ -1,6 +1,6 @@
-# Prints the seconds since the record of a restore was written, and a second line if a snapshot of the
+# Prints the seconds since the marker file of a restore was written, and a second line if a snapshot of the
 # restored cluster was taken after that. Read-only.
-# Arguments: the record, snapshot-dir, the cluster's ID.
+# Arguments: the marker file, snapshot-dir, the cluster's ID.
 
 [ -f "$1" ] || exit 0
 echo $(($(date +%s) - $(stat -c %Y -- "$1")))

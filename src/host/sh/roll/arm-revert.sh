@@ -1,6 +1,7 @@
-# Backs up a member's files and starts the timer that rolls its change back. Prints the service's current PID.
-# Arguments: state directory, service, rollback unit, seconds, bin-dir, store in it, unit directory, rollback
-# script, then NAME PATH for each file.
+# Backs up a member's files and starts a timer that restores them unless the run confirms its change in time.
+# Prints the service's current PID.
+# Arguments: state directory, service, rollback unit, seconds, bin-dir, name of the release directory in it,
+# unit directory, rollback script, then NAME PATH for each file.
 # The rollback script is an argument because stdin ends early if the client dies, which would truncate it.
 
 state=$1 service=$2 revert=$3 seconds=$4 bin=$5 store=$6 units=$7 script=$8
@@ -22,7 +23,8 @@ undo() {
   exit "$1"
 }
 
-# Saves the links, the files and the rollback script, and renames the finished copy to `previous/`.
+# Backs up the symlinks to etcd's binaries, the given files and the rollback script, and renames the finished
+# copy to `previous/`.
 keep() {
   durable_remove -r "$state/.previous" "$state/.done" "$state/outcome" && mkdir -m 0700 -- "$copy" || return 1
   for tool in etcd etcdctl etcdutl; do
@@ -64,15 +66,17 @@ end_timer "$revert" "$units"
 # that unit and systemd can unload it without another reload.
 is_loaded "$service" || systemctl daemon-reload &
 reloading=$!
-# Keep an existing backup: a rollback must restore the state before the first unconfirmed change.
+# Keep an existing backup of the member's files: a rollback must restore the state before the first
+# unconfirmed change.
 unconfirmed || keep "$@" || undo 24
 wait $reloading || undo 22
 
-# A second unit retries until the rollback succeeds, so that at boot etcd waits only for the first attempts.
+# If five attempts at the rollback fail, a second unit keeps retrying in the background, so that etcd's start
+# at boot is not blocked.
 again="systemd-run --quiet --unit=$revert-again --property=SyslogIdentifier=etcd-deploy"
 again="$again /bin/sh -c \"while [ -e $state/previous/revert ]; do sleep 5; /bin/sh $state/previous/revert; done\""
-# The unit also runs at boot, because a reboot cancels the timer and would leave the change unconfirmed
-# forever.
+# The rollback unit also runs at boot, because a reboot cancels the timer and would leave the change
+# unconfirmed forever.
 umask 022
 durable_write "$units/$revert.service" <<UNIT || undo 24
 [Unit]
@@ -88,7 +92,8 @@ UNIT
 link=$units/multi-user.target.wants/$revert.service
 { durable_mkdir "${link%/*}" && ln -s -f -T -- "$units/$revert.service" "$link" && flush_names "$link"; } || undo 24
 start_timer() { systemd-run --quiet --on-active="$seconds" --timer-property=AccuracySec=100ms --unit="$revert"; }
-# systemd detects a new unit by its directory's mtime, which may not change if timestamps are coarse.
+# If the timer does not start, reload systemd and retry. systemd detects a new unit by its directory's mtime,
+# which may not change if timestamps are coarse.
 start_timer 2>/dev/null || {
   systemctl reset-failed -- "$revert.timer" 2>/dev/null
   systemctl daemon-reload && start_timer

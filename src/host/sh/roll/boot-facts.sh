@@ -1,7 +1,7 @@
 # Gathers the facts that decide whether a member may be restarted or its host rebooted. Read-only. Prints rows
 # `KEY<TAB>VALUE...`.
-# Arguments: those of lib/boot.sh, a prefix for system paths (empty except in tests), the database, the WAL
-# directory, then the paths that etcd needs to start.
+# Arguments: state directory, service, `restart` or `reboot`, a prefix for system paths (empty except in
+# tests), the database, the WAL directory, then the paths that etcd needs to start.
 
 . lib/boot.sh
 root=$1 database=$2 log=$3
@@ -23,7 +23,8 @@ for path; do [ -e "$path" ] || say missing "$path"; done
 . lib/has-open.sh
 main=$(property "$service" MainPID)
 if has_open "$main" "$database" && has_open "$main" "$log"/*.wal; then say holds; fi
-# A defragmentation writes db.tmp*, and a snapshot from the leader arrives in tmp*.
+# Report whether etcd is writing a new database: db.tmp* in a defragmentation, or tmp* for a snapshot from the
+# leader.
 if has_open "$main" "$database".tmp* "${database%/*}"/tmp*; then say writing; fi
 [ "$operation" = reboot ] || exit 0
 
@@ -42,7 +43,8 @@ for word in $(systemctl show -p FragmentPath,DropInPaths,EnvironmentFiles -- "$s
   esac
 done
 
-# Scripts get a clean environment, so read SSH_CONNECTION from an ancestor process.
+# Print the client and server addresses of this SSH connection. Scripts get a clean environment, so read
+# SSH_CONNECTION from an ancestor process.
 pid=$$
 while [ "${pid:-0}" -gt 1 ]; do
   ends=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/environ" | sed -n 's/^SSH_CONNECTION=//p')

@@ -1,4 +1,5 @@
-# Removes the staged files, unless they belong to an unconfirmed change, whose rollback removes them.
+# Removes the files that were uploaded for a member's next change. If that change is applied but unconfirmed,
+# leaves them for its rollback to remove.
 # Argument: state directory.
 
 state=$1

@@ -1,7 +1,7 @@
 # Waits for the services that ran before a reboot, and marks the member as done. Prints `UNIT<TAB>STATE` for
 # each service that is not running; the state is `ended` if that is expected. While a service is down, the
 # member is not marked as done, so that the next run checks it again.
-# Arguments: those of lib/boot.sh, and the seconds to wait.
+# Arguments: state directory, service, `restart` or `reboot`, and the seconds to wait.
 
 . lib/boot.sh
 end=$(($(date +%s) + $1))

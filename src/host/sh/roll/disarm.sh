@@ -1,5 +1,5 @@
-# Confirms a change and removes its rollback timer. Prints `confirmed`, `reverted`, or nothing if no timer was
-# set.
+# Confirms a change to a member and removes its rollback timer. Prints `confirmed`, `reverted`, or nothing if
+# no timer was set.
 # Arguments: state directory, rollback unit, unit directory, line for the journal or '', and the content of
 # the marker file for the member's unfinished step or ''.
 
@@ -25,11 +25,11 @@ inherit_records() {
 take_lock
 if unconfirmed; then
   [ "$(outcome)" != reverting ] || exit 21
-  # Write the marker file first: once the change is confirmed, nothing else shows that work remains on this
-  # member.
+  # Write the marker file of the member's unfinished step before confirming the change. Afterwards, nothing
+  # else shows that work remains on this member.
   [ -z "$turn" ] || printf '%s\n' "$turn" | durable_write "$state/turn" || exit 23
   end_change confirmed || exit 23
-  # A failure of the journal does not undo the confirmation.
+  # Log the change in the systemd journal. Ignore a failure to log, because the change is already confirmed.
   [ -z "$line" ] || journal "$line" || :
   start_dependents "${state##*/}"
 fi

@@ -1,4 +1,5 @@
-# Deletes the marker file of a member's restart or reboot. Arguments: see lib/boot.sh.
+# Deletes the marker file of a member's restart or reboot.
+# Arguments: state directory, service, `restart` or `reboot`.
 
 . lib/boot.sh
 guard "$state"

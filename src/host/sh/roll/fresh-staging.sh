@@ -1,4 +1,5 @@
-# Creates an empty `next/` that only root can read. Argument: state directory.
+# Creates the empty directory `next/`, into which the files for a member's next change are uploaded. Only root
+# can read it. Argument: state directory.
 
 state=$1
 . lib/roll.sh

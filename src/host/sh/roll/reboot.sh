@@ -1,5 +1,6 @@
 # Asks systemd to reboot the host, unless it has already rebooted. Exits with 24 if no reboot is under way.
-# Arguments: those of lib/boot.sh, the boot ID before the reboot, and a line for the journal.
+# Arguments: state directory, service, `restart` or `reboot`, the boot ID before the reboot, and a line for
+# the journal.
 
 . lib/boot.sh
 . lib/dependents.sh
@@ -8,7 +9,8 @@
 [ "$boot_id" = "$1" ] || exit 0
 note_dependents "$service" || { echo "cannot write in $state" >&2; exit 24; }
 journal "$2"
-# If /run/nextroot is mounted, systemctl would restart only userspace, which keeps the kernel and the boot ID.
+# Force a full reboot. If /run/nextroot is mounted, systemctl would otherwise restart only userspace, which
+# keeps the kernel and the boot ID.
 export SYSTEMCTL_SKIP_AUTO_SOFT_REBOOT=1
-# The shutdown may kill systemctl before it receives a reply.
+# Do not treat a killed systemctl as a failure: the shutdown may end it before it receives a reply.
 systemctl reboot || [ $? -gt 128 ] || [ "$(system_state)" = stopping ] || exit 24

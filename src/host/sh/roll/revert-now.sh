@@ -6,10 +6,12 @@ state=$1 revert=$2 units=$3 service=$4
 . lib/roll.sh
 
 guard "$state" "$units"
-# A data move holds the lock for as long as its copy takes, and may still succeed, so wait without a timeout.
+# If the member's data is being moved, wait for that without a timeout: the copy can take long, and may still
+# succeed.
 { [ ! -f "$state/next/moves" ] && [ ! -f "$state/previous/moves" ]; } || flock "${state%/*}/.${state##*/}.lock" true
 if unconfirmed; then
-  # A power loss may have left the unit of an earlier release empty, which systemd treats as masked.
+  # Run the rollback script directly if its unit file is empty, which systemd treats as masked. A power loss
+  # could cause that under earlier releases.
   if [ -s "$units/$revert.service" ]; then systemctl start -- "$revert.service" 2>/dev/null
   else sh "$state/previous/revert" >/dev/null
   fi

@@ -6,7 +6,7 @@
 # This script is stored on the host as `previous/revert`, and runs without the action. It may be killed at any
 # point and run again, because `previous/` is removed last. A process from before the change is not restarted.
 
-# systemd starts this script, so it sets the environment of src/ssh/shell.ts itself.
+# systemd starts this script, so it sets the locale and PATH that other scripts get from src/ssh/shell.ts.
 LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
 state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
@@ -16,7 +16,7 @@ state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
 . lib/adopted-pairs.sh
 . lib/dependents.sh
 
-# Only a run of the action or another rollback can hold this lock.
+# Lock the state directory. Only a run of the action or another rollback can hold that lock.
 take_lock revert
 previous=$state/previous
 unconfirmed || exit 0
@@ -25,11 +25,11 @@ tab=$(printf '\t') changed=$service
 guard "$bin" "$units"
 while IFS=$tab read -r name path; do guard "${path%/*}/"; done <"$previous/files"
 
-# Do not rewrite unchanged files: a new timestamp on the CA would suggest that the process has not loaded it.
+# Do not rewrite unchanged files: a new timestamp on the CA file would suggest that etcd has not loaded it.
 identity() { sha256sum <"$1" && stat -c '%a %u %g' -- "$1"; }
 same() { [ -f "$1" ] && [ -f "$2" ] && [ "$(identity "$1")" = "$(identity "$2")" ]; }
 put_back() {
-  # This frees space in case the disk is full.
+  # Delete the staged files first, to free space in case the disk is full.
   durable_remove -r "$state/next"
   note_dependents "$service" || :
   [ ! -f "$previous/hand-over" ] || (hand_back) || stop 1 'cannot give the data back to its former user'
@@ -57,7 +57,7 @@ put_back() {
   service=$(serving "$service" "$state")
   [ "$service" = "$changed" ] || durable_enable "$service" || stop 1 "cannot enable $service"
   said="the change of $service was not confirmed: what was here before is back"
-  # A process from before the change never saw the new files.
+  # Skip the restart if etcd has been running since before the change, because it never loaded the new files.
   [ "$running" = 0 ] || [ "$(started "$service")" != "$running" ] || return 0
   seen=$(property "$service" ExecMainStartTimestampMonotonic)
   systemctl reset-failed -- "$service.service" 2>/dev/null

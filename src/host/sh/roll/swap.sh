@@ -1,5 +1,6 @@
 # Installs the staged files and release of a member. The rollback timer must be running.
-# Arguments: state directory, rollback unit, bin-dir, store in it, then NAME PATH MODE OWNER for each file.
+# Arguments: state directory, rollback unit, bin-dir, name of the release directory in it, then NAME PATH MODE
+# OWNER for each file.
 
 state=$1 revert=$2 bin=$3 store=$4
 shift 4
@@ -55,5 +56,5 @@ if [ -f "$next/release" ]; then
 fi
 commit "$@" && each_pair "$next/pairs" put_pair "$next" || exit 24
 unstage "$@"
-# Only a new unit needs a reload: arm-revert.sh has just done one.
+# Reload systemd only for a new unit. Any earlier edits were loaded when the rollback timer was started.
 [ ! -f "$next/unit" ] || systemctl daemon-reload || exit 26

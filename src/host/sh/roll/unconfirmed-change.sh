@@ -1,8 +1,8 @@
 # Prints how an unconfirmed change has affected the member's process:
 # - `same-process`: no files were replaced yet, or the process from before the change is still running
 # - `started`: the member was stopped before the change, which only replaces its certificates
-# - nothing: any other case
-# The fourth line of `places` (see arm-revert.sh) is the start time of the old process, or 0 if none ran.
+# - nothing: any other case The fourth line of the backup's file `places` is the start time of the old
+#   process, or 0 if none ran.
 # Arguments: state directory, service.
 
 state=$1 service=$2

@@ -16,7 +16,7 @@ while waited=$(($(date +%s) - began)) && [ $waited -lt "$2" ]; do
         *) [ $waited -lt 5 ] || break ;;
       esac ;;
     auto-restart*) break ;;
-    # The job may have begun since the state was read.
+    # Keep waiting if a start is queued, or has begun since the service's state was read.
     *) case $(property "$1" Job),$(property "$1" ActiveState) in [1-9]* | *,activ*) ;; *) break ;; esac ;;
   esac
   sleep 0.1

@@ -1,4 +1,4 @@
-# Holds the lock of a service while heartbeats arrive on stdin.
+# Locks a service against other runs of the action while heartbeats arrive on stdin.
 # Arguments: directory, service, the holder (base64), seconds without a heartbeat until the lock is released.
 #
 # The directory is not /run/lock, where any user could take the lock or plant a link. Read access is enough to
@@ -25,17 +25,17 @@ written() {
       *" -> $file" | *" -> $file (deleted)")
         line=${line%% -> *}
         number=${line##* }
-        # A file name may contain a newline.
+        # Skip a line without a numeric PID and descriptor, which a newline in a file name could produce.
         case ${of#/proc/}$number in *[!0-9]*) continue ;; esac
         [ "$of/fd/$number" -ef /proc/self/fd/7 ] || continue
-        # The last two bits are the access mode: read, write or both (proc(5), /proc/PID/fdinfo).
+        # The lowest two bits of `flags` are the access mode: read, write or both (proc(5), /proc/PID/fdinfo).
         case $(grep '^flags:' "$of/fdinfo/$number" 2>/dev/null) in *[1256]) echo yes; break ;; esac
         ;;
     esac
   done
 }
 mkdir -p -- "$own" && chmod 0700 -- "$own" && exec 9<>"$lock" || exit 23
-# On a busy host, a run that has just ended may still hold the lock briefly.
+# Try for two more seconds: on a busy host, a run that has just ended may still hold the lock.
 later() { sleep 1 && flock -n 9; }
 flock -n 9 || later || later || locked_by "$lock"
 [ ! -L "$file" ] && exec 8<>"$file" && exec 7<"$file" || exit 23
@@ -43,7 +43,8 @@ if ! flock -n 8; then
   exec 8>&-
   [ -z "$(written)" ] || locked_by "$file"
   exec 8<>"$lock.new" && flock -n 8 && mv -f -T -- "$lock.new" "$file" || exit 23
-  # A run of an earlier version may have opened the old file just before the rename.
+  # Check again, because a run of an earlier version may have opened the old lock file just before it was
+  # replaced.
   [ -z "$(written)" ] || locked_by "$file"
 fi
 exec 7<&-
@@ -51,5 +52,6 @@ chmod 0600 -- "$file" || exit 23
 trap ': >"$lock"; : >"$file"; exit 0' EXIT HUP INT TERM
 printf '%s\n' "$3" >"$lock" && printf '%s\n' "$3" >"$file" || exit 23
 echo ready
-# Each byte is a heartbeat. The end of stdin or silence releases the lock. Children must not inherit it.
+# Hold the lock until stdin ends or no byte arrives in time. Child processes close its descriptors, so that
+# they cannot keep it held.
 while beat=$(exec 8>&- 9>&-; exec timeout "$4" head -c 1) && [ -n "$beat" ]; do :; done

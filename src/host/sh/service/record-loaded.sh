@@ -1,5 +1,6 @@
-# Records the checksums of the files that a running member has certainly loaded (lib/loaded.sh).
-# Arguments: state folder, service, unit folder, then the files that etcd reads only at its start.
+# Records the checksums of the files that a running member has certainly loaded, so that later runs can tell
+# whether it needs a restart.
+# Arguments: state directory, service, unit directory, then the files that etcd reads only at its start.
 
 state=$1 service=$2 units=$3 tab='	' end='
 '
@@ -25,12 +26,13 @@ compared=$(compare_with_record)
   echo "$invocation_id"
   for file; do
     case $compared$end in *"${tab}changed$tab$file$end"*)
-      # The process still has the recorded contents.
+      # The file was edited after etcd loaded it, so keep its old checksum.
       grep -F -e "  $file" -- "$record"
       continue ;;
     esac
     changed=$(stat -L -c %Z -- "$file" 2>/dev/null) || continue
-    # The tolerance is CLOCK_GRAIN_S of src/cluster/facts/loaded.ts.
+    # Treat a file as loaded if it changed at most two seconds after etcd started. Keep that tolerance equal
+    # to CLOCK_GRAIN_S in src/cluster/facts/loaded.ts.
     if matches_record "$file" || [ "$changed" -le $((${born:-0} + 2)) ]; then checksums "$file"; fi
   done
   ! is_unit_loaded || files_of_unit | while IFS= read -r file; do checksums "$file"; done

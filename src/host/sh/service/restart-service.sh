@@ -10,7 +10,7 @@ state=$2
 
 note_dependents "$1" || stop 1 "cannot write in $state"
 if [ -f "$state/next/hand-over" ] && unconfirmed; then
-  # A lost connection must not leave the member stopped.
+  # Ignore a lost SSH connection while switching units, so that the member is not left stopped.
   trap '' HUP PIPE
   (take_lock && hand_over) || stop 1 'the member could not be handed over to its new unit'
 fi
@@ -19,20 +19,22 @@ allow_start "$1"
 main_process "$1"
 if suspension_of "$pid"; then
   freezers=$(each_freezer "$pid" printf '%s\n')
-  # A former leader that resumes may revoke leases that are still in use. The kill loses nothing, because etcd
-  # syncs its WAL before it acknowledges a write.
+  # Kill a suspended etcd instead of resuming it: a former leader may revoke leases that are still in use. The
+  # kill loses nothing, because etcd syncs its WAL before it acknowledges a write.
   kill -s KILL "$pid"
   thaw_cgroups "$1" "$freezers"
 elif [ -n "${3-}" ]; then
-  # The directory stays tied to the process, even if its PID is reused.
+  # Work inside /proc/PID, which stays tied to this process even if its PID is reused.
   (exec </dev/null >/dev/null 2>&1; cd "/proc/$pid" && sleep "$3" && [ -e exe ] && kill -s KILL "$pid") &
 fi
 systemctl reset-failed -- "$1.service" 2>/dev/null
 . lib/hang-up.sh
 hang_up_once_closed "$pid"
-# etcd is usually ready within two seconds, which ends the job. An earlier health check would be wasted.
+# Wait up to two seconds for the restart. etcd is usually ready by then, and an earlier health check would be
+# wasted.
 said=$(timeout 2 systemctl restart -- "$1.service" 2>&1) && { start_dependents "$1"; exit; }
-# The next health check detects a failed job. "Failed to" means that the job never started.
+# Fail only if systemctl could not queue the restart ("Failed to ..."). If etcd itself failed, the next health
+# check reports it.
 case $said in *'Failed to '*) stop 1 "$said" ;; esac
 start_dependents "$1"
 await_restart "$1" "$last_start"

@@ -13,7 +13,8 @@ guard "$state"
 [ "$(property "$service" ActiveState)" = active ] || exit 0
 start_dependents "$service"
 find_note "$service"
-# The marker file may be renamed at any moment, so read the old name before the new one.
+# The list of dependent units is renamed once etcd is active, which may be at any moment. Read the old name
+# before the new one, so that it is not missed.
 noted=$(cat -- "$_note" "$_note-started" 2>/dev/null)
 down=$(down_dependents "$service")
 is_among() { printf '%s\n' "$2" | cut -d' ' -f1 | grep -q -x -F -e "$1"; }

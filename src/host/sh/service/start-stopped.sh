@@ -8,14 +8,15 @@ state=
 . lib/allow-start.sh
 
 allow_start "$1"
-# A failure to enable the service must not keep it stopped. The next observation reports it.
+# Start the service even if enabling it fails. The next inspection of the host reports that it is not enabled.
 [ -n "${2-}" ] || durable_enable "$1" --no-reload 2>/dev/null
 [ "$(property "$1" NeedDaemonReload)" != yes ] || systemctl daemon-reload
 seen=$(property "$1" ExecMainStartTimestampMonotonic)
-# systemd does not start a service that failed too often until its counter is reset.
+# Reset the failure counter, because systemd does not start a service that has failed too often.
 systemctl reset-failed -- "$1.service" 2>/dev/null
 said=$(timeout 2 systemctl start -- "$1.service" 2>&1) && { start_dependents "$1"; exit; }
-# The next health check detects a failed job. "Failed to" means that the job never started.
+# Fail only if systemctl could not queue the start ("Failed to ..."). If etcd itself failed, the next health
+# check reports it.
 case $said in *'Failed to '*) stop 1 "$said" ;; esac
 start_dependents "$1"
 await_restart "$1" "$seen"

@@ -1,3 +1,3 @@
-# Prints `there` or `gone`. Argument: a member's WAL directory.
+# Prints `there` if a member's WAL directory exists, and otherwise `gone`. Argument: its path.
 
 if [ -e "$1" ]; then echo there; else echo gone; fi

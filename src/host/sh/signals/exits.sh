@@ -4,8 +4,8 @@
 . lib/start-journal.sh
 exited=''
 if [ "$restarts" -gt 0 ] && [ $((now - ${born:-$now})) -lt "$recent" ]; then
-  # SD_MESSAGE_UNIT_RESTART_SCHEDULED has the ID of the start that has ended (systemd src/core/service.c). A
-  # manual start resets the counter, so earlier messages are left out.
+  # Count systemd's recent "restart scheduled" messages, each of which has the invocation ID of the process
+  # that exited (systemd src/core/service.c). Report at most NRestarts, which a manual start resets.
   count=0
   for id in $(detached journalctl --quiet --boot --output=export "--since=-${recent}s" _PID=1 _UID=0 \
     "UNIT=$service.service" MESSAGE_ID=5eb03494b6584870a536b337290809b3 | sed -n 's/^INVOCATION_ID=//p'); do
@@ -15,7 +15,8 @@ if [ "$restarts" -gt 0 ] && [ $((now - ${born:-$now})) -lt "$recent" ]; then
   [ "$count" -gt 0 ] || [ "$pid" -eq 0 ] || count=1
   say restarts $((count < restarts ? count : restarts))
 fi
-# A member that was removed from its cluster exits with status 0.
+# Read the journal of the last start if the service failed or waits for an automatic restart. The exit status
+# is not enough: a member that was removed from its cluster exits with 0.
 if [ "${sub_state#auto-restart}" != "$sub_state" ] || { [ "$pid" -eq 0 ] && [ "$result" != success ]; }; then
   exited=${invocation:-none}
 else

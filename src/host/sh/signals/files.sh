@@ -12,8 +12,8 @@ see() {
   case $pid,$1 in 0,*) seen=$1 ;; *,/*) seen=/proc/$pid/root$1 ;; *) seen=/proc/$pid/cwd/$1 ;; esac
 }
 
-# Like `see`, but fails if the result would be unreliable: a symlink in a container may resolve on the host,
-# and NFS may deny access to root.
+# Sets `$seen` to a path as etcd sees it, but fails if the result would be unreliable: a symlink in a
+# container may resolve on the host, and NFS may deny access to root.
 reach() {
   part=$1
   while [ -n "$part" ]; do
@@ -28,8 +28,8 @@ reach() {
 for file; do
   case $file in /*) [ -e "$file" ] || ! reach "$file" || [ -e "$seen" ] || row missing "$file" ;; esac
 done
-# Report only definite failures: etcd has no capabilities, and only another user can write to the directory.
-# NFS shows an owner that it cannot map as 65534.
+# Report a data directory that etcd definitely cannot write to: etcd has no capabilities, and only another
+# user has write permission. Skip the owner 65534, which NFS shows for any user that it cannot map.
 uid=0
 while read -r key value _; do
   case $key,$value in Uid:,*) uid=$value ;; CapEff:,*[!0]*) uid=0 ;; esac
@@ -78,13 +78,15 @@ lost_files() {
     [ -n "$fd" ] || exit 1
     see "$database"
     if [ -d "${seen%/db}" ]; then kind=database; else kind=snap-directory; fi
-    # After it has received a snapshot, etcd keeps the old database open until its last reader is done.
+    # Report a replaced database only if etcd does not also have the current one open. After receiving a
+    # snapshot, it keeps the old one open until its last reader is done.
     [ -n "$current" ] || { [ -z "$stale" ] && [ -e "$seen" ]; } || row lost "$kind" "$database" "$stale"
   }
 }
 if [ "$pid" -ne 0 ] && [ -n "$data" ] && first=$(lost_files); then
-  # Defragmentation, a received snapshot and WAL purging replace or remove an open file for a moment
-  # (etcd server/storage/backend/backend.go defrag, client/pkg/fileutil/purge.go).
+  # Report only files that are still lost a second later. Defragmentation, a received snapshot and WAL purging
+  # replace or remove an open file for a moment (etcd server/storage/backend/backend.go defrag,
+  # client/pkg/fileutil/purge.go).
   [ -z "$first" ] || { sleep 1; lost_files | grep -x -F -e "$first"; }
   row read data
 fi

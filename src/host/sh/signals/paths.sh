@@ -28,14 +28,14 @@ set -f
 take_settings "$@"
 # shellcheck disable=SC2046,SC2086 # one word for each argument
 if [ "$pid" -eq 0 ]; then
-  # systemd shows the arguments unquoted and unexpanded, so these paths are too unreliable to report as
-  # missing.
+  # For a stopped member, take only the directories from its unit. systemd shows the arguments unquoted and
+  # unexpanded, so the other paths are too unreliable to report as missing.
   case $command in *\$*) ;; *) take_settings $command ;; esac
   files=''
 else
   IFS=$newline wal=''
   take_settings $(cat "/proc/$pid/environ" "/proc/$pid/cmdline" 2>/dev/null | tr '\0' '\n')
-  # With a config file, etcd ignores flags and variables.
+  # With a config file, etcd ignores flags and variables, so fall back to the settings passed to this script.
   [ -z "$config" ] || { wal='' files=$config; take_settings "$@"; }
 fi
 # shellcheck disable=SC2086 # one word for each line

@@ -8,7 +8,8 @@
 file=$1 folder=${1%/*}
 guard "$folder"
 size=$(stat -c %s -- "$file") || exit 23
-# The file has the database pages, then their digest (server/etcdserver/api/v3rpc/maintenance.go Snapshot).
+# A complete snapshot has whole database pages, then their 32-byte digest
+# (server/etcdserver/api/v3rpc/maintenance.go Snapshot).
 [ $((size % 512)) -eq 32 ] || exit 22
 sent=$(tail -c 32 -- "$file" | od -An -v -tx1 | tr -d ' \n')
 # One pass yields both the digest of the pages and that of the whole file.

@@ -1,4 +1,4 @@
-# Prints a line for each file that may be a snapshot: its size, its name and the record beside it,
+# Prints a line for each file that may be a snapshot: its size, its name and the metadata stored beside it,
 # followed by `in-use` if an unfinished restore needs it.
 # Argument: the directory.
 
@@ -16,7 +16,7 @@ for name in *; do
 done
 [ $# -gt 0 ] || exit 0
 in_use=$(cat -- .in-use 2>/dev/null)
-# A backup may delete a file at any moment.
+# Ignore errors from stat, because a concurrent backup may delete an old snapshot at any moment.
 stat -c '%s %n' -- "$@" 2>/dev/null | while read -r size name; do
   record=
   if [ -f ".$name.info" ] && [ ! -L ".$name.info" ]; then read -r record <".$name.info"; fi

@@ -2,10 +2,10 @@
 # directory that nobody else can enter. The first line of stdin is its certificate and key, in base64.
 # Arguments: heartbeat timeout in seconds (after which everything is deleted), the directory, the snapshot,
 # etcd, etcdctl, etcdutl or '', timeout per step in seconds, restore flags, `stored` or `new`, then the
-# command prefix that runs a program in that directory (as-member.sh).
+# command prefix that runs a program in that directory as an unprivileged user.
 #
-# A stored snapshot is copied, and described in the file `facts`. A new snapshot was just verified by the
-# backup and is in a private sibling directory, so a hard link is enough.
+# `stored` means an existing snapshot: it is copied, and its status is written to the file `facts`. `new`
+# means one that this run has just taken and verified: it is hard-linked, which saves time and space.
 
 . lib/scratch-folder.sh
 . lib/scratch-etcd.sh
@@ -41,14 +41,16 @@ guard "${snapshot%/*}/"
 [ -f "$snapshot" ] || stop "$snapshot is not there"
 [ -s "$snapshot" ] || stop 'rejected: the file is empty'
 open_scratch "$folder" 0700
-# etcd reserves 128 MiB for its WAL. A member on the same disk needs as much for its own WAL, which a backup
-# has already allowed for (cluster/sizes.ts).
+# Require space for the restored data and for the temporary etcd's WAL (128 MiB). A stored snapshot also needs
+# space for its copy, and for the WAL of a member on the same disk. For a new one, the backup has already
+# checked the latter.
 size=$(($(stat -L -c %s -- "$snapshot") / 1048576))
 if [ "$kind" = new ]; then need=$((size + 160)); else need=$((size * 2 + 256)); fi
 free=$(free_bytes "$folder") || exit 23
 free=$((free / 1048576))
 [ "$free" -ge "$need" ] || stop "${folder%/*} has $free MiB free, and $need MiB are needed"
-# The programs run as another user, so these files are world-readable. The parent directory keeps others out.
+# etcd and its tools run as another user, so the certificate and snapshot are made world-readable. The parent
+# directory keeps others out.
 (
   umask 022
   mkdir -m 0700 -- "$folder/scratch" && printf %s "$pair" | base64 -d >"$folder/scratch/pair.pem" &&
@@ -58,7 +60,7 @@ free=$((free / 1048576))
 ) || exit 23
 
 gentle root
-# Before 3.6, etcdctl can restore snapshots too, and 3.4 has no etcdutl.
+# Fall back to etcdctl if etcdutl is unusable: 3.4 has none, and before 3.6 etcdctl can restore snapshots too.
 { [ -n "$tool" ] && step "$@" "$tool" version >/dev/null; } || tool=$etcdctl
 # shellcheck disable=SC2086 # word splitting is intended
 step "$@" "$tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$here/data >/dev/null || case $? in
@@ -72,7 +74,7 @@ if [ "$kind" = stored ]; then
   : >"$folder/snapshot.db"
 fi
 
-# The time limit ends etcd even if this script is killed.
+# Limit the temporary etcd to six hours, so that it ends even if this script is killed.
 begin 21600 "$@" "$etcd" --data-dir=$here/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \
   --listen-peer-urls=unix://peer:0 --listen-client-urls=unixs://client:0 --advertise-client-urls=unixs://client:0 \
   --enable-grpc-gateway=false --client-cert-auth --cert-file=$here/pair.pem --key-file=$here/pair.pem \
