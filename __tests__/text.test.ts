@@ -24,7 +24,7 @@ const foreign = fc
   .array(fc.oneof(steering, fc.string({ unit: 'binary', maxLength: 8 })), { maxLength: 20 })
   .map((parts) => parts.join(''))
 
-describe('visible', () => {
+describe('escaping invisible characters', () => {
   it.each([
     ['plain text: grüße, 日本, 😀', 'plain text: grüße, 日本, 😀'],
     ['a\r\nb\n\tc', 'a\nb\n\tc'],
@@ -76,7 +76,7 @@ describe('visibleLine', () => {
   ])('shows %j on one line', (text, line) => expect(visibleLine(text)).toBe(line))
 })
 
-describe('inert', () => {
+describe('neutralizing CI commands in text', () => {
   /** Reads a log like actions/runner: lines end at CR, LF or CRLF, and whitespace before `::` is ignored. */
   const obeyed = (log: string): boolean =>
     log.split(/\r\n|\r|\n/).some((line) => /^[\s\u0085]*::/.test(line) || /##\w*\[/.test(line))

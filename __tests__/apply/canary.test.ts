@@ -216,7 +216,7 @@ const played = (list: readonly Event[]): { gaps: WriteGaps; now: number; times: 
 const widest = (times: readonly number[]): number =>
   Math.max(0, ...times.slice(1).map((time, index) => time - (times[index] ?? 0)))
 
-describe('write gaps', () => {
+describe("gaps between the canary's writes", () => {
   it('the longest gap is the maximum interval between acknowledgements, including the open interval', () => {
     fc.assert(
       fc.property(events, fc.integer({ min: 0, max: 5000 }), (list, openMs) => {

@@ -42,7 +42,7 @@ test.each<[readonly number[], boolean]>([
   expect(isRegression(found)).toBe(expected)
 })
 
-describe('the slope', () => {
+describe("the slope of a benchmark's measurements", () => {
   it('is that of the best-fit line', () => {
     const points = [
       { x: 0, y: 695 },

@@ -30,7 +30,7 @@ const UNCHANGED = {
   'count only when a certificate is issued or due': 'certificate-days renew-before',
 }
 
-describe('the operations of the campaign', () => {
+describe('the operations of the fault campaign', () => {
   const all = Object.values(OPERATIONS)
 
   it('use every operation of the action', () =>
@@ -91,7 +91,7 @@ describe('the operation chains generated from a seed', () => {
   })
 })
 
-describe('shrinking a chain that violates an invariant', () => {
+describe('shrinking a sequence of operations that violates an invariant', () => {
   const chain = { ...first(1)[0]!, ballastMb: 200, hasAuthentication: true }
   const [cause, last] = [chain.steps[2]!, chain.steps.at(-1)!]
   const doesHarm = ({ steps }: Chain) => Promise.resolve(steps.some(({ seed }) => seed === cause.seed))

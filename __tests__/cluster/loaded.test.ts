@@ -5,7 +5,7 @@ const OLD: FileTimes = { created: 900, modified: 900, changed: 900 }
 const RELABELLED: FileTimes = { ...OLD, changed: 2000 }
 const WRITTEN: FileTimes = { ...RELABELLED, modified: 2000 }
 
-describe('a file without a record', () => {
+describe("a member's file for which no checksum was recorded", () => {
   it.each<[string, FileTimes, FileTimes, boolean, boolean]>([
     ['is unchanged if it is older than the process', OLD, WRITTEN, false, false],
     ['is unchanged after a relabel of its directory', RELABELLED, RELABELLED, false, false],
@@ -20,7 +20,7 @@ describe('a file without a record', () => {
   )
 })
 
-describe('a record', () => {
+describe('the recorded checksums of the files that a member has loaded', () => {
   const record = new Map(Object.entries({ '/same': false, '/changed': true }))
 
   it.each([

@@ -14,7 +14,7 @@ const cancelInSoak = (member: string) => {
   return { signal: controller.signal, listener }
 }
 
-describe('a cancel during the soak', () => {
+describe('a run that is cancelled during the soak time after a restart', () => {
   it.each([
     ['in CI', { soakMs: 120_000 }],
     ['at a terminal, although the soak would end in time', { soakMs: 10_000, cancelGraceMs: 60_000 }],

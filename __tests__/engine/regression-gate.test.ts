@@ -168,7 +168,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
   })
 })
 
-describe('a roll completes', () => {
+describe('a rolling change completes', () => {
   it.each<[string, (host: Host, now: number) => HostReading, string?]>([
     ['was closed before', () => portReading(false)],
     ['opens late', (host, now) => portReading(!isUpdated(host) || now > host.process!.startedAt + 8000)],

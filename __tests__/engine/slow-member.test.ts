@@ -37,7 +37,7 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
   return { ...setting, observe, restart }
 }
 
-describe('a failed health gate', () => {
+describe('a failed health check between member restarts', () => {
   it.each<[string, (calls: readonly string[]) => boolean]>([
     ['before the first turn', () => true],
     ['after a turn', (calls) => calls.includes('restart etcd-2')],

@@ -183,7 +183,7 @@ describe('a member that a killed run has left unconfirmed', () => {
   })
 })
 
-describe('an unfinished soak without hooks', () => {
+describe('an interrupted soak time after a restart, without hooks,', () => {
   const LONG = { hooks: false, policy: { soakMs: 30_000 } }
 
   it('of the last member of a minor upgrade is completed by the next run', async () => {

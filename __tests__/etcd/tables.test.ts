@@ -60,7 +60,7 @@ describe(`the digests of releases, last compared with the published ones on ${di
   })
 })
 
-describe('tuning values', () => {
+describe('the default etcd tuning values', () => {
   /** Every value that any release of the action has set. Add new values, but never remove one. */
   const EVER: Readonly<Record<string, readonly string[]>> = {
     'snapshot-count': ['50000'],

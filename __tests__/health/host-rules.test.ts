@@ -135,7 +135,7 @@ const FAULTS: readonly Case[] = [
   ['a wrong clock', { rows: ['now|1030'] }, 'warning clock'],
 ]
 
-describe('the host rules', () => {
+describe('the health rules for hosts', () => {
   it.for(FAULTS)('report %s', ([, output, expected, answers]) => {
     expect(
       hostFindings(output, answers).map(({ severity, kind, members }) => [`${severity} ${kind}`, members]),

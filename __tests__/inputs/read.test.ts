@@ -209,7 +209,7 @@ describe('max-fsync', () => {
 const LIST = '(example: 192.168.1.1, 192.168.1.2, 192.168.1.3)'
 const URL = '(example: https://192.168.1.1:2379)'
 
-describe('the operation, its targets and its limits', () => {
+describe('validation of the inputs for the operation, its targets and its limits', () => {
   it.each<[string, Texts, string[]]>([
     [
       'an unknown operation',

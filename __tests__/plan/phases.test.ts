@@ -10,7 +10,7 @@ import { blockedOf, readyOf } from './acts.js'
 import { options, planOf, situation } from './adopted/plain-world.js'
 import * as w from './world.js'
 
-describe('the target of a phase', () => {
+describe('the intermediate state that a plan phase aims for', () => {
   const [one, two, three] = w.members
   const request: Desired = {
     ...w.desired,

@@ -31,7 +31,7 @@ const reportOf = (observed: Observed, desired: Desired = w.desired): string => {
 
 const SAME = 'The plan is the same as in the report.'
 
-describe('replay', () => {
+describe('replaying a JSON report', () => {
   it('reproduces the plan in a report, for any observed state', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {

@@ -104,7 +104,7 @@ describe('layOut', () => {
   })
 })
 
-describe('table', () => {
+describe('a Markdown table', () => {
   it('keeps its columns and rows whatever is in the cells', () => {
     fc.assert(
       fc.property(

@@ -61,7 +61,7 @@ describe('internal fields of Desired and Observed', () => {
   })
 })
 
-describe('internal fields of the results', () => {
+describe("internal fields of a run's results", () => {
   const results = outcome({
     plan,
     before: observed.cluster!.statuses,
@@ -74,7 +74,7 @@ describe('internal fields of the results', () => {
     expect(renderOutputs(withInternal(results))).toEqual(renderOutputs(results)))
 })
 
-describe('replay', () => {
+describe('replaying a JSON report', () => {
   it('reproduces the plan and digest in a report of 1.1.0', () =>
     expect(replay(textOf('__tests__/report/report-1.1.0.json')).lines.at(-1)).toBe(
       'The plan is the same as in the report.',

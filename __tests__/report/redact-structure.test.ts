@@ -98,7 +98,7 @@ describe.each(Object.entries(OUTCOMES))(
   },
 )
 
-describe('redaction of an outcome', () => {
+describe("redaction of secrets in a run's result", () => {
   const outcome = Object.values(OUTCOMES)[0]!
   const secret = 'correct horse battery'
   it('hides a short secret in all messages', () => {

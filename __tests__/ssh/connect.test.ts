@@ -99,7 +99,7 @@ describe('host keys', () => {
   })
 })
 
-describe('login', () => {
+describe('the SSH login', () => {
   it('decrypts a key with its passphrase, and reports a wrong passphrase', async () => {
     const locked = openSshKey('ecdsa', 'pw')
     const server = await serve({ users: { root: parsed(locked, 'pw') } })

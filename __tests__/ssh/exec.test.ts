@@ -17,7 +17,7 @@ afterEach(async () => {
 const run = (script: string, more: object = {}) =>
   session.run({ label: 'try something', script, timeoutMs: 20_000, ...more })
 
-describe('hold', () => {
+describe('holding a remote command open', () => {
   const hold = (script: string, more: object = {}) =>
     session.hold({ label: 'take the lock', script, timeoutMs: 20_000, ...more })
 

@@ -4,7 +4,7 @@ import { waitAtMost, pause, untilAborted } from '../../src/time/abort.js'
 const reason = new Error('enough')
 const never = new Promise<never>(() => {})
 
-describe('pause', () => {
+describe('an abortable pause', () => {
   it('waits, with and without a signal', async () => {
     const start = performance.now()
     await pause(15)

@@ -338,7 +338,7 @@ describe('an adopted cluster', () => {
   })
 })
 
-describe('after the first observation', () => {
+describe('whether to search for an adopted cluster after the hosts are first inspected', () => {
   const theirs = butService(runningHost, { unit: publicFile(`[Service]\nExecStart=${LINE}\n`) })
   const elsewhere = but(theirs, { binaries: {} })
   const beside = { foreignEtcd: [{ pid: 9, unit: 'kv.service', argv: ['etcd'] }] }

@@ -206,7 +206,7 @@ describe('a changed input', () => {
   })
 })
 
-describe('the action that removes a difference', () => {
+describe('the action planned for a member that differs from the inputs', () => {
   const dead = {
     process: undefined,
     service: { ...running.service, activeState: 'failed', subState: 'failed' },

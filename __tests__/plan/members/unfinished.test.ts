@@ -78,7 +78,7 @@ describe('an existing member directory at the destination of a data move', () =>
   })
 })
 
-describe('a host that has left', () => {
+describe('a host whose member has left the cluster', () => {
   const before = (change: Partial<Desired['layout']>): Desired => ({
     ...base,
     layout: { ...base.layout, ...change },

@@ -51,7 +51,7 @@ const planned = (asked: Desired, observed: Observed) => {
   }
 }
 
-describe('an unfinished turn', () => {
+describe("a member's step that an interrupted rolling operation left unfinished", () => {
   it('is finished before the remaining members are restarted', () => {
     const { stages, finished, turnWarnings } = planned(
       HOOKS,
@@ -123,7 +123,7 @@ describe('a run without after-member', () => {
   })
 })
 
-describe('the turn of a removal, which another host records', () => {
+describe('an unfinished member removal that is recorded on another host', () => {
   const removal = (member: string, id: string): Observed =>
     withMarker(changed({}), { member, act: 'remove', removal: { id, endpoint: 'https://10.0.0.9:2379' } })
 

@@ -133,7 +133,7 @@ describe('a digest that 1.1.0 has printed', () => {
   })
 })
 
-describe('a refused digest', () => {
+describe('a plan digest that does not match the current plan', () => {
   const before = running('3.6.13', '3.6.13', '3.6.13')
   const halfway = running('3.6.14', '3.6.13', '3.6.13')
   const approved = digestOf(upgrade, before)

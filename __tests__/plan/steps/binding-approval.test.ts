@@ -178,7 +178,7 @@ describe('two requested changes in one run', () => {
   })
 })
 
-describe('binding approval', () => {
+describe('an approved plan digest limits what a run may change', () => {
   const anyWishes = fc
     .record({
       size: fc.tuple(fc.constantFrom(1, 3, 5), fc.constantFrom(1, 3, 5)),
