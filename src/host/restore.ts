@@ -92,8 +92,8 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
 }
 
 /**
- * Parses the output of sh/restore/restore-inspect.sh into the record of a host's latest restore, and what could
- * hinder a new one. Throws Failure if the record is damaged.
+ * Parses the output of sh/restore/restore-inspect.sh into the record of a host's latest restore, and what
+ * could hinder a new one. Throws Failure if the record is damaged.
  */
 export const parseRestoreTraces = (member: string, stdout: string): RestoreTraces => {
   const rows = linesIn(stdout).map((line) => line.split('\t'))

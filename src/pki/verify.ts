@@ -3,8 +3,8 @@
  * validity, key usages, name constraints, a CA's critical extensions, and a few common encoding mistakes.
  *
  * This is deliberately not all of Go's crypto/x509. The etcd on the host checks certificate and CA before
- * they are put in place (host/check-key-pair.ts), and finds the rest: weak signatures, path lengths, policies,
- * malformed DER. So a doubtful case passes here.
+ * they are put in place (host/check-key-pair.ts), and finds the rest: weak signatures, path lengths,
+ * policies, malformed DER. So a doubtful case passes here.
  */
 import { formatTimestamp } from '../time/format.js'
 import {
