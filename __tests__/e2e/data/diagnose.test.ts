@@ -97,7 +97,7 @@ test('diagnose finds a huge prefix, uncompacted history and free pages, and its 
     expect.objectContaining({ prefix: '/state/', keys: 1, liveBytes: 100_010, historyBytes: 39 * 100_010 }),
   )
 
-  const [, words, revision] = /-- (compact (\d+)[^,]*),/.exec(history.findings[0]!.next)!
+  const [, words, revision] = /-- (compact (\d+).*) to delete /.exec(history.findings[0]!.next)!
   await cluster.lab.on(1, `${etcdctlOn(cluster.lab, 1)} ${words}`)
   const free = await diagnose()
   expect(lastingCausesIn(free)).toEqual(['free-pages'])
