@@ -53,7 +53,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
     const { crash, after, go } = rolling('3.5.30')
     const { message } = await failureOf(go(after('after etcd-2', crash)))
     expect(message).toMatchInlineSnapshot(
-      `"etcd-3 was not touched: etcd on etcd-2 has crashed since its upgrade; updated and confirmed: etcd-2; not touched: etcd-1, etcd-3; find the cause in the journal of etcd-2; then either roll back by setting version to 3.5.16, or accept the crash by running the restart operation, and deploy again."`,
+      `"etcd-3 was not touched: etcd on etcd-2 has crashed since its upgrade; updated and confirmed: etcd-2; not touched: etcd-1, etcd-3; find the cause in the journal of etcd-2; then either roll back by setting version to 3.5.16, or accept the crash with the restart operation, which restarts every member, and deploy again."`,
     )
   })
 
@@ -89,14 +89,16 @@ describe('a member that crashes after its upgrade and is running again', () => {
   })
 
   it('is detected if an earlier run upgraded it, unless the plan already knew of the restart', async () => {
-    const continuing = (restartsAtPlan: number) => {
+    const continuing = (restarts: number) => {
       const { cluster, task, first, crash, go } = rolling('3.6.14')
       first.files = first.staged
       cluster.restart(first, 'other')
       cluster.advance(RECOVERY_MS)
       crash()
       const members = task.members.map((member) =>
-        member.name === first.name ? { ...member, roll: false, restartsAtPlan } : member,
+        member.name === first.name
+          ? { ...member, roll: false, processAtPlan: { pid: first.process!.pid, restarts } }
+          : member,
       )
       return go({}, { members, upgradesFrom: OLD })
     }
@@ -119,4 +121,33 @@ it('ignores a crash on the old version', async () => {
   const { crash, go } = rolling('3.6.14')
   crash()
   expect((await go({})).rolled).toHaveLength(3)
+})
+
+describe('a member that somebody has restarted, which resets the counter of systemd', () => {
+  const restarted = (hasCrashed: NonNullable<ClusterDriver['hasCrashed']>) => {
+    const { cluster, first, after, go } = rolling('3.6.14')
+    const restart = (): void => {
+      cluster.restart(first, 'other')
+      cluster.advance(RECOVERY_MS)
+    }
+    return go({ ...after('after etcd-3', restart), hasCrashed })
+  }
+
+  it('stops the run if its journal shows a crash', async () => {
+    const { facts, result } = await failureOf(restarted((member) => Promise.resolve(member === 'etcd-2')))
+    expect(facts.kinds).toEqual(['crashed-since-change'])
+    expect(result.untouched).toEqual(['etcd-1'])
+  })
+
+  it('stops the run if its journal cannot be read', async () => {
+    const { facts, result } = await failureOf(restarted(() => Promise.reject(new Error('no journal'))))
+    expect(facts.why).toContain('no journal')
+    expect(result.untouched).toEqual(['etcd-1'])
+  })
+
+  it('does not stop the run otherwise, and is the only one whose journal is read', async () => {
+    const asked: string[] = []
+    const { rolled } = await restarted((member) => Promise.resolve(asked.push(member) < 0))
+    expect([rolled.length, asked]).toEqual([3, ['etcd-2']])
+  })
 })

@@ -32,6 +32,7 @@ import {
 } from '../host/service.js'
 import { dataDirAt, type Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
+import { readMemberHistory } from '../host/start-history.js'
 import { syncDatabase } from '../host/sync-database.js'
 import { queryKeyHashes } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
@@ -334,6 +335,7 @@ export const sshDriver = ({
       const found = findRaftMismatch(name, seen, listed)
       return found?.works === 'no' ? found.says : undefined
     },
+    hasCrashed: async (name, version) => ((await readMemberHistory(siteOf(name), version)).crashes ?? 0) > 0,
     health: sshHealthHosts(sites, memberOf),
     lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_EXIT_REASON),
     turns,

@@ -62,7 +62,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       ...outdatedListField(observed, member.name),
       ...(upgradesFrom !== undefined &&
         !rolling.includes(member.name) &&
-        restartsField(observed, member.name, plan)),
+        upgradedProcessField(observed, member.name, plan)),
     })),
     upgradesFrom,
     clusterId: cluster?.clusterId ?? '',
@@ -185,14 +185,16 @@ export const memberTask = (
 }
 
 /** The plan has judged the restarts of an upgraded member up to now, and the engine watches for more. */
-const restartsField = (
+const upgradedProcessField = (
   observed: Observed,
   name: string,
   { upgrade }: TaskInput['plan'],
-): Pick<RollTask['members'][number], 'restartsAtPlan'> =>
-  upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
-    ? { restartsAtPlan: hostOf(observed, { name }).service.restarts }
+): Pick<RollTask['members'][number], 'processAtPlan'> => {
+  const { mainPid: pid, restarts } = hostOf(observed, { name }).service
+  return upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
+    ? { processAtPlan: { pid, restarts } }
     : {}
+}
 
 /** A member whose raft uses an outdated member list must not lead. */
 const outdatedListField = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>

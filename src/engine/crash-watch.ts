@@ -2,7 +2,8 @@ import type { ClusterDriver, ClusterView, RollTask } from './port.js'
 
 /** A member's process at the latest query of its host. */
 interface KnownProcess {
-  /** systemd's counter of automatic restarts. A reboot resets it, so only an increase is a crash. */
+  readonly pid: number
+  /** systemd's counter of automatic restarts. An increase is a crash. */
   readonly restarts: number
   readonly startedAt?: number | undefined
 }
@@ -11,13 +12,15 @@ interface KnownProcess {
 export class CrashWatch {
   readonly crashed = new Set<string>()
   readonly #watched = new Set<string>()
+  /** Members with a new process that the counter does not explain, until their journal has been read. */
+  readonly #replaced = new Set<string>()
   readonly #known = new Map<string, KnownProcess>()
 
   constructor({ members }: RollTask) {
-    for (const { name, restartsAtPlan } of members) {
-      if (restartsAtPlan === undefined) continue
+    for (const { name, processAtPlan } of members) {
+      if (processAtPlan === undefined) continue
       this.#watched.add(name)
-      this.#known.set(name, { restarts: restartsAtPlan })
+      this.#known.set(name, processAtPlan)
     }
   }
 
@@ -31,6 +34,17 @@ export class CrashWatch {
    * its metrics show that its process is still the same.
    */
   async observe(driver: ClusterDriver, closely: readonly string[] | undefined): Promise<ClusterView> {
+    const view = await this.#query(driver, closely)
+    // A restart by hand or a reboot resets the counter, so only the journal shows a crash before it.
+    for (const { name, status } of view.members) {
+      if (!status || !this.#replaced.has(name) || this.crashed.has(name)) continue
+      if (await driver.hasCrashed?.(name, status.version)) this.crashed.add(name)
+      this.#replaced.delete(name)
+    }
+    return view
+  }
+
+  async #query(driver: ClusterDriver, closely: readonly string[] | undefined): Promise<ClusterView> {
     if (closely === undefined) return this.#record(await driver.observe())
     const withoutStart = [...this.#watched].filter((name) => this.#known.get(name)?.startedAt === undefined)
     const asked = [...new Set([...closely, ...withoutStart])]
@@ -44,12 +58,15 @@ export class CrashWatch {
 
   #record(view: ClusterView): ClusterView {
     for (const { name, mainPid, restarts, subState, startedAt } of view.members) {
-      // systemd may increment the counter only after the unit's RestartSec.
-      const hasCrashed =
-        subState.startsWith('auto-restart') || restarts > (this.#known.get(name)?.restarts ?? 0)
-      if (hasCrashed && this.#watched.has(name)) this.crashed.add(name)
+      const known = this.#known.get(name)
       // Without a PID, the host may not have been queried.
-      if (mainPid !== 0) this.#known.set(name, { restarts, startedAt })
+      if (mainPid !== 0) this.#known.set(name, { pid: mainPid, restarts, startedAt })
+      if (!this.#watched.has(name)) continue
+      // systemd may increment the counter only after the unit's RestartSec.
+      if (subState.startsWith('auto-restart') || restarts > (known?.restarts ?? 0)) this.crashed.add(name)
+      // A new boot may give etcd the PID that it had before.
+      const isSame = mainPid === known?.pid && (known.startedAt ?? startedAt) === startedAt
+      if (mainPid !== 0 && !isSame) this.#replaced.add(name)
     }
     return view
   }

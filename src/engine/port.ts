@@ -202,6 +202,8 @@ export interface ClusterDriver {
    * those that stay down. Absent if no host has such units.
    */
   dependentsLeftDown?(member: string): Promise<(NextStep & { readonly why: string }) | undefined>
+  /** Checks in the host's journal whether the member has crashed since its restart with `version`. */
+  hasCrashed?(member: string, version: string): Promise<boolean>
   /** If absent, health is not compared before and after a restart. */
   readonly health?: HealthHosts
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */
@@ -259,8 +261,8 @@ export interface RollTask {
      * the roll begins, and the host then undoes what this task relies on.
      */
     readonly unconfirmed?: boolean
-    /** systemd's count of its automatic restarts, if an earlier run has upgraded it. More stop this run. */
-    readonly restartsAtPlan?: number
+    /** Set if an earlier run has upgraded it. The plan has judged its crashes up to this process. */
+    readonly processAtPlan?: { readonly pid: number; readonly restarts: number }
     /** True if all others reject its certificate. It is down already, so a new one cannot do harm. */
     readonly cutOff?: boolean
     /** The missing peer connections that its restart is expected to repair, if any. */

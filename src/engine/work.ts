@@ -180,6 +180,7 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     noteRestart: (member) => driver.noteRestart(member),
     observe: (closely) => driver.observe(closely),
     hook: (when, member) => driver.hook(when, member),
+    ...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
     sleep: action(driver.sleep),
     hashKv: action(driver.hashKv),
     moveLeader: action(driver.moveLeader),

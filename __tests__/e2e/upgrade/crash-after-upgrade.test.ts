@@ -22,7 +22,7 @@ test('a crash blocks a minor upgrade until the restart operation has run, but a 
   const oldMembers = async () => (await cluster.versions()).filter((version) => version === OLD).length
 
   // The member is healthy again before the hook ends, so no gate sees it down.
-  const crash = `${labCommand(lab)} exec ${first} -- sh -c 'systemctl kill -s KILL etcd; sleep 1; until systemctl -q is-active etcd; do sleep 1; done'`
+  const crash = `${labCommand(lab)} exec ${first} -- sh -c 'systemctl kill -s KILL etcd; sleep 1; systemctl restart etcd'`
   const hook = `if [ "$ETCD_DEPLOY_MEMBER" = ${cluster.name(second)} ]; then ${crash}; fi`
   expect(kindsOf(failed(await cluster.go(NEW, { 'after-member': hook })))).toEqual([CRASHED])
   expect(await oldMembers()).toBe(1)

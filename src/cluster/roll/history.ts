@@ -39,7 +39,7 @@ export const ACCEPT_CRASH: AdvisedRun = { ...runOf('restart'), isFirst: true }
 
 export const crashAdvice = (member: string, previousVersion: string | undefined): string =>
   `find the cause in the journal of ${member}; then either roll back by setting version to ${previousVersion ?? 'the previous release'}, ` +
-  'or accept the crash by running the restart operation, and deploy again'
+  'or accept the crash with the restart operation, which restarts every member, and deploy again'
 
 /** Returns, for example, "2 crashes, the last one 3 h ago (oom-kill)". */
 export const describeCrashes = ({ crashes, lastCrash, isPartial, unread }: MemberHistory): string => {

@@ -43,7 +43,6 @@ const crashFindings = ({ upgrade }: ReadyPlan, { histories = [] }: Observed): re
         problem: `etcd ${version} has crashed since the upgrade: ${describeCrashes(history)}`,
         next: crashAdvice(member, isMixed ? previous : undefined),
         advice: ACCEPT_CRASH,
-        down: true,
       },
     ]
   })
