@@ -1,6 +1,7 @@
 // Members take turns in one place: restarts, defragmentation and membership changes all go through
 // `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
+import { lowestVersion } from '../cluster/version.js'
 import { errorClause, runOf } from '../failure.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
@@ -99,20 +100,30 @@ export const moveLeadershipIfOutdated = async (work: EngineState, view: ClusterV
 
 /**
  * Returns the serving voters that could take over the leadership from `member`, best first: finished members,
- * then waiting ones, then leaving ones, each group by highest applied index. Voters whose raft has an
- * outdated member list are left out.
+ * then waiting ones, then leaving ones, each group by highest applied index. Except during an upgrade, those
+ * on the oldest version come first in their group, because a newer version is still on trial between stages.
+ * Voters whose raft has an outdated member list are left out.
  */
 const rankSuccessors = (work: EngineState, member: string, view: ClusterView): Successor[] => {
   const done = doneMembers(work)
   const leaving = work.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name)
-  return servingVoters(work, view)
-    .filter(({ name }) => name !== member && !hasOldMembership(work, name))
+  const candidates = servingVoters(work, view).filter(
+    ({ name }) => name !== member && !hasOldMembership(work, name),
+  )
+  const oldest = lowestVersion(candidates.map(({ status }) => status!.version))
+  return candidates
     .map(({ name, status }) => ({
       heir: { name, id: status!.memberId },
       rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
+      isOnTrial: work.task.upgradesFrom === undefined && status!.version !== oldest,
       applied: BigInt(status!.raftAppliedIndex),
     }))
-    .sort((a, b) => a.rank - b.rank || (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1))
+    .sort(
+      (a, b) =>
+        a.rank - b.rank ||
+        Number(a.isOnTrial) - Number(b.isOnTrial) ||
+        (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1),
+    )
     .map(({ heir }) => heir)
 }
 

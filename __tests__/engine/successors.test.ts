@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest'
+import { ROLL_RULES } from '../../src/engine/engine.js'
+import type { RollTask } from '../../src/engine/port.js'
+import { transferLeadership } from '../../src/engine/turns.js'
+import { createState } from '../../src/engine/work.js'
+import { POLICY, setUp } from './rolling.fixture.js'
+
+/** Returns who takes over from etcd-1, if etcd-2 and etcd-3 run `versions` and `done` have had their turn. */
+const successor = async (
+  versions: readonly [string, string],
+  done: readonly string[],
+  changed: Partial<RollTask> = {},
+): Promise<string | undefined> => {
+  const { cluster, run, task } = setUp(['good', 'good', 'good'])
+  const work = createState({ ...task, ...changed }, POLICY, run.world, run.signal, ROLL_RULES, {})
+  work.rolled.push(...done)
+  const view = await run.world.observe()
+  const members = view.members.map((member, index) => ({
+    ...member,
+    status: { ...member.status!, version: ['3.5.33', ...versions][index]! },
+  }))
+  await transferLeadership(work, 'etcd-1', { ...view, members })
+  return cluster.leader?.name
+}
+
+describe('the successor of a leader while members run different versions', () => {
+  const BOTH = ['etcd-2', 'etcd-3']
+
+  it.each(['roll', 'restart', 'reboot', 'defragment'] as const)(
+    'runs the oldest version if the act %s changes no version',
+    async (act) => {
+      expect(await successor(['3.6.15', '3.5.33'], BOTH, { act })).toBe('etcd-3')
+      expect(await successor(['3.5.33', '3.6.15'], BOTH, { act })).toBe('etcd-2')
+      expect(await successor(['3.5.33', '3.5.9'], BOTH, { act })).toBe('etcd-3')
+    },
+  )
+
+  it('is a finished member on any version, so that the leadership moves only once', async () => {
+    expect(await successor(['3.6.15', '3.5.33'], ['etcd-2'], { act: 'restart' })).toBe('etcd-2')
+  })
+
+  it('does not depend on the versions during an upgrade', async () => {
+    expect(await successor(['3.6.15', '3.5.33'], BOTH, { upgradesFrom: '3.5.33' })).toBe('etcd-2')
+  })
+})
