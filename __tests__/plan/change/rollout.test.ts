@@ -83,6 +83,12 @@ describe('stop-after', () => {
     expect(plan.files?.map(({ member }) => member)).toEqual([one])
   })
 
+  it.each([NEW, '3.5.34'])('notes a downgrade from %s only for the members of the stage', (newer) => {
+    const { notes = [], remaining } = readyOf(planOf(running(newer, newer, OLD), asking('all-but-one', OLD)))
+    expect(remaining).toEqual([two])
+    expect(notes.filter((note) => note.includes('downgraded'))).toEqual([mentioning(`${one} is downgraded`)])
+  })
+
   it('stages a change of settings alone', () => {
     const plan = planOf(changed({}), asking(1, '', withArgs('max-txn-ops', '256')))
     expect([restarted(plan), readyOf(plan).remaining]).toEqual([[one], [two, three]])

@@ -24,6 +24,8 @@ export interface MemberVersion {
   readonly storageVersion?: string
   /** The target X.Y.Z of an enabled downgrade, if there is one. */
   readonly downgradeTo?: string
+  /** True if this run leaves the member on its version. */
+  readonly keepsVersion?: boolean | undefined
 }
 
 export interface UpgradeQuestion {
@@ -281,14 +283,17 @@ const judgePatch = (known: readonly MemberVersion[], to: string): UpgradeCheck =
       advice: { set: { version: unready.version }, isFirst: true },
     }
   }
-  const newer = known.filter(
+  const changing = known.filter(({ keepsVersion }) => !keepsVersion)
+  const newer = changing.filter(
     ({ version }) => minorOf(version) === minorOf(to) && compareReleases(version, to) > 0,
   )
   const notes = [
-    ...ahead.map(
-      ({ member, version }) =>
-        `${member} is downgraded from ${version}, which etcd allows only while another member still runs ${minorOf(to)}`,
-    ),
+    ...ahead
+      .filter((member) => changing.includes(member))
+      .map(
+        ({ member, version }) =>
+          `${member} is downgraded from ${version}, which etcd allows only while another member still runs ${minorOf(to)}`,
+      ),
     ...(newer.length === 0
       ? []
       : [

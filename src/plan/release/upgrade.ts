@@ -30,10 +30,11 @@ export const judgeRelease = (
 ) => {
   const [first] = desired.members
   return judgeUpgrade({
-    from: changes.map(({ member, version }) => ({
+    from: changes.map(({ member, version, keepsVersion }) => ({
       ...cluster?.statuses?.find((status) => status.member === member.name),
       member: member.name,
       version,
+      keepsVersion,
     })),
     facts: upgrade,
     allowDowngrade: desired.allowDowngrade,
