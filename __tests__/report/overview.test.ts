@@ -109,10 +109,10 @@ describe('the overview of a plan', () => {
   it('lists a member that an earlier run left unfinished, with the hook that finishes it', () => {
     const plan = withStages({
       kind: 'finish-turns',
-      items: [{ member: 'm1', reason: 'after-member failed' }],
+      items: [{ member: 'm1', reason: 'after-member has not succeeded for m1' }],
     })
     expect(answersOf(plan, { ...w.desired, roll })).toMatchObject({
-      'Unfinished from an earlier run': 'm1: after-member failed',
+      'Unfinished from an earlier run': 'after-member has not succeeded for m1',
       [GATES]: 'hooks: after-member',
     })
   })

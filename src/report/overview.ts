@@ -70,9 +70,7 @@ const versions = (plan: ReadyShown): readonly Answer[] => {
 const unfinishedTurns = ({ stages }: ReadyShown): readonly Answer[] =>
   answer(
     'Unfinished from an earlier run',
-    stages.flatMap(({ kind, items }) =>
-      kind === 'finish-turns' ? items.map(({ member, reason }) => `${member}: ${reason}`) : [],
-    ),
+    stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])),
   )
 
 const stagedRollout = (plan: ReadyShown): readonly Answer[] => {

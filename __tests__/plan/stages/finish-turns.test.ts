@@ -61,7 +61,7 @@ describe("a member's step that an interrupted rolling operation left unfinished"
     expect(finished).toEqual([two])
     expect(turnWarnings).toMatchInlineSnapshot(`
       [
-        "etcd-10.0.0.2 may still be drained, because after-member has not succeeded for it; no other healthy member is changed until it does",
+        "etcd-10.0.0.2 may still be drained, because after-member has not succeeded for it; no other healthy member is changed until that hook succeeds",
       ]
     `)
   })

@@ -15,5 +15,5 @@ export const unfinishedTurnWarnings = (desired: Desired, observed: Observed): re
     .filter(({ needsHook }) => needsHook && stageKindsOf(desired.operation).includes('finish-turns'))
     .map(
       (turn) =>
-        `${describeUnfinishedTurn(turn)}; ${hasAfterHook(desired) ? 'no other healthy member is changed until it does' : adviceWithoutHook(turn)}`,
+        `${describeUnfinishedTurn(turn)}; ${hasAfterHook(desired) ? 'no other healthy member is changed until that hook succeeds' : adviceWithoutHook(turn)}`,
     )
