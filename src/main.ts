@@ -18,6 +18,7 @@ import { makeSecretRegistry, maskableLines, redactAll } from './report/redact.js
 import { abortedRunFailure, isCancelled, watchSignals } from './run/ending/cancel.js'
 import { removeStaleRunnerFiles } from './run/ending/clean-up.js'
 import { publishOutcome, limitAnnotations } from './run/ending/finish.js'
+import { adviseAfterApprovedRun } from './run/ending/spent-approval.js'
 import { performOperation } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
@@ -46,7 +47,18 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const rerun = system === 'github' && rerunWarning(process.env)
   if (rerun) ci.warning(rerun)
   if (commandLine.all || isFleetWord(source.read('operation'))) return runFleetAndExit(job, commandLine)
-  const { run, failure, signal } = await runOperation(withInputsOfLaterDeploy(job), commandLine)
+  const { run, failure: error, signal } = await runOperation(withInputsOfLaterDeploy(job), commandLine)
+  const { redact } = job.keeper
+  const invocation = { flags: commandLine.flags, source, env: process.env, redact }
+  // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
+  const ending = {
+    failure: error,
+    commandFor: system === 'command-line' && run ? commandBuilder(invocation) : undefined,
+  }
+  // A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
+  const hasUserDigest = source.read('expect-plan') !== '' && !process.env[PLANS_FOR]
+  const { failure, commandFor } =
+    run && hasUserDigest ? adviseAfterApprovedRun(run.given.operation, run.progress, ending) : ending
   const outcome = outcomeOf({
     run,
     startedAt,
@@ -58,10 +70,6 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
     clusterName: source.cluster?.name,
   })
   const redacted = redactAll(outcome, job.keeper)
-  const { redact } = job.keeper
-  const invocation = { flags: commandLine.flags, source, env: process.env, redact }
-  // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
-  const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
   const outputs = await publishOutcome(ci, redacted, {
     folder: place.resultsDir,
     withSummary: wantsSummary(source.read),

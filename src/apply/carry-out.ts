@@ -192,7 +192,7 @@ export const carryOut = async <O extends keyof Contexts>(
   const call = <K extends StageKind>({ kind, items }: StageOf<K>): Promise<void> =>
     executors[kind](items, context)
   const execute = (stage: Stage): Promise<void> => {
-    if (touchedBy(stage).length > 0) context.markChanged()
+    if (touchedBy(stage).length > 0) context.markChanged(stage)
     return call(stage)
   }
   for (const chapter of chaptersOf(operation)) {

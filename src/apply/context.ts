@@ -9,7 +9,7 @@ import type { Site } from '../host/site.js'
 import type { Seal } from '../host/snapshot.js'
 import type { NewPair } from '../plan/member-setup.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
-import type { Item } from '../plan/stage.js'
+import type { Item, Stage } from '../plan/stage.js'
 import { formatDuration } from '../time/format.js'
 import type { Live } from '../time/live.js'
 import type { Snapshot } from './snapshot.js'
@@ -83,7 +83,7 @@ export interface StageContext {
   /** Runs work in a log group with this title, which is printed at once if the work `changesHosts`. */
   readonly part: <T>(title: string, work: () => Promise<T>, changesHosts?: boolean) => Promise<T>
   /** Marks the run as having changed hosts. Called before a stage writes. */
-  readonly markChanged: () => void
+  readonly markChanged: (stage: Stage) => void
   /** Aborted when the run is cancelled. */
   readonly signal: AbortSignal
 }

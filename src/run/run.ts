@@ -6,6 +6,7 @@ import type { Attempt } from '../health/attempts.js'
 import { reportedVerdict } from '../health/verdict.js'
 import type { RunLock } from '../host/lock.js'
 import type { Inputs } from '../inputs/read.js'
+import type { Stage } from '../plan/stage.js'
 import type { Outcome, RunResults } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
 import { type Live, makeActivityReporter, Phases } from '../time/live.js'
@@ -28,6 +29,8 @@ export interface RunPlace {
 export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   /** The hosts showed that an input is missing or wrong, before anything was changed. */
   hasInvalidInput?: true
+  /** The stages that change a host and were begun, in order. */
+  begunStages?: readonly Stage[]
   /** The checks that were left out on the way. Each later verdict names them. */
   leftOut?: readonly string[]
   /** The attempts of a health check that reached no host. */

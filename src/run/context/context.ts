@@ -325,8 +325,9 @@ export const createStageContext = (
     writeAuditEntry(site, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
       ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),
     ),
-  markChanged: () => {
+  markChanged: (stage) => {
     progress.changed = true
+    progress.begunStages = [...(progress.begunStages ?? []), stage]
   },
 })
 
