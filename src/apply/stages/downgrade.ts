@@ -75,7 +75,9 @@ export const withDowngradeState = (error: unknown, { plan, observed }: ApplyCont
   const isOurs = hasDowngradeNote(observed.hosts) || downgradeTarget(observed.cluster) === undefined
   const isUnderWay = goesBackAMinor(plan.upgrade) && membersIn(plan.stages, 'end-downgrade').length > 0
   if (!(error instanceof Failure) || !isOurs || !isUnderWay) return error
-  const left = 'the downgrade is unfinished, and a deploy with the earlier version undoes it'
+  const versions = (plan.upgrade?.from ?? []).map(({ version }) => version)
+  const newest = versions.sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0]
+  const left = `the downgrade is unfinished, and a deploy with version ${newest} undoes it`
   return error.withFacts({ state: [error.facts.state ?? [], left].flat().join('; ') })
 }
 
