@@ -6,7 +6,7 @@ import { bareHost, type Member } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { flagAsArgument } from '../etcd/drop-in/text.js'
-import { weaknessOf } from '../etcd/flags/catalogue.js'
+import { clauseWithFix, weaknessOf } from '../etcd/flags/catalogue.js'
 import { judgeFlag } from '../etcd/flags/check-flag.js'
 import {
   isWildcardUrl,
@@ -203,7 +203,7 @@ const readEtcdArgs = (
       return [{ value: check.flag, rule: check.clause }]
     }
     if (check?.verdict === 'kept') {
-      const rule = `${check.clause}; only a cluster that runs with it already keeps it`
+      const rule = `${clauseWithFix(check)}; only a cluster that runs with it already keeps it`
       form.doubt('etcd-args', { value: check.flag, rule, example: EXAMPLE })
     }
     const again = names.has(flag.name)

@@ -186,12 +186,14 @@ describe('an unsafe flag that may be kept but not added', () => {
     },
   )
 
-  it('is refused with the same advice for every such flag', () => {
+  it('is refused with the advice to leave it out, or to use a safe value', () => {
     const plans = KEPT.flatMap((flag) => [plan(w.freshWorld, flag), plan(clusterWith([flag], [0, 1]), flag)])
     expect(new Set(plans.map((refused) => findingsOf(refused)[0]?.next))).toMatchInlineSnapshot(`
   Set {
     "leave it out: only a cluster that already runs with it may keep it",
     "leave it out: etcd-10.0.0.3 runs without it",
+    "add stderr (as in stderr,FILE), or leave it out: only a cluster that already runs with it may keep it",
+    "add stderr (as in stderr,FILE), or leave it out: etcd-10.0.0.3 runs without it",
   }
 `)
   })

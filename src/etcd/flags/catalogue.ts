@@ -21,6 +21,8 @@ export interface FlagRule {
   readonly verdict: 'refused' | 'kept' | 'warned'
   /** The reason, as a clause that follows the flag in a message. */
   readonly clause: string
+  /** How to make the value safe, as an alternative to leaving the flag out. */
+  readonly fix?: string
   /** Limits the rule to some values. `flagValue` looks up other flags. Without it the rule always applies. */
   readonly appliesTo?: (value: string, flagValue: FlagLookup) => boolean
   /** The flag exposes a member or endangers its data, so a member that already has it gets a warning. */
@@ -28,6 +30,10 @@ export interface FlagRule {
   /** The flag weakens a member for as long as it has it, so the warning is about members, not `etcd-args`. */
   readonly weakens?: true
 }
+
+/** For messages that have no separate place for advice. */
+export const clauseWithFix = ({ clause, fix }: Pick<FlagRule, 'clause' | 'fix'>): string =>
+  fix === undefined ? clause : `${clause}: ${fix}`
 
 /** The facts about a flag that etcd's binaries do not report. */
 export interface FlagRecord {
@@ -97,10 +103,13 @@ const OUTPUTS = [
     'keeps etcd from starting: default and systemd/journal cannot be combined with another output (write stderr to have a file as well)',
     (value) => value.includes(',') && /(?:^|,)(?:default|systemd\/journal)(?:,|$)/.test(value),
   ),
-  kept(
-    'takes the log out of the journal, where this action reads why a member failed: add stderr, as in stderr,FILE',
-    (value) => value !== '' && !value.split(',').some(isInJournal),
-  ),
+  {
+    ...kept(
+      'takes the log out of the journal, where this action reads why a member failed',
+      (value) => value !== '' && !value.split(',').some(isInJournal),
+    ),
+    fix: 'add stderr (as in stderr,FILE)',
+  },
 ]
 const V2_API = weakeningRule(
   'serves the v2 API, which has separate users, and which no release from 3.6 on has',

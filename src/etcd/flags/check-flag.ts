@@ -133,6 +133,7 @@ export interface FlagCheck {
   readonly flag: string
   /** The reason, as a clause that follows the flag in a message. */
   readonly clause: string
+  readonly fix?: string
 }
 
 /**
@@ -164,9 +165,13 @@ export const judgeFlag = (
     : check('warned', `was removed in ${later.since}: use ${later.instead} instead`)
 }
 
-const checkFromRule = ({ verdict, clause, appliesTo }: FlagRule, { name, value }: EtcdFlag): FlagCheck => ({
+const checkFromRule = (
+  { verdict, clause, fix, appliesTo }: FlagRule,
+  { name, value }: EtcdFlag,
+): FlagCheck => ({
   verdict,
   clause,
+  ...(fix !== undefined && { fix }),
   flag: appliesTo === undefined ? `--${name}` : `--${name}=${value}`,
 })
 

@@ -68,7 +68,7 @@ const newRiskFindings = ({ etcd }: Desired, { hosts }: Observed): readonly Findi
         kind: 'flag-unsafe',
         about: aboutInput('etcd-args'),
         problem: `${check.flag} ${check.clause}`,
-        next: `leave it out: ${why}`,
+        next: `${check.fix ? `${check.fix}, or ` : ''}leave it out: ${why}`,
       },
     ]
   })

@@ -3,7 +3,7 @@ import type { ProcessFact } from '../../cluster/facts/service.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isNearQuota } from '../../cluster/sizes.js'
-import { matchingRules } from '../../etcd/flags/catalogue.js'
+import { clauseWithFix, matchingRules } from '../../etcd/flags/catalogue.js'
 import { flagForVariable, formatVariable, processVariables } from '../../etcd/settings/environment.js'
 import { redactValue } from '../../etcd/settings/hidden.js'
 import { usesAutoTls } from '../../etcd/settings/in-force.js'
@@ -83,11 +83,13 @@ const variableRisks = (
  * Returns a clause on the risk of a setting; undefined if it has none or is empty, which etcd treats as not
  * set. With `isAsked` (it is in `etcd-args`), a flag that a new cluster would refuse is a risk too.
  */
-const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined =>
-  flag.value === ''
-    ? undefined
-    : matchingRules(flag).find(({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'))
-        ?.clause
+const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined => {
+  if (flag.value === '') return undefined
+  const rule = matchingRules(flag).find(
+    ({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'),
+  )
+  return rule && clauseWithFix(rule)
+}
 
 /** Returns a note for each other etcd on the hosts that is left alone, or may have been missed. */
 export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly string[] =>
