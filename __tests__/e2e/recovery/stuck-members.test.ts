@@ -116,7 +116,7 @@ describe('a stuck single member', () => {
 
   test('is restored from its own backup if its raft snapshots are gone too', { tags: ['long'] }, async () => {
     await cluster.lab.on(1, 'rm -r /var/lib/etcd/member/snap')
-    expect(failed(await operate('restart', DOWNTIME)).failure).toContain('backup now, then restore')
+    expect(failed(await operate('restart', DOWNTIME)).failure).toContain('backup operation now, then restore')
     const backup = await operate('backup')
     expect(backup.exitCode, shownLog(backup)).toBe(0)
     passed(await operate('restore', { 'restore-from': 'latest', confirm: backup.outputs['cluster-id']! }))
