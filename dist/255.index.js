@@ -81,7 +81,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 2957:
+/***/ 8164:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -466,13 +466,15 @@ var roll_turn = __webpack_require__(61077);
 class CrashWatch {
     crashed = new Set();
     #watched = new Set();
+    /** Members with a new process that the counter does not explain, until their journal has been read. */
+    #replaced = new Set();
     #known = new Map();
     constructor({ members }) {
-        for (const { name, restartsAtPlan } of members) {
-            if (restartsAtPlan === undefined)
+        for (const { name, processAtPlan } of members) {
+            if (processAtPlan === undefined)
                 continue;
             this.#watched.add(name);
-            this.#known.set(name, { restarts: restartsAtPlan });
+            this.#known.set(name, processAtPlan);
         }
     }
     /** Counts the crashes of a member from the latest query of its host on. */
@@ -484,6 +486,18 @@ class CrashWatch {
      * its metrics show that its process is still the same.
      */
     async observe(driver, closely) {
+        const view = await this.#query(driver, closely);
+        // A restart by hand or a reboot resets the counter, so only the journal shows a crash before it.
+        for (const { name, status } of view.members) {
+            if (!status || !this.#replaced.has(name) || this.crashed.has(name))
+                continue;
+            if (await driver.hasCrashed?.(name, status.version))
+                this.crashed.add(name);
+            this.#replaced.delete(name);
+        }
+        return view;
+    }
+    async #query(driver, closely) {
         if (closely === undefined)
             return this.#record(await driver.observe());
         const withoutStart = [...this.#watched].filter((name) => this.#known.get(name)?.startedAt === undefined);
@@ -497,13 +511,19 @@ class CrashWatch {
     }
     #record(view) {
         for (const { name, mainPid, restarts, subState, startedAt } of view.members) {
-            // systemd may increment the counter only after the unit's RestartSec.
-            const hasCrashed = subState.startsWith('auto-restart') || restarts > (this.#known.get(name)?.restarts ?? 0);
-            if (hasCrashed && this.#watched.has(name))
-                this.crashed.add(name);
+            const known = this.#known.get(name);
             // Without a PID, the host may not have been queried.
             if (mainPid !== 0)
-                this.#known.set(name, { restarts, startedAt });
+                this.#known.set(name, { pid: mainPid, restarts, startedAt });
+            if (!this.#watched.has(name))
+                continue;
+            // systemd may increment the counter only after the unit's RestartSec.
+            if (subState.startsWith('auto-restart') || restarts > (known?.restarts ?? 0))
+                this.crashed.add(name);
+            // A new boot may give etcd the PID that it had before.
+            const isSame = mainPid === known?.pid && (known.startedAt ?? startedAt) === startedAt;
+            if (mainPid !== 0 && !isSame)
+                this.#replaced.add(name);
         }
         return view;
     }
@@ -585,6 +605,7 @@ const watchActions = (driver, onAction) => {
         noteRestart: (member) => driver.noteRestart(member),
         observe: (closely) => driver.observe(closely),
         hook: (when, member) => driver.hook(when, member),
+        ...(driver.hasCrashed && { hasCrashed: driver.hasCrashed.bind(driver) }),
         sleep: action(driver.sleep),
         hashKv: action(driver.hashKv),
         moveLeader: action(driver.moveLeader),
@@ -2044,6 +2065,7 @@ const describeOldMembership = async (work, member) => {
 
 
 
+
 const turns_ATTEMPTS = 3;
 /**
  * Moves the leadership away from a member that leads, unless it is the only voter, and returns the latest
@@ -2104,20 +2126,25 @@ const moveLeadershipIfOutdated = async (work, view) => {
 };
 /**
  * Returns the serving voters that could take over the leadership from `member`, best first: finished members,
- * then waiting ones, then leaving ones, each group by highest applied index. Voters whose raft has an
- * outdated member list are left out.
+ * then waiting ones, then leaving ones, each group by highest applied index. Except during an upgrade, those
+ * on the oldest version come first in their group, because a newer version is still on trial between stages.
+ * Voters whose raft has an outdated member list are left out.
  */
 const rankSuccessors = (work, member, view) => {
     const done = doneMembers(work);
     const leaving = work.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name);
-    return servingVoters(work, view)
-        .filter(({ name }) => name !== member && !hasOldMembership(work, name))
+    const candidates = servingVoters(work, view).filter(({ name }) => name !== member && !hasOldMembership(work, name));
+    const oldest = (0,cluster_version/* lowestVersion */.fN)(candidates.map(({ status }) => status.version));
+    return candidates
         .map(({ name, status }) => ({
         heir: { name, id: status.memberId },
         rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
+        isOnTrial: work.task.upgradesFrom === undefined && status.version !== oldest,
         applied: BigInt(status.raftAppliedIndex),
     }))
-        .sort((a, b) => a.rank - b.rank || (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1))
+        .sort((a, b) => a.rank - b.rank ||
+        Number(a.isOnTrial) - Number(b.isOnTrial) ||
+        (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1))
         .map(({ heir }) => heir);
 };
 /**
@@ -2795,7 +2822,7 @@ const rollTask = ({ desired, observed, plan }) => {
             ...outdatedListField(observed, member.name),
             ...(upgradesFrom !== undefined &&
                 !rolling.includes(member.name) &&
-                restartsField(observed, member.name, plan)),
+                upgradedProcessField(observed, member.name, plan)),
         })),
         upgradesFrom,
         clusterId: cluster?.clusterId ?? '',
@@ -2895,9 +2922,12 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
     };
 };
 /** The plan has judged the restarts of an upgraded member up to now, and the engine watches for more. */
-const restartsField = (observed, name, { upgrade }) => upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
-    ? { restartsAtPlan: (0,state_hosts/* hostOf */.w)(observed, { name }).service.restarts }
-    : {};
+const upgradedProcessField = (observed, name, { upgrade }) => {
+    const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w)(observed, { name }).service;
+    return upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
+        ? { processAtPlan: { pid, restarts } }
+        : {};
+};
 /** A member whose raft uses an outdated member list must not lead. */
 const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
 const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl))?.isLearner !== true;
@@ -3060,7 +3090,7 @@ const startDiskCheck = ({ desired, say, warn }, { member, site }) => {
 };
 const formatMs = (ms) => `${Number(ms.toPrecision(2))} ms`;
 
-;// CONCATENATED MODULE: ./src/host/judge-pair.ts
+;// CONCATENATED MODULE: ./src/host/check-key-pair.ts
 
 
 /**
@@ -3073,7 +3103,7 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
     const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) => Buffer.from(text));
     const { code, stdout, stderr } = await site.run({
         label: 'check the key and certificate with etcd',
-        script: scripts.sh['judge-pair'],
+        script: scripts.sh['check-key-pair'],
         args: [
             scratch,
             etcd,
@@ -3146,10 +3176,10 @@ const installRelease = async (context, host) => {
     await (0,host_release/* activateRelease */.jD)(host.site, { binDir: layout.binDir, ...release });
 };
 
-;// CONCATENATED MODULE: ./src/apply/judge-pair.ts
+;// CONCATENATED MODULE: ./src/apply/check-key-pair.ts
 /*
  * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So the etcd that
- * will use a certificate checks it, in a scratch member on the host (host/judge-pair.ts). If that check
+ * will use a certificate checks it, in a scratch member on the host (host/check-key-pair.ts). If that check
  * cannot run, the run continues: a restart or renewal that fails is still rolled back.
  */
 
@@ -4845,7 +4875,7 @@ const verifyAfterRoll = async (work) => {
 var parse_unit = __webpack_require__(75341);
 // EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
-;// CONCATENATED MODULE: ./src/host/their-pairs.ts
+;// CONCATENATED MODULE: ./src/host/adopted-pairs.ts
 
 
 
@@ -5506,7 +5536,9 @@ const withDowngradeState = (error, { plan, observed }) => {
     const isUnderWay = (0,downgrade/* goesBackAMinor */.Mp)(plan.upgrade) && (0,stage/* membersIn */.Jp)(plan.stages, 'end-downgrade').length > 0;
     if (!(error instanceof src_failure/* Failure */.HR) || !isOurs || !isUnderWay)
         return error;
-    const left = 'the downgrade is unfinished, and a deploy with the earlier version undoes it';
+    const versions = (plan.upgrade?.from ?? []).map(({ version }) => version);
+    const newest = versions.sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0];
+    const left = `the downgrade is unfinished, and a deploy with version ${newest} undoes it`;
     return error.withFacts({ state: [error.facts.state ?? [], left].flat().join('; ') });
 };
 /** Ends the downgrade after the last restart, and removes its marker files from the hosts. Throws Failure. */
@@ -6937,6 +6969,8 @@ const stateFolderCommand = (label, script, args) => ({
 
 // EXTERNAL MODULE: ./src/host/site.ts
 var host_site = __webpack_require__(37451);
+// EXTERNAL MODULE: ./src/host/start-history.ts
+var start_history = __webpack_require__(93419);
 ;// CONCATENATED MODULE: ./src/host/sync-database.ts
 
 /**
@@ -7214,6 +7248,7 @@ const observeMemberOnce = async (hosts, member, asked, close) => {
 
 
 
+
 const defragmentFailure = (name, why, step) => new src_failure/* Failure */.HR({ what: 'cannot defragment it', where: name, why, ...step });
 /** Throws Failure unless a member's new database file would fit, because etcd exits on a full disk. */
 const requireRoomOn = async (site, { name, clientUrl }) => {
@@ -7412,6 +7447,7 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
             const found = (0,raft_members/* findRaftMismatch */.bb)(name, seen, listed);
             return found?.works === 'no' ? found.says : undefined;
         },
+        hasCrashed: async (name, version) => ((await (0,start_history/* readMemberHistory */.D)(siteOf(name), version)).crashes ?? 0) > 0,
         health: sshHealthHosts(sites, memberOf),
         lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(exit_reason/* NO_EXIT_REASON */.yc),
         turns,
@@ -8329,8 +8365,8 @@ const thawService = async (site) => {
 
 // EXTERNAL MODULE: ./src/plan/checks/edits.ts
 var checks_edits = __webpack_require__(54864);
-// EXTERNAL MODULE: ./src/plan/restart/comeback.ts
-var comeback = __webpack_require__(94740);
+// EXTERNAL MODULE: ./src/plan/restart/start-obstacles.ts
+var start_obstacles = __webpack_require__(35000);
 // EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
 var neighbours = __webpack_require__(50295);
 // EXTERNAL MODULE: ./src/plan/stages/restart-turns.ts
@@ -8472,7 +8508,7 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
     if (ifNeeded && facts.need?.answer !== 'yes')
         return false;
     const findings = [
-        ...(0,comeback/* comebackFindings */.K)(desired, observed, member, new Date()),
+        ...(0,start_obstacles/* comebackFindings */.K)(desired, observed, member, new Date()),
         ...(0,neighbours/* strandedServiceFindings */.J4)(desired, (0,state_hosts/* hostOf */.w)(observed, { name: member }), facts),
     ];
     const further = (0,checks_edits/* pendingEdits */.t)(desired, observed, desired.members.find(({ name }) => name === member))
@@ -9714,7 +9750,7 @@ const tryOverGateway = async ({ member, site }, users, ca) => {
                 problems.push(`${user.name}, at the JSON gateway, ${fault}`);
                 break;
             }
-            // This has no token, and no Accept header (plan/users/lent-name.ts).
+            // This has no token, and no Accept header (plan/users/gateway-identity.ts).
             if (!user.isRoot && !lendsName)
                 lendsName = await (0,gateway/* gatewayPost */.pZ)(agent, clientUrl)(...gatewayRequestOf(trials[0])).then(() => true, () => false);
         }
@@ -10094,7 +10130,7 @@ const carryOut = async (operation, stages, context) => {
     const call = ({ kind, items }) => executors[kind](items, context);
     const execute = (stage) => {
         if ((0,planners/* touchedBy */.Oq)(stage).length > 0)
-            context.markChanged();
+            context.markChanged(stage);
         return call(stage);
     };
     for (const chapter of (0,planners/* chaptersOf */.cy)(operation)) {
@@ -10948,8 +10984,9 @@ const createStageContext = ({ ci, progress, place, inputs, live, signal, started
     notice: (text) => ci.notice(text),
     warn: (text) => ci.warning(text),
     audit: ({ member, site }, what) => (0,service/* writeAuditEntry */.v3)(site, { what, run: place.runUrl, actor: place.actor }).catch((error) => ci.info(`${member.name}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`)),
-    markChanged: () => {
+    markChanged: (stage) => {
         progress.changed = true;
+        progress.begunStages = [...(progress.begunStages ?? []), stage];
     },
 });
 /** Builds the context for the stages of a plan that was made from an observation of the hosts. */
@@ -11321,7 +11358,7 @@ const destroyNotesForHost = (one, isDeleted) => {
     ];
 };
 
-;// CONCATENATED MODULE: ./src/plan/data/old-data-places.ts
+;// CONCATENATED MODULE: ./src/plan/data/old-data-paths.ts
 
 
 
@@ -11428,7 +11465,7 @@ const withGivenDirectories = (found, asked) => ({
 // EXTERNAL MODULE: ./src/run/observation.ts
 var observation = __webpack_require__(14975);
 // EXTERNAL MODULE: ./src/run/sessions.ts + 3 modules
-var run_sessions = __webpack_require__(80304);
+var run_sessions = __webpack_require__(2375);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: external "node:os"
@@ -13144,7 +13181,7 @@ const ownBootId = () => (0,external_node_fs_promises_.readFile)('/proc/sys/kerne
 const withBootFacts = async (operation, { run, sites, observed }) => {
     const own = await ownBootId();
     const boots = sites.map(async (site) => {
-        const paths = (0,comeback/* pathsToStart */.u)(run.inputs.desired, (0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
+        const paths = (0,start_obstacles/* pathsToStart */.u)(run.inputs.desired, (0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
         const facts = await readBootFacts(site, operation, paths);
         return facts.bootId === own ? { ...facts, runsAction: true } : facts;
     });
@@ -13515,7 +13552,7 @@ const leasedKeyNotes = (surveys) => [
     ...keySamplesInState(surveys, 'expired').map((keys) => `keys whose lease has ended are not restored: ${keys}`),
 ];
 
-;// CONCATENATED MODULE: ./src/plan/restore/programs.ts
+;// CONCATENATED MODULE: ./src/plan/restore/binaries.ts
 
 
 
@@ -14951,4 +14988,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');

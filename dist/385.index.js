@@ -730,8 +730,8 @@ const describeInRepository = (request, inputs) => {
 
 // EXTERNAL MODULE: ./src/cluster/places.ts
 var places = __webpack_require__(48864);
-// EXTERNAL MODULE: ./src/command-line/words.ts + 1 modules
-var words = __webpack_require__(31603);
+// EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
+var command_line_arguments = __webpack_require__(31842);
 // EXTERNAL MODULE: ./src/git.ts
 var git = __webpack_require__(71243);
 // EXTERNAL MODULE: ./src/inputs/looks-secret.ts
@@ -799,7 +799,7 @@ const askCi = async (given, dialog) => {
         if (!Object.hasOwn(CI_CHOICES, answer))
             throw new src_failure/* Failure */.HR({ what: 'ci must be github, github-review or none' });
     };
-    const question = { text: 'Workflows', given, suggested: words/* INIT_FLAGS */.jQ.ci.default, check };
+    const question = { text: 'Workflows', given, suggested: command_line_arguments/* INIT_FLAGS */.jQ.ci.default, check };
     return (await (0,init_dialog/* askQuestion */.e$)(dialog, question));
 };
 const askJobSettings = async ({ flags }, { cluster, root }, dialog) => {
@@ -807,7 +807,7 @@ const askJobSettings = async ({ flags }, { cluster, root }, dialog) => {
     const askFor = (flag, text, pattern, form) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
         text,
         given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
-        suggested: words/* INIT_FLAGS */.jQ[flag].default,
+        suggested: command_line_arguments/* INIT_FLAGS */.jQ[flag].default,
         check: (answer) => {
             if (!pattern.test(answer))
                 throw new src_failure/* Failure */.HR({ what: `${flag} must be ${form}` });
@@ -1000,7 +1000,7 @@ const askCluster = async ({ flags }, given, around) => {
  * warnings. Throws Failure if one cannot be read or does not apply to `init`.
  */
 const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
-    const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(words/* INIT_FLAGS */.jQ, name)));
+    const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(command_line_arguments/* INIT_FLAGS */.jQ, name)));
     const source = (0,inputs_source/* collectInputTexts */.DD)({
         env,
         commandLine: { flags, faults: commandLine.faults },
@@ -1144,7 +1144,7 @@ const askPassphrase = async (key, dialog) => {
  */
 const askPaths = async ({ flags }, { root, cluster, ci, address }, around) => {
     const { dialog, cwd, env } = around;
-    const usual = (0,external_node_path_.join)(root, words/* INIT_FLAGS */.jQ.workflow.default.replace('NAME', cluster));
+    const usual = (0,external_node_path_.join)(root, command_line_arguments/* INIT_FLAGS */.jQ.workflow.default.replace('NAME', cluster));
     // GitHub runs only YAML files in its own folder, so a bare name means a file there.
     const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(usual), `${path}.yml`) : absolutePath(path, around);
     const inTheWay = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(files/* isTaken */.Ck);
@@ -1984,7 +1984,7 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 /* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
 /* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
 /* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
-/* harmony import */ var _ssh_trouble_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14537);
+/* harmony import */ var _ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(26262);
 /* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
 
 
@@ -2061,7 +2061,7 @@ const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/*
     suggested: '',
     check: () => undefined,
 });
-const unknownKeysIn = (error) => (0,_ssh_trouble_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
 const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
     dialog.print('These host keys are not known yet:');
@@ -2151,4 +2151,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -228,7 +228,7 @@ const readReport = (path) => {
 
 /***/ }),
 
-/***/ 9668:
+/***/ 1005:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -338,103 +338,8 @@ var cluster_version = __webpack_require__(98898);
 var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/health/finding.ts
 var finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/cluster/roll/history.ts
-var roll_history = __webpack_require__(2544);
-// EXTERNAL MODULE: ./src/host/refusal.ts
-var refusal = __webpack_require__(4978);
-// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
-var scripts = __webpack_require__(57568);
-;// CONCATENATED MODULE: ./src/host/start-history.ts
-/** Reads from a host's journal whether its member has crashed since etcd-deploy last restarted it. */
-
-
-
-
-/** systemd's message IDs (src/systemd/sd-messages.h). */
-const STARTING = '7d4958e842da4a758f6c1cdc7b36dcc5';
-const STARTED = '39f53479d3a045ac8e11786248231fbf';
-const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f69';
-const FAILURE_RESULT = 'd9b373ed55a64feb8242e02dbe79a49c';
-const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3';
-/** Throws Failure. */
-const readMemberHistory = async (site, version) => {
-    const what = 'cannot check whether etcd has crashed since its upgrade';
-    const { stdout } = await (0,refusal/* runScript */.j3)(site, {
-        label: 'read the history of the service',
-        script: scripts.sh['start-history'],
-        args: [site.layout.serviceName],
-        timeoutMs: 40_000,
-        what,
-    });
-    const history = parseMemberHistory(stdout, { member: site.member, version });
-    if (history)
-        return history;
-    throw new failure/* Failure */.HR({ what, where: site.member, why: 'the output of its host is incomplete', ...failure/* RETRY */.p6 });
-};
-/**
- * Returns undefined if the output is incomplete. Both sources have gaps, so the larger count applies: a
- * reboot resets systemd's counter, and the journal may be rotated or kept only in memory.
- */
-const parseMemberHistory = (output, subject) => {
-    const [header, ...entries] = output.split(/^(?=__REALTIME_TIMESTAMP=)/m).map(parseFields);
-    const nowMs = Number(header?.get('NOW')) * 1000;
-    if (!Number.isFinite(nowMs) || !(entries.at(-1) ?? header)?.has('END'))
-        return undefined;
-    const agoMs = (index) => Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0;
-    const { upgradedAt, restartedAt } = findOwnEntries(entries, subject);
-    const exits = unexpectedExits(entries);
-    const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined;
-    const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
-    const sinceRestart = exits.filter(({ index }) => restartedAt !== undefined && index > restartedAt);
-    const isCrash = ({ isFailedStart }) => !isFailedStart;
-    const crashes = Math.max((counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length, sinceRestart.filter(isCrash).length);
-    const last = crashes > 0 ? exits.findLast(isCrash) : undefined;
-    return {
-        ...subject,
-        ...(upgradedAt !== undefined && { upgradedAgoMs: agoMs(upgradedAt) }),
-        ...((counter !== undefined || crashes > 0) && { crashes }),
-        ...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
-        ...(restartedAt === undefined && { isPartial: true }),
-    };
-};
-const parseFields = (text) => new Map(text.split('\n').map((line) => {
-    const [name = '', ...value] = line.split('=');
-    return [name, value.join('=')];
-}));
-/** Finds the audit entries of the member's upgrade to its version, and of its latest restart since then. */
-const findOwnEntries = (entries, { member, version }) => {
-    let found = {};
-    entries.forEach((fields, index) => {
-        const says = (what) => `${fields.get('MESSAGE')} `.startsWith(`${member}: ${what} `);
-        if (says(`${roll_history/* ROLLED_ENTRY */.sh} ${version}`))
-            found = { upgradedAt: found.upgradedAt ?? index, restartedAt: index };
-        else if (says(roll_history/* ROLLED_ENTRY */.sh))
-            found = {};
-        else if (says(roll_history/* RESTARTED_ENTRY */.W3))
-            found = { ...found, restartedAt: index };
-    });
-    return found;
-};
-const unexpectedExits = (entries) => {
-    const exits = new Map();
-    const [starting, stopping] = [new Set(), new Set()];
-    entries.forEach((fields, index) => {
-        const [message, id = `unknown ${index}`] = [fields.get('MESSAGE_ID'), fields.get('INVOCATION_ID')];
-        const isRestarted = message === RESTART_SCHEDULED;
-        if (message === STARTING)
-            starting.add(id);
-        else if (message === STARTED && fields.get('JOB_RESULT') !== 'failed')
-            starting.delete(id);
-        else if (message === STOPPING)
-            stopping.add(id);
-        else if (isRestarted || (message === FAILURE_RESULT && !stopping.has(id))) {
-            const result = /^[a-z-]+$/.exec(fields.get('UNIT_RESULT') ?? '')?.[0] ?? '';
-            exits.set(id, { index, result, isFailedStart: starting.has(id), ...exits.get(id), isRestarted });
-        }
-    });
-    return [...exits.values()];
-};
-
+// EXTERNAL MODULE: ./src/host/start-history.ts
+var start_history = __webpack_require__(93419);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/report/upgrade-evidence.ts
@@ -465,7 +370,7 @@ const withHistories = async (observed, sites, done) => {
     const upgraded = members.filter(({ version }) => version === done?.upgrade?.to || members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)));
     const histories = await Promise.all(upgraded.flatMap(({ member, version }) => sites
         .filter((site) => site.member === member)
-        .map((site) => readMemberHistory(site, version).catch((error) => ({
+        .map((site) => (0,start_history/* readMemberHistory */.D)(site, version).catch((error) => ({
         member,
         version,
         unread: (0,failure/* errorClause */.Y7)(error),
@@ -919,4 +824,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3,7 +3,7 @@ exports.id = 547;
 exports.ids = [547];
 exports.modules = {
 
-/***/ 2334:
+/***/ 89710:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -208,7 +208,7 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 /* harmony import */ var _ssh_session_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2673);
 /* harmony import */ var _ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52354);
 /* harmony import */ var _ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96451);
-/* harmony import */ var _ssh_trouble_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14537);
+/* harmony import */ var _ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(26262);
 /* harmony import */ var _dialog_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67024);
 
 
@@ -285,7 +285,7 @@ const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/*
     suggested: '',
     check: () => undefined,
 });
-const unknownKeysIn = (error) => (0,_ssh_trouble_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
+const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
 const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
     dialog.print('These host keys are not known yet:');
@@ -727,7 +727,7 @@ var search = __webpack_require__(47434);
 // EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
 var runner_tools = __webpack_require__(63840);
 // EXTERNAL MODULE: ./src/run/sessions.ts + 3 modules
-var sessions = __webpack_require__(80304);
+var sessions = __webpack_require__(2375);
 ;// CONCATENATED MODULE: ./src/run/etcdctl.ts
 /** Runs a user's own etcdctl command against the cluster. */
 
@@ -938,8 +938,8 @@ var ssh = __webpack_require__(18043);
 var tilde = __webpack_require__(39039);
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/remembered.ts
-var remembered = __webpack_require__(2334);
+// EXTERNAL MODULE: ./src/cluster/memoize.ts
+var memoize = __webpack_require__(89710);
 // EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
@@ -1038,8 +1038,8 @@ const isValid = (certificate) => certificate === undefined || (0,wire/* whySshCe
 const identityFinder = (finder) => {
     let lastQuestion = Promise.resolve();
     const inTurn = (ask) => (lastQuestion = lastQuestion.then(ask));
-    const fileAt = (0,remembered/* remembered */.H)((path) => readKeyFile(path, finder, inTurn));
-    const agentAt = (0,remembered/* remembered */.H)(readAgent);
+    const fileAt = (0,memoize/* remembered */.H)((path) => readKeyFile(path, finder, inTurn));
+    const agentAt = (0,memoize/* remembered */.H)(readAgent);
     return async (places) => {
         const agent = await agentAt(places.agentSocket);
         const [named, usual] = [places.named.map(fileAt), places.usual.map(fileAt)];
@@ -1940,4 +1940,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1885,7 +1885,7 @@ const isClosedToPeers = (members, observed) => members.length === 1 && members.e
 
 /***/ }),
 
-/***/ 64516:
+/***/ 23351:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -6961,7 +6961,7 @@ var change = __webpack_require__(58699);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
-var obstacles = __webpack_require__(54724);
+var obstacles = __webpack_require__(72142);
 ;// CONCATENATED MODULE: ./src/plan/new-layout/unlike-members.ts
 
 
@@ -7417,8 +7417,8 @@ const changeMembers = (input) => {
     return stepWithOwnTarget(learnerFirst || planned);
 };
 
-// EXTERNAL MODULE: ./src/plan/adopted/not-ours.ts
-var not_ours = __webpack_require__(64516);
+// EXTERNAL MODULE: ./src/plan/adopted/unmanaged.ts
+var unmanaged = __webpack_require__(23351);
 // EXTERNAL MODULE: ./src/plan/certificates/outdated-ca.ts
 var outdated_ca = __webpack_require__(17247);
 // EXTERNAL MODULE: ./src/plan/checks/authentication.ts
@@ -7639,12 +7639,12 @@ const missingAddresses = (host) => host.hasMemberData && host.service.activeStat
 const addressesAreUsable = ({ request, observed }) => stepFor((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(request, observed)), request);
 /** A run with members in containers ends here, because it can only refuse or find nothing to change. */
 const containersStayUnchanged = ({ request, observed }) => {
-    const planned = (0,not_ours/* planContainers */.s4)(request, observed);
+    const planned = (0,unmanaged/* planContainers */.s4)(request, observed);
     return planned && (0,plan_step/* finalStep */.xu)(planned.plan, planned.desired);
 };
 const caIsValid = ({ request, observed, now }) => stepFor((0,outdated_ca/* refusalOfExpiredCa */.nc)(request, observed, now), request);
 const tlsIsPossible = ({ request, observed, now }) => stepFor((0,tls_steps/* refusalOfTls */.NV)(request, observed, now), request);
-const adoptedClusterIsComplete = ({ applicable, isReadOnly, observed }) => isReadOnly ? undefined : stepFor((0,not_ours/* refusalOfIncompleteAdopted */.T3)(applicable, observed), applicable);
+const adoptedClusterIsComplete = ({ applicable, isReadOnly, observed }) => isReadOnly ? undefined : stepFor((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(applicable, observed), applicable);
 const membersCanStart = ({ applicable, observed }) => stepFor(refusalIfCannotStart(applicable, observed), applicable);
 const layoutAllowsRequest = ({ request, isReadOnly, observed }) => isReadOnly ? undefined : stepFor(refusalInOtherLayout(request, observed), request);
 const dataIsConsistent = ({ applicable, observed }) => stepFor((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(applicable, observed), applicable);
@@ -7946,8 +7946,8 @@ var checks_frozen = __webpack_require__(7191);
 var restart_turns = __webpack_require__(95969);
 // EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
 var dependents = __webpack_require__(13817);
-// EXTERNAL MODULE: ./src/plan/restart/comeback.ts
-var comeback = __webpack_require__(94740);
+// EXTERNAL MODULE: ./src/plan/restart/start-obstacles.ts
+var start_obstacles = __webpack_require__(35000);
 // EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
 var restart_neighbours = __webpack_require__(50295);
 ;// CONCATENATED MODULE: ./src/plan/restart/restart.ts
@@ -7979,7 +7979,7 @@ var restart_neighbours = __webpack_require__(50295);
 /** Plans a restart of the members, or a reboot of their hosts, or refuses it. */
 const planRestart = (desired, observed, now) => {
     const refusal = (0,blocked/* refusalOfDivergence */.SM)(observed) ??
-        (0,blocked/* blockedIfAny */.mV)('this action cannot start members in containers, nor tell that they would come back', (0,not_ours/* containerFindings */.Cx)(observed)) ??
+        (0,blocked/* blockedIfAny */.mV)('this action cannot start members in containers, nor tell that they would come back', (0,unmanaged/* containerFindings */.Cx)(observed)) ??
         (0,blocked/* blockedIfAny */.mV)('not every host has an etcd service', absentServiceFindings(desired, observed));
     if (refusal)
         return refusal;
@@ -8057,7 +8057,7 @@ const turnFindings = (desired, observed, names, now) => {
     // A member that is down has its finding, and no process to compare its files with.
     const running = observed.hosts.flatMap(({ member, process }) => process && names.includes(member) ? member : []);
     return [
-        ...running.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,comeback/* comebackFindings */.K)(desired, observed, name, now))),
+        ...running.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,start_obstacles/* comebackFindings */.K)(desired, observed, name, now))),
         ...(reboot ? (0,restart_neighbours/* neighbourFindings */.so)(observed, names) : []),
         ...observed.hosts
             .filter(({ member }) => names.includes(member) && roll.beforeMember === '')
@@ -11505,7 +11505,7 @@ const joiningFlags = (present, joining) => joining.map((_, turn) => {
 
 /***/ }),
 
-/***/ 54724:
+/***/ 72142:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -11563,7 +11563,7 @@ var present_members = __webpack_require__(78332);
 var dependents = __webpack_require__(13817);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-;// CONCATENATED MODULE: ./src/plan/new-layout/remedies.ts
+;// CONCATENATED MODULE: ./src/plan/new-layout/advice.ts
 /** Advises how to split a new layout and another change into separate runs. */
 
 
@@ -12744,7 +12744,6 @@ const crashFindings = ({ upgrade }, { histories = [] }) => {
                 problem: `etcd ${version} has crashed since the upgrade: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`,
                 next: (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, isMixed ? previous : undefined),
                 advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR,
-                down: true,
             },
         ];
     });
@@ -12758,7 +12757,118 @@ const versionBeforeUpgrade = ({ from, to }) => {
 
 /***/ }),
 
-/***/ 94740:
+/***/ 50295:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   AC: function() { return /* binding */ downServiceFindings; },
+/* harmony export */   Ar: function() { return /* binding */ adviceOnServicesDown; },
+/* harmony export */   Ew: function() { return /* binding */ otherEtcdUnits; },
+/* harmony export */   HT: function() { return /* binding */ neighbourRemarks; },
+/* harmony export */   J4: function() { return /* binding */ strandedServiceFindings; },
+/* harmony export */   so: function() { return /* binding */ neighbourFindings; }
+/* harmony export */ });
+/* unused harmony export unwantedServicesFile */
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95969);
+/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13817);
+/** What else a reboot takes down: the other services of a host, and the members of other clusters. */
+
+
+
+
+
+
+
+
+const otherEtcdUnits = ({ foreignEtcd }) => [
+    ...new Set(foreignEtcd.flatMap(({ unit, container, byHand }) => unit.endsWith('.service') && container === undefined && !byHand ? unit : [])),
+];
+/** Reports members that share a host, and other clusters that cannot spare one more member. */
+const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
+    const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
+        .map((alike) => hosts.flatMap(({ member }) => (alike.some((one) => one.member === member) ? member : [])))
+        .filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)));
+    const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
+    return [
+        ...shared.sort().map((names) => ({
+            kind: 'members-share-host',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...names),
+            problem: 'have the same boot ID, so one reboot would stop them together',
+            next: 'give each member a machine of its own, or use the restart operation',
+        })),
+        ...hosts.flatMap(({ member, dormantEtcd = [] }) => dormantEtcd
+            .filter(({ name, enabled }) => enabled && affected.includes(name))
+            .map(({ name }) => ({
+            kind: 'other-cluster-member-down',
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
+            problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)([name])} is down there, and its cluster would lose a further member with a reboot`,
+            next: 'start it, or disable it if it is no longer a member',
+        }))),
+    ];
+};
+/** Returns the file in which a person lists the services that need not come back from a reboot. */
+const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
+const adviceOnServicesDown = (serviceName) => `read the journal of each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -b -u UNIT`}) and start it, and enable it if it is not; if one is not wanted any more, run there as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `echo UNIT >>${unwantedServicesFile(serviceName)}`}`;
+const isStartedByRun = ({ service }, unit) => [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit);
+/**
+ * Reports the services of a host that a reboot would take down for good, so that the run would stop there.
+ * Call it for a host whose `before-member` has run or is not set, because that may stop them.
+ */
+const strandedServiceFindings = ({ roll }, host, { services }) => {
+    const units = services.flatMap(({ unit, start }) => start === 'manual' && !isStartedByRun(host, unit) ? unit : []);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
+        kind: 'service-not-enabled',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
+        problem: `these services run, and would not come back, because they are not enabled: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`,
+        next: `enable each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable UNIT`}), or stop it if it is not wanted, or start it in after-member`,
+    });
+};
+/**
+ * Reports the services that an earlier reboot has taken down, and that this run would not bring back. It does
+ * try that for a recent turn, before it touches another host (`finish-turns`).
+ */
+const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host) => {
+    const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .bootFactsOf */ .Js)(observed, host.member);
+    const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .recentNote */ .an)(facts) !== undefined &&
+        (state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit));
+    const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state));
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(down.length > 0, {
+        kind: 'service-down',
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
+        problem: `these services ran before its reboot, and are still down: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(down.map(({ unit }) => unit))}`,
+        next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
+    });
+});
+/** Returns what the plan says of the rest of a host that is rebooted. */
+const neighbourRemarks = (host, { services }) => {
+    const { member, foreignEtcd } = host;
+    // The plan has a line of its own for the units that depend on etcd, and the run starts them.
+    const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
+    const say = (start, words) => {
+        const units = others.flatMap((one) => (one.start === start ? one.unit : []));
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0, `${member}: ${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`);
+    };
+    const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
+    return {
+        clientEffects: say('boot', 'these services stop with the host, and must run again before the next one'),
+        warnings: [
+            ...say('manual', 'these services do not start at boot, so the run stops unless after-member starts them'),
+            ...say('transient', 'these services end with the reboot, and nothing starts them again'),
+            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(etcds.length > 0, `${member}: another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(etcds)}`),
+        ],
+    };
+};
+
+
+/***/ }),
+
+/***/ 35000:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -12941,117 +13051,6 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
         problem: 'is the jump host of this run, whose connections and locks would all end with its reboot',
         next: 'reach the hosts through a machine that is not a member, or directly',
     });
-};
-
-
-/***/ }),
-
-/***/ 50295:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   AC: function() { return /* binding */ downServiceFindings; },
-/* harmony export */   Ar: function() { return /* binding */ adviceOnServicesDown; },
-/* harmony export */   Ew: function() { return /* binding */ otherEtcdUnits; },
-/* harmony export */   HT: function() { return /* binding */ neighbourRemarks; },
-/* harmony export */   J4: function() { return /* binding */ strandedServiceFindings; },
-/* harmony export */   so: function() { return /* binding */ neighbourFindings; }
-/* harmony export */ });
-/* unused harmony export unwantedServicesFile */
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95969);
-/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13817);
-/** What else a reboot takes down: the other services of a host, and the members of other clusters. */
-
-
-
-
-
-
-
-
-const otherEtcdUnits = ({ foreignEtcd }) => [
-    ...new Set(foreignEtcd.flatMap(({ unit, container, byHand }) => unit.endsWith('.service') && container === undefined && !byHand ? unit : [])),
-];
-/** Reports members that share a host, and other clusters that cannot spare one more member. */
-const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
-    const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
-        .map((alike) => hosts.flatMap(({ member }) => (alike.some((one) => one.member === member) ? member : [])))
-        .filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)));
-    const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
-    return [
-        ...shared.sort().map((names) => ({
-            kind: 'members-share-host',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...names),
-            problem: 'have the same boot ID, so one reboot would stop them together',
-            next: 'give each member a machine of its own, or use the restart operation',
-        })),
-        ...hosts.flatMap(({ member, dormantEtcd = [] }) => dormantEtcd
-            .filter(({ name, enabled }) => enabled && affected.includes(name))
-            .map(({ name }) => ({
-            kind: 'other-cluster-member-down',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
-            problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)([name])} is down there, and its cluster would lose a further member with a reboot`,
-            next: 'start it, or disable it if it is no longer a member',
-        }))),
-    ];
-};
-/** Returns the file in which a person lists the services that need not come back from a reboot. */
-const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
-const adviceOnServicesDown = (serviceName) => `read the journal of each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -b -u UNIT`}) and start it, and enable it if it is not; if one is not wanted any more, run there as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `echo UNIT >>${unwantedServicesFile(serviceName)}`}`;
-const isStartedByRun = ({ service }, unit) => [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit);
-/**
- * Reports the services of a host that a reboot would take down for good, so that the run would stop there.
- * Call it for a host whose `before-member` has run or is not set, because that may stop them.
- */
-const strandedServiceFindings = ({ roll }, host, { services }) => {
-    const units = services.flatMap(({ unit, start }) => start === 'manual' && !isStartedByRun(host, unit) ? unit : []);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
-        kind: 'service-not-enabled',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
-        problem: `these services run, and would not come back, because they are not enabled: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`,
-        next: `enable each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable UNIT`}), or stop it if it is not wanted, or start it in after-member`,
-    });
-};
-/**
- * Reports the services that an earlier reboot has taken down, and that this run would not bring back. It does
- * try that for a recent turn, before it touches another host (`finish-turns`).
- */
-const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host) => {
-    const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .bootFactsOf */ .Js)(observed, host.member);
-    const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .recentNote */ .an)(facts) !== undefined &&
-        (state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit));
-    const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state));
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(down.length > 0, {
-        kind: 'service-down',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
-        problem: `these services ran before its reboot, and are still down: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(down.map(({ unit }) => unit))}`,
-        next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
-    });
-});
-/** Returns what the plan says of the rest of a host that is rebooted. */
-const neighbourRemarks = (host, { services }) => {
-    const { member, foreignEtcd } = host;
-    // The plan has a line of its own for the units that depend on etcd, and the run starts them.
-    const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
-    const say = (start, words) => {
-        const units = others.flatMap((one) => (one.start === start ? one.unit : []));
-        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0, `${member}: ${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`);
-    };
-    const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
-    return {
-        clientEffects: say('boot', 'these services stop with the host, and must run again before the next one'),
-        warnings: [
-            ...say('manual', 'these services do not start at boot, so the run stops unless after-member starts them'),
-            ...say('transient', 'these services end with the reboot, and nothing starts them again'),
-            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(etcds.length > 0, `${member}: another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(etcds)}`),
-        ],
-    };
 };
 
 
@@ -15448,7 +15447,7 @@ const newRiskFindings = ({ etcd }, { hosts }) => {
                 kind: 'flag-unsafe',
                 about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
                 problem: `${check.flag} ${check.clause}`,
-                next: `leave it out: ${why}`,
+                next: `${check.fix ? `${check.fix}, or ` : ''}leave it out: ${why}`,
             },
         ];
     });
@@ -15649,8 +15648,8 @@ var status_answers = __webpack_require__(51286);
 var cluster_version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/plan/adopted/not-ours.ts
-var not_ours = __webpack_require__(64516);
+// EXTERNAL MODULE: ./src/plan/adopted/unmanaged.ts
+var unmanaged = __webpack_require__(23351);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/checks/authentication.ts
@@ -15668,7 +15667,7 @@ var planners = __webpack_require__(87452);
 // EXTERNAL MODULE: ./src/plan/steps/forecast.ts
 var forecast = __webpack_require__(51738);
 // EXTERNAL MODULE: ./src/plan/users/client-access.ts + 1 modules
-var client_access = __webpack_require__(38412);
+var client_access = __webpack_require__(70532);
 // EXTERNAL MODULE: ./src/plan/users/client-auth.ts
 var client_auth = __webpack_require__(90128);
 ;// CONCATENATED MODULE: ./src/plan/users/difference.ts
@@ -15905,7 +15904,7 @@ const planUsers = (desired, observed) => {
     const auth = { authConfigs, seen, endsOn, changes };
     const access = (0,client_access/* checkClientAccess */.W)(desired, auth);
     const findings = [
-        ...(hasWork ? (0,not_ours/* containerFindings */.Cx)(observed) : []),
+        ...(hasWork ? (0,unmanaged/* containerFindings */.Cx)(observed) : []),
         ...(0,plan_findings/* when */.z)(hasWork && (endsOn || changes.length > 0) && (0,cluster_version/* isDowngrade */.qk)([FIRST_SOUND_RELEASE], version), {
             kind: 'release-before-users',
             about: (0,plan/* aboutInput */.qj)('version'),
@@ -16390,7 +16389,7 @@ var observe = __webpack_require__(8174);
 // EXTERNAL MODULE: ./src/plan/locate/search.ts
 var locate_search = __webpack_require__(29292);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
-var obstacles = __webpack_require__(54724);
+var obstacles = __webpack_require__(72142);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var neighbours = __webpack_require__(54374);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
@@ -16722,4 +16721,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3,7 +3,7 @@ exports.id = 933;
 exports.ids = [933];
 exports.modules = {
 
-/***/ 2334:
+/***/ 89710:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -47,14 +47,14 @@ var external_node_path_ = __webpack_require__(76760);
 var operations = __webpack_require__(10682);
 // EXTERNAL MODULE: ./src/ci/port.ts
 var port = __webpack_require__(27549);
-// EXTERNAL MODULE: ./src/command-line/words.ts + 1 modules
-var words = __webpack_require__(31603);
+// EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
+var command_line_arguments = __webpack_require__(31842);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
 var inputs_source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
-// EXTERNAL MODULE: ./src/cluster/remembered.ts
-var remembered = __webpack_require__(2334);
+// EXTERNAL MODULE: ./src/cluster/memoize.ts
+var memoize = __webpack_require__(89710);
 // EXTERNAL MODULE: ./src/inputs/etcd.ts
 var etcd = __webpack_require__(16911);
 // EXTERNAL MODULE: ./src/inputs/form.ts
@@ -322,12 +322,12 @@ const matrixLists = (clusters) => inWaves(clusters).flatMap((wave) => Array.from
  * inherit it. What a run may still bring, such as keys, is not missed. `file.problems` are not repeated.
  */
 const checkClusters = (file, { env, readFile, now, warn }) => {
-    const hostKeys = (0,remembered/* remembered */.H)(hostKeyChecker);
+    const hostKeys = (0,memoize/* remembered */.H)(hostKeyChecker);
     const options = {
         // The inputs of this run must not hide an error in the file.
         env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
         plugin: false,
-        readFile: (0,remembered/* remembered */.H)(readFile),
+        readFile: (0,memoize/* remembered */.H)(readFile),
         file,
     };
     const owners = new Map();
@@ -850,7 +850,7 @@ const problemsWithAll = ({ source, commandLine, confirm }) => {
     const problems = OF_ONE_CLUSTER.filter((name) => source.given.includes(name)).map((name) => problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'));
     if (!(0,operations/* isOperationWord */.kI)(word))
         return [...problems, problem('operation', 'is unknown', 'status')];
-    if (words/* NEVER_FOR_ALL */.tq.includes((0,operations/* operationAndMode */.SQ)(word).operation))
+    if (command_line_arguments/* NEVER_FOR_ALL */.tq.includes((0,operations/* operationAndMode */.SQ)(word).operation))
         problems.push(problem('--all', `cannot be used with ${word}; name one cluster`, `etcd-deploy ${word} staging`));
     else if (goesByWaves(word) && !commandLine.yes && confirm === undefined)
         problems.push(problem('--all', `asks before ${word} changes anything, and there is no terminal; add --yes`));
@@ -1066,4 +1066,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');

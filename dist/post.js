@@ -3896,6 +3896,8 @@ const GITLAB = {
  * The prefix differs from that of inputs, so that a later job does not take an inherited output for an input.
  */
 const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
+/** Outputs that are set even in runs that have nothing to list in them. */
+const LISTS = (/* unused pure expression or super */ null && (['snapshots', 'findings', 'remaining']));
 /**
  * Formats outputs as lines `ETCD_DEPLOY_OUTPUT_NAME=value`. If the file is too large, the longest values are
  * emptied. If there are too many lines, empty ones are dropped first, then the longest. `leftOut` names the
@@ -3904,7 +3906,7 @@ const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
 const formatDotenv = (outputs, { quote, maxBytes, maxLines }) => {
     const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
     // Lines that say nothing must not take the place, or the bytes, of a value.
-    const blank = [...outputs].filter(([name, value]) => value === '' || (['snapshots', 'findings'].includes(name) && value === '[]'));
+    const blank = [...outputs].filter(([name, value]) => value === '' || (LISTS.includes(name) && ['[]', 'null'].includes(value)));
     for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines)))
         lines.delete(name);
     const leftOut = [];

@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 799;
-exports.ids = [799];
+exports.id = 525;
+exports.ids = [525];
 exports.modules = {
 
 /***/ 98655:
@@ -127,6 +127,110 @@ const askWithoutTls = async (session, sockets) => {
     });
     const lines = stdout.split('\n');
     return sockets.map((_, at) => ['answers', 'closed'].find((one) => one === lines[at]) ?? 'unknown');
+};
+
+
+/***/ }),
+
+/***/ 93419:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   D: function() { return /* binding */ readMemberHistory; }
+/* harmony export */ });
+/* unused harmony export parseMemberHistory */
+/* harmony import */ var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(4978);
+/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
+/** Reads from a host's journal whether its member has crashed since etcd-deploy last restarted it. */
+
+
+
+
+/** systemd's message IDs (src/systemd/sd-messages.h). */
+const STARTING = '7d4958e842da4a758f6c1cdc7b36dcc5';
+const STARTED = '39f53479d3a045ac8e11786248231fbf';
+const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f69';
+const FAILURE_RESULT = 'd9b373ed55a64feb8242e02dbe79a49c';
+const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3';
+/** Throws Failure. */
+const readMemberHistory = async (site, version) => {
+    const what = 'cannot check whether etcd has crashed since its upgrade';
+    const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
+        label: 'read the history of the service',
+        script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['start-history'],
+        args: [site.layout.serviceName],
+        timeoutMs: 40_000,
+        what,
+    });
+    const history = parseMemberHistory(stdout, { member: site.member, version });
+    if (history)
+        return history;
+    throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what, where: site.member, why: 'the output of its host is incomplete', ..._failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RETRY */ .p6 });
+};
+/**
+ * Returns undefined if the output is incomplete. Both sources have gaps, so the larger count applies: a
+ * reboot resets systemd's counter, and the journal may be rotated or kept only in memory.
+ */
+const parseMemberHistory = (output, subject) => {
+    const [header, ...entries] = output.split(/^(?=__REALTIME_TIMESTAMP=)/m).map(parseFields);
+    const nowMs = Number(header?.get('NOW')) * 1000;
+    if (!Number.isFinite(nowMs) || !(entries.at(-1) ?? header)?.has('END'))
+        return undefined;
+    const agoMs = (index) => Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0;
+    const { upgradedAt, restartedAt } = findOwnEntries(entries, subject);
+    const exits = unexpectedExits(entries);
+    const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined;
+    const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
+    const sinceRestart = exits.filter(({ index }) => restartedAt !== undefined && index > restartedAt);
+    const isCrash = ({ isFailedStart }) => !isFailedStart;
+    const crashes = Math.max((counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length, sinceRestart.filter(isCrash).length);
+    const last = crashes > 0 ? exits.findLast(isCrash) : undefined;
+    return {
+        ...subject,
+        ...(upgradedAt !== undefined && { upgradedAgoMs: agoMs(upgradedAt) }),
+        ...((counter !== undefined || crashes > 0) && { crashes }),
+        ...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
+        ...(restartedAt === undefined && { isPartial: true }),
+    };
+};
+const parseFields = (text) => new Map(text.split('\n').map((line) => {
+    const [name = '', ...value] = line.split('=');
+    return [name, value.join('=')];
+}));
+/** Finds the audit entries of the member's upgrade to its version, and of its latest restart since then. */
+const findOwnEntries = (entries, { member, version }) => {
+    let found = {};
+    entries.forEach((fields, index) => {
+        const says = (what) => `${fields.get('MESSAGE')} `.startsWith(`${member}: ${what} `);
+        if (says(`${_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLLED_ENTRY */ .sh} ${version}`))
+            found = { upgradedAt: found.upgradedAt ?? index, restartedAt: index };
+        else if (says(_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLLED_ENTRY */ .sh))
+            found = {};
+        else if (says(_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTARTED_ENTRY */ .W3))
+            found = { ...found, restartedAt: index };
+    });
+    return found;
+};
+const unexpectedExits = (entries) => {
+    const exits = new Map();
+    const [starting, stopping] = [new Set(), new Set()];
+    entries.forEach((fields, index) => {
+        const [message, id = `unknown ${index}`] = [fields.get('MESSAGE_ID'), fields.get('INVOCATION_ID')];
+        const isRestarted = message === RESTART_SCHEDULED;
+        if (message === STARTING)
+            starting.add(id);
+        else if (message === STARTED && fields.get('JOB_RESULT') !== 'failed')
+            starting.delete(id);
+        else if (message === STOPPING)
+            stopping.add(id);
+        else if (isRestarted || (message === FAILURE_RESULT && !stopping.has(id))) {
+            const result = /^[a-z-]+$/.exec(fields.get('UNIT_RESULT') ?? '')?.[0] ?? '';
+            exits.set(id, { index, result, isFailedStart: starting.has(id), ...exits.get(id), isRestarted });
+        }
+    });
+    return [...exits.values()];
 };
 
 
@@ -434,7 +538,7 @@ const adviceWithoutHook = (turn) => (0,_cluster_roll_turn_js__WEBPACK_IMPORTED_M
 /** Warns of each member whose `after-member` an earlier run has left out, if the operation runs hooks. */
 const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .recordedTurns */ .d)(observed)
     .filter(({ needsHook }) => needsHook && (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .stageKindsOf */ .r$)(desired.operation).includes('finish-turns'))
-    .map((turn) => `${(0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnfinishedTurn */ .CJ)(turn)}; ${(0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAfterHook */ .a)(desired) ? 'no other healthy member is changed until it does' : adviceWithoutHook(turn)}`);
+    .map((turn) => `${(0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnfinishedTurn */ .CJ)(turn)}; ${(0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAfterHook */ .a)(desired) ? 'no other healthy member is changed until that hook succeeds' : adviceWithoutHook(turn)}`);
 
 
 /***/ }),
@@ -1184,7 +1288,7 @@ const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads })
 /* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38470);
 /* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(33680);
 /* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19240);
-/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80304);
+/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(2375);
 
 
 
@@ -1336,4 +1440,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '6a02cbe64fe900c5cdb1490d56ff6072aac2f8d83310cf67c3e51c95902b17d6') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
