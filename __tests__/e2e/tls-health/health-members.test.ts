@@ -105,7 +105,9 @@ test('health fails for a stopped member and shows its journal, and a deploy star
       new RegExp(`${nameOf(2)} is stopped \\(since \\w+ \\d{4}-\\d\\d-\\d\\d [\\d:]+ `),
     ),
     state: expect.stringContaining('2 of 3'),
-    next: expect.stringMatching(new RegExp(`the deploy operation starts it .*systemctl start etcd on ${nameOf(2)}`)),
+    next: expect.stringMatching(
+      new RegExp(`the deploy operation starts it .*systemctl start etcd on ${nameOf(2)}`),
+    ),
   })
   expect(result.failure).not.toContain(nameOf(1))
   expect(result.log).toContain(`systemctl status etcd on ${nameOf(2)}:`)
