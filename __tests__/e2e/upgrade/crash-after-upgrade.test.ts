@@ -27,11 +27,16 @@ test('a crash blocks a minor upgrade until the restart operation has run, but a 
   expect(kindsOf(failed(await cluster.go(NEW, { 'after-member': hook })))).toEqual([CRASHED])
   expect(await oldMembers()).toBe(1)
 
+  // systemd restarts it after the second crash, which the health check reports too.
+  await lab.on(
+    first,
+    'systemctl kill -s KILL etcd; sleep 1; until systemctl -q is-active etcd; do sleep 1; done',
+  )
   const refused = await plan()
   expect(kindsOf(refused)).toEqual([CRASHED])
   expect(refused.summary).toMatch(
     new RegExp(
-      `${cluster.name(first)} \\| ${NEW} \\| .* ago \\| 1 crash, .*signal.* \\| systemd has restarted .* ms \\|`,
+      `${cluster.name(first)} \\| ${NEW} \\| .* ago \\| 2 crashes, .*signal.* \\| systemd has restarted .* ms \\|`,
     ),
   )
   expect(refused.summary).toContain(`${cluster.name(leader)} | ${OLD} | not yet |`)
