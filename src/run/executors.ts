@@ -1,4 +1,4 @@
-/** Everything that lazy.ts loads together with the executors of stages. */
+/** Everything that load-executors.ts loads together with the executors of stages. */
 export { backup, showBackupPlan } from './backup/backup.js'
 export { listSnapshotsAndOldData } from './backup/list.js'
 export { makeMaterials } from './context/materials.js'

@@ -1,6 +1,4 @@
-// The bundler puts these modules into files of their own. A health check loads neither, and a deploy with
-// nothing to change loads only the first. A static import from the code that loads them would undo that.
+// The bundler puts the planner into files of its own, which a health check does not load. A static import
+// from the code that loads it would undo that.
 
 export const loadDeploy = () => import(/* webpackChunkName: "planner" */ './deploy/deploy.js')
-
-export const loadExecutors = () => import(/* webpackChunkName: "executors" */ './executors.js')

@@ -5,15 +5,14 @@ import { isRestartOperation, OPERATIONS } from '../cluster/operations.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
 import { Failure, retryWithOtherInputs } from '../failure.js'
 import type { Site } from '../host/site.js'
-import type { RecentReads } from '../observe/cluster.js'
 import { observe } from '../observe/observe.js'
 import { withUsersSeen } from '../observe/users.js'
 import { holdsDataOfUnit, currentMemberOn } from '../plan/state/current-member.js'
 import { formatDuration } from '../time/format.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
-import type { EarlyReadTimer } from './health/read-latency.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import { overSessions, locatedByInputs, locksOf } from './locate/sites.js'
+import type { ReadAhead } from './read-ahead.js'
 import { type Run, runFor } from './run.js'
 import { withLocatedMembers, withLocks, withSessions } from './sessions.js'
 
@@ -24,8 +23,7 @@ export interface Observation {
   /** The same sites, with sessions that survive a cancel. */
   readonly cleanupSites: readonly Site[]
   readonly observed: Observed
-  readonly recentReads?: RecentReads | undefined
-  readonly timeReads?: EarlyReadTimer | undefined
+  readonly readAhead?: ReadAhead | undefined
 }
 
 /** Work on a cluster. Each call of `observeCluster` finds its members again. */
@@ -48,7 +46,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
     const observeCluster = (): Promise<Observation> =>
       asked.part(TITLE, async () => {
         const { desired, ...found } = await find()
-        const { sites, recentReads, timeReads } = found
+        const { sites, readAhead } = found
         const observed = await withUsersSeen(desired, found, asked.inputs.secrets.userPasswords)
         logHosts(asked, observed)
         logCluster(asked, observed)
@@ -57,8 +55,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
           sites,
           cleanupSites: overSessions(sites, cleanupSessions),
           observed,
-          recentReads,
-          timeReads,
+          readAhead,
         }
       })
     const guess = { run: asked, sites: locatedByInputs(asked.inputs.desired, sessions).sites }

@@ -1,6 +1,7 @@
 import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
 import { health, healthWithoutWaiting } from './health/health.js'
-import { loadDeploy, loadExecutors } from './lazy.js'
+import { loadDeploy } from './lazy.js'
+import { loadExecutors } from './load-executors.js'
 import type { Run } from './run.js'
 
 type Work = (run: Run) => Promise<void>

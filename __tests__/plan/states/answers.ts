@@ -1,7 +1,7 @@
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan, ReadyPlan } from '../../../src/plan/plan.js'
 import { membersIn, type StageKind } from '../../../src/plan/stage.js'
-import { mustBeWithoutAlarms } from '../../../src/run/deploy/deploy.js'
+import { mustBeWithoutAlarms } from '../../../src/run/deploy/requirements.js'
 import * as w from '../world.js'
 import { members } from './hosts.js'
 import { type Hosts, worldOf } from './worlds.js'

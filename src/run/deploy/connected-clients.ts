@@ -1,11 +1,30 @@
 import { allAddressesOf } from '../../cluster/addresses.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, portOf } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
 import { errorClause } from '../../failure.js'
 import { type ClientsSeen, readConnectedClients } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { memberSites } from '../../observe/gateway.js'
+import { allStages, type ReadyPlan, stepsIn } from '../../plan/plan.js'
+import { openTlsSteps } from '../../plan/tls/steps.js'
 import type { Run } from '../run.js'
+
+/** Returns what cannot be known about the clients that a plan may lock out; undefined if there are none. */
+export const unknownAboutClients = (
+  { inputs }: Run,
+  observed: Observed,
+  plan: ReadyPlan,
+): string | undefined => {
+  if (stepsIn(plan).some(({ caStep }) => caStep !== undefined))
+    return 'etcd does not report which CA they use'
+  if (openTlsSteps(inputs.desired, observed).includes('close'))
+    return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
+  const switchesOn = allStages(plan).some(
+    (stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn),
+  )
+  return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined
+}
 
 /**
  * Logs the clients that are connected now, to help find all of them before a change that may lock some out.

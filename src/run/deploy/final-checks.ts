@@ -1,12 +1,9 @@
-import { setImmediate } from 'node:timers/promises'
 import type { Observed } from '../../cluster/observed.js'
 import type { DataCompared } from '../../cluster/status/divergence.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
-import type { RecentReads } from '../../observe/cluster.js'
 import { observedComparison } from '../../observe/data.js'
-import { type HealthProbe, withReadsAhead } from '../../observe/health/probe.js'
 import { connectedAhead } from '../../observe/loopback.js'
 import { touchesMembers } from '../../plan/plan-kind.js'
 import type { ReadyPlan } from '../../plan/plan.js'
@@ -18,12 +15,8 @@ import { probeFromHosts, clientCollector } from '../health/client-collector.js'
 import { probeCommits } from '../health/commit-latency.js'
 import { readPeerLinks, requirePeerLinks } from '../health/peer-links.js'
 import { findRaftMismatches } from '../health/raft-members.js'
-import {
-  type EarlyReadTimer,
-  giveHeadStart,
-  type ReadTimer,
-  readTimerOverSsh,
-} from '../health/read-latency.js'
+import { type ReadTimer, readTimerOverSsh } from '../health/read-latency.js'
+import type { ReadAhead } from '../read-ahead.js'
 import type { Run } from '../run.js'
 import { checkSettingsInForce, requireSettingsInForce } from './verify-settings.js'
 
@@ -40,34 +33,12 @@ const rollComparison = ({ progress, inputs }: Run, { stages }: ReadyPlan): DataC
     : undefined
 }
 
-/**
- * Starts the reads of the final health check, so that the hosts answer while the runner plans, and returns
- * their probe. Undefined unless this is a deploy and every member serves the requested release.
- */
-export const readWhilePlanning = async (
-  run: Run,
-  sites: readonly Site[],
-  { cluster, hosts }: Observed,
-  recentReads?: RecentReads,
-): Promise<HealthProbe | undefined> => {
-  const { operation, members, release } = run.inputs.desired
-  const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? []
-  const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length)
-  if (operation !== 'deploy' || !isComplete) return undefined
-  const probe = withReadsAhead(probeFromHosts(run, sites), recentReads)
-  // Planning blocks the event loop, so the commands must be sent first.
-  await setImmediate()
-  return probe
-}
-
 const changesTlsFiles = ({ stages }: ReadyPlan): boolean =>
   certifiedIn(stages).length > 0 || replacesCa(stages)
 
 export interface FinishedPlan {
-  /** The result of `readWhilePlanning`. Only an empty plan uses it. */
-  readonly earlyProbe?: HealthProbe | undefined
   /** Only an empty plan uses it. */
-  readonly timeReads?: EarlyReadTimer | undefined
+  readonly readAhead?: ReadAhead | undefined
   readonly plan: ReadyPlan
   readonly observed: Observed
   readonly sites: readonly Site[]
@@ -78,10 +49,7 @@ export interface FinishedPlan {
  * change to members, their connections and settings. `close` calls `verify` if the plan is empty, then
  * records certificate expiry and commit latency.
  */
-export const finalChecks = (
-  run: Run,
-  { plan, observed, sites: all, earlyProbe, timeReads }: FinishedPlan,
-) => {
+export const finalChecks = (run: Run, { plan, observed, sites: all, readAhead }: FinishedPlan) => {
   const isMember = ({ member }: { readonly member: string }): boolean =>
     run.inputs.desired.members.some(({ name }) => name === member)
   const sites = all.filter(isMember)
@@ -104,23 +72,22 @@ export const finalChecks = (
       // `close` gets the error. If the verdict fails, nothing awaits this promise.
       certificates.catch(() => undefined)
     }
+    const early = plan.stages.length === 0 ? await readAhead?.take() : undefined
     const collector = clientCollector(run, probeFromHosts(run, sites), {
       ...(plan.stages.length === 0
-        ? { first: earlyProbe, compared: observedComparison(observed) }
+        ? { first: early?.probe, compared: observedComparison(observed) }
         : { compared: rollComparison(run, plan) }),
       details: async ({ verdict }) => {
         startOtherReads(verdict)
         return findRaftMismatches(verdict, sites)
       },
     })
-    const earlyReads = plan.stages.length === 0 ? timeReads?.() : undefined
-    if (earlyReads) await giveHeadStart(earlyReads)
     const openTimer = (): ReadTimer => readTimerOverSsh(run.inputs.desired, sites)
     await gateOnHealth(run, {
       ...collector,
-      earlyReads,
+      earlyReads: early?.latencies,
       // After early reads, a second set of connections is needed only if the first probe fails.
-      timeReads: earlyReads ? (...args) => openTimer()(...args) : openTimer(),
+      timeReads: early?.latencies ? (...args) => openTimer()(...args) : openTimer(),
     })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await requirePeerLinks(run, sites, replies)

@@ -9,7 +9,7 @@ import { startSettings, startsContainer } from '../../etcd/unit/found-start.js'
 import { describePaths } from '../../host/entries.js'
 import { checkMemberFiles, readService } from '../../host/find-etcds.js'
 import { addressesOfName } from '../../host/network.js'
-import { type FirstPass, observeFirstPass } from '../../observe/observe.js'
+import { observeFirstPass } from '../../observe/observe.js'
 import {
   asRunningEtcd,
   describeAdopted,
@@ -29,7 +29,7 @@ import { pathQuestions } from '../../plan/members/model.js'
 import { staysOurs } from '../../plan/state/old-unit.js'
 import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
-import { earlyReadTimer, type EarlyReadTimer } from '../health/read-latency.js'
+import { openReadAhead, type ReadAhead } from '../read-ahead.js'
 import type { DiscoveryContext } from '../run.js'
 import { searchHost, withPortsOf, failureBeforeAnyChange, discoverMember, requireToolkits } from './search.js'
 import { type Located, makeSites } from './sites.js'
@@ -37,8 +37,7 @@ import { type Located, makeSites } from './sites.js'
 /** A cluster whose members were found, and what they showed. */
 export interface LocatedAndObserved extends Located {
   readonly observed: Observed
-  readonly recentReads?: FirstPass['recentReads']
-  readonly timeReads?: EarlyReadTimer | undefined
+  readonly readAhead?: ReadAhead | undefined
 }
 
 interface ExaminedHost {
@@ -119,13 +118,8 @@ export const observeAdopted = async (
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
   )
-  const timeReads = earlyReadTimer(located.desired, located.sites, firstPass.observed)
-  return withPathFacts({
-    ...located,
-    timeReads,
-    observed: await firstPass.complete(),
-    recentReads: firstPass.recentReads,
-  })
+  const readAhead = openReadAhead(located.desired, located.sites, firstPass)
+  return withPathFacts({ ...located, observed: await firstPass.complete(), readAhead })
 }
 
 const joinedMemberNames = (desired: Desired): string =>

@@ -28,7 +28,7 @@ import {
   guessUnsetInputs,
 } from '../../plan/unset-inputs/kept-inputs.js'
 import type { HostSession } from '../../ssh/port.js'
-import { earlyReadTimer } from '../health/read-latency.js'
+import { openReadAhead } from '../read-ahead.js'
 import { type DiscoveryContext, runFor } from '../run.js'
 import { observeAdopted, type LocatedAndObserved } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
@@ -63,10 +63,9 @@ export const newMemberFinder = (
     if (found) return found
     search = undefined
     asked = withSettledInputs(asked, last)
-    const { complete, recentReads } = firstPass
     const sites = makeSites(sessions, desired)
-    const timeReads = earlyReadTimer(desired, sites, firstPass.observed)
-    return { desired, sites, observed: await complete(), recentReads, timeReads }
+    const readAhead = openReadAhead(desired, sites, firstPass)
+    return { desired, sites, observed: await firstPass.complete(), readAhead }
   }
 }
 

@@ -1,0 +1,127 @@
+/** What a plan needs besides the planner's consent: no alarm, a CA, its releases, and progress. */
+import { withState } from '../../apply/context.js'
+import { keepsOtherLayout } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
+import { Failure, kindsOf, FIX_LISTED_PROBLEMS, retryAfter } from '../../failure.js'
+import { invalidInputFacts } from '../../inputs/table.js'
+import { describeFinding, findingsAsProblems, describeStateBeforeStep } from '../../plan/blocked.js'
+import { alarmsAfterRepair, alarmFindings } from '../../plan/checks/alarms.js'
+import { allStages, type ReadyPlan } from '../../plan/plan.js'
+import { membersIn, type Stage } from '../../plan/stage.js'
+import { certifiedIn } from '../../plan/stages/planners.js'
+import { runsWithoutCa } from '../../plan/state/adopted.js'
+import { hostOf } from '../../plan/state/hosts.js'
+import { workFingerprint } from '../../plan/steps/digest.js'
+import { loadExecutors } from '../load-executors.js'
+import type { Run } from '../run.js'
+import { triesCertificates } from './credentials.js'
+
+/** Makes a run that only plans fail wherever the deploy would. Throws Failure. */
+export const requireDeployToPass = async (run: Run, observed: Observed, plan: ReadyPlan): Promise<void> => {
+  requireCaInputs(run, observed, allStages(plan))
+  const { missingKeyWarning } = run.inputs
+  if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, allStages(plan)))
+    run.ci.warning(missingKeyWarning)
+  mustBeWithoutAlarms(observed, plan)
+  if (membersIn(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
+    for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
+  await checkReleases(run, plan, { observed, next: [], state: describeStateBeforeStep() })
+}
+
+/** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
+const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'] as const
+
+/**
+ * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
+ * ahead and end with an unhealthy cluster, so `plan` must fail too. A plan that starts stopped members or
+ * unblocks `defrag` passes with a warning, because the alarm cannot be cleared before that.
+ */
+export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPlan, 'stages'>): void => {
+  if (membersIn(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0) return
+  const findings = alarmFindings(cluster)
+  if (findings.length === 0) return
+  throw new Failure({
+    what: 'the cluster is not healthy, and would not be after a deploy',
+    state: 'nothing was changed on any host',
+    next: FIX_LISTED_PROBLEMS,
+    each: findings.map(describeFinding),
+    problems: findingsAsProblems(findings),
+    kinds: kindsOf(findings),
+  })
+}
+
+/**
+ * Fetches and checks, on the runner, the releases that any step of a plan needs. Leaves out those that the
+ * stages in `next` fetch anyway. Throws Failure, with `state` as the state of the hosts.
+ */
+export const checkReleases = async (
+  run: Run,
+  plan: ReadyPlan,
+  { observed, next, state }: { observed: Observed; next: readonly Stage[]; state: string },
+): Promise<void> => {
+  const archivesIn = (stages: readonly Stage[]) =>
+    stages
+      .flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
+      .map(({ member, version }) => ({ version, machine: hostOf(observed, { name: member }).machine }))
+  const fetched = archivesIn(next)
+  const archives = archivesIn(allStages(plan)).filter(
+    ({ version, machine }) =>
+      !fetched.some((other) => other.version === version && other.machine === machine),
+  )
+  if (archives.length === 0) return
+  const materials = (await loadExecutors()).makeMaterials(run)
+  await run.part('Check the releases', () =>
+    Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch(
+      (error: unknown) => {
+        throw withState(error, state)
+      },
+    ),
+  )
+}
+
+/**
+ * Throws Failure if a run lacks `ca-cert`, or a deploy has nothing to sign certificates with. This action's
+ * own clusters always need both, so that a lost secret shows long before a certificate is due. Other tools'
+ * clusters need `ca-cert` only if they have a CA, and a signer only if `stages` issue a certificate.
+ */
+export const requireCaInputs = (
+  { inputs, progress }: Run,
+  { hosts }: Observed,
+  stages: readonly Stage[] = [],
+): void => {
+  const problems = [
+    runsWithoutCa(hosts) ? undefined : inputs.missingCa,
+    needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
+  ].filter((problem) => problem !== undefined)
+  if (problems.length === 0) return
+  if (!progress.changed) progress.hasInvalidInput = true
+  const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host'
+  throw new Failure(invalidInputFacts(problems.length, problems, state))
+}
+
+const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {
+  const isTheirs = hosts.some((host) => keepsOtherLayout(inputs.desired, host))
+  return !isTheirs || certifiedIn(stages).length > 0 || triesCertificates({ inputs }, stages)
+}
+
+/** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */
+const MAX_ATTEMPTS = 3
+
+/**
+ * Returns a check that is called with the stages of each step, and throws Failure when it gets the same ones
+ * for the fourth time.
+ */
+export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
+  const done = new Map<string, number>()
+  return (stages) => {
+    const essence = workFingerprint(stages)
+    const times = done.get(essence) ?? 0
+    if (times === MAX_ATTEMPTS) {
+      throw new Failure({
+        what: 'the planned changes were made, but the same changes are still needed',
+        ...retryAfter('check the journals of all members'),
+      })
+    }
+    done.set(essence, times + 1)
+  }
+}

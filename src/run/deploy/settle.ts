@@ -1,0 +1,49 @@
+/** Observes a cluster again while the change of an earlier run may only make it look broken. */
+import type { Observed } from '../../cluster/observed.js'
+import { planRun } from '../../plan/make-plan.js'
+import { pause } from '../../time/abort.js'
+import type { Observation } from '../observation.js'
+
+const MAX_OBSERVATIONS = 4
+const RETRY_MS = 2000
+
+export const observeUntilSettled = async (observe: () => Promise<Observation>): Promise<Observation> => {
+  let last = await observe()
+  const { ci, signal, startedAt: now } = last.run
+  await retryWhileBlocked(
+    last.observed,
+    (seen) => planRun(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked',
+    async () => {
+      ci.info(
+        'the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again',
+      )
+      await pause(RETRY_MS, signal)
+      last = await observe()
+      return last.observed
+    },
+  )
+  return last
+}
+
+/**
+ * Repeats an observation a few times while it is blocked and an earlier run's change is unconfirmed. A member
+ * that is restarting, or being rolled back, appears broken for a moment. Returns the last observation.
+ */
+export const retryWhileBlocked = async (
+  seen: Observed,
+  isBlocked: (observed: Observed) => boolean,
+  again: () => Promise<Observed>,
+): Promise<Observed> => {
+  let observed = seen
+  for (
+    let attempts = 1;
+    attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed);
+    attempts++
+  ) {
+    observed = await again()
+  }
+  return observed
+}
+
+const anyHostHasUnconfirmedChange = ({ hosts }: Observed): boolean =>
+  hosts.some(({ unconfirmed }) => unconfirmed)

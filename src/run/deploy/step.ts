@@ -1,0 +1,104 @@
+/** The parts of one round of the loop in deploy.ts. `previous` is the step that the run applied last. */
+import type { Observed } from '../../cluster/observed.js'
+import type { Site } from '../../host/site.js'
+import { describeStateBeforeStep } from '../../plan/blocked.js'
+import { allStages } from '../../plan/plan.js'
+import { membersIn, stagesBeforeReplan } from '../../plan/stage.js'
+import type { PlanFor } from '../../plan/step.js'
+import { snapshotsForPlan } from '../backup/snapshots.js'
+import { issueClientCertificates } from '../certificates/client-files.js'
+import { loadExecutors } from '../load-executors.js'
+import { sitesForStep } from '../locate/sites.js'
+import type { Observation } from '../observation.js'
+import { type Run, runFor } from '../run.js'
+import { logConnectedClients, unknownAboutClients } from './connected-clients.js'
+import { type Decision, decideNextStep, planFrom } from './decide.js'
+import { finalChecks } from './final-checks.js'
+import { checkReleases, progressGuard, requireCaInputs } from './requirements.js'
+import { showUpgradeEvidence, withHistories } from './upgrade-evidence.js'
+import { requireTlsAsAsked } from './verify-tls.js'
+
+/** A plan that is not approved yet, and the facts that it was made from. */
+interface Proposal {
+  readonly observed: Observed
+  readonly planned: PlanFor
+}
+
+/** Reads the facts that only some plans need, and plans the rest of the run. Throws Failure. */
+export const planStep = async (seen: Observation, previous?: Decision): Promise<Proposal> => {
+  const { run, sites } = seen
+  const { operation, mode } = run.inputs.desired
+  requireCaInputs(run, seen.observed)
+  if (mode === 'do') await seen.readAhead?.start(run, seen.observed)
+  const observed =
+    operation === 'deploy' ? await withHistories(seen.observed, sites, previous?.plan) : seen.observed
+  if (mode === 'plan') await showUpgradeEvidence(run, sites, observed)
+  const planned = planFrom(run, observed)
+  const takesSnapshot = planned.plan.kind === 'ready' && membersIn(planned.plan.stages, 'snapshot').length > 0
+  // Only the first step deletes older snapshots: the host of a later step's snapshot is not known yet.
+  if (previous || !takesSnapshot) return { observed, planned }
+  const withSnapshots = { ...observed, snapshots: await snapshotsForPlan(run, sites) }
+  return { observed: withSnapshots, planned: planFrom(run, withSnapshots) }
+}
+
+/** Prints a plan and returns its next step. Throws Failure if it is blocked or beyond `expect-plan`. */
+export const approveStep = async (
+  { run, sites }: Observation,
+  { observed, planned }: Proposal,
+  previous?: Decision,
+): Promise<Decision> => {
+  const decision = decideNextStep(run, observed, previous, planned)
+  const unknown = previous ? undefined : unknownAboutClients(run, observed, decision.plan)
+  if (unknown !== undefined) await logConnectedClients(run, sites, unknown)
+  return decision
+}
+
+/** Checks whether a dead run has left files, which a deploy removes without a stage. */
+export const hasAbandonedFiles = ({ hosts }: Observed): boolean =>
+  hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData)
+
+interface AppliedStep {
+  /** The run with the step's target as its inputs. */
+  readonly run: Run
+  readonly sites: readonly Site[]
+  /** The hosts before the step. */
+  readonly observed: Observed
+  readonly checks: ReturnType<typeof finalChecks>
+  /** The step only rolled back what an earlier run left, so the same plan must be made again. */
+  readonly wasCleanup: boolean
+}
+
+type ApplyStep = (seen: Observation, decision: Decision, previous?: Decision) => Promise<AppliedStep>
+
+/** Returns the function that applies each step of one run. That function throws Failure. */
+export const newStepApplier = (): ApplyStep => {
+  const mustProgress = progressGuard()
+  const undone: string[] = []
+  return async (seen, { plan, target, isPublished }, previous) => {
+    const { observed, readAhead } = seen
+    const stages = stagesBeforeReplan(plan.stages)
+    const untouched = describeStateBeforeStep(previous?.plan)
+    mustProgress(stages)
+    requireCaInputs(seen.run, observed, allStages(plan))
+    if (isPublished) await checkReleases(seen.run, plan, { observed, next: stages, state: untouched })
+
+    const run = runFor(seen.run, target)
+    const sites = sitesForStep(seen.sites, { target, stages, observed })
+    const checks = finalChecks(run, { plan, observed, sites, readAhead })
+    if (stages.length > 0 || hasAbandonedFiles(observed)) {
+      const { applyStep } = await loadExecutors()
+      const cleanupSites = sitesForStep(seen.cleanupSites, { target, stages, observed })
+      const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched }
+      await applyStep(run, { ...hosts, plan, stages, verify: checks.verify })
+    }
+    run.progress.applied = [...(run.progress.applied ?? []), ...stages]
+    return { run, sites, observed, checks, wasCleanup: stages.length < plan.stages.length }
+  }
+}
+
+/** Checks the cluster after the last step, and then issues any client certificates. Throws Failure. */
+export const verifyAndFinish = async ({ run, sites, observed, checks }: AppliedStep): Promise<void> => {
+  await checks.close()
+  await requireTlsAsAsked(run, sites, observed)
+  await issueClientCertificates(run, sites)
+}
