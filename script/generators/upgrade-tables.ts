@@ -12,16 +12,16 @@ const filled = (page: string, contents: Readonly<Record<string, () => string>>):
   Object.entries(contents).reduce((text, [name, content]) => between(text, name, MADE, content()), page)
 
 /** Regenerates the tables of the upgrade guide from the rules that the action itself uses. */
-export const withUpgradePaths = (page: string): string =>
+export const withUpgradePaths = (page: string): string => filled(page, { paths, fixes })
+
+/** Regenerates the developer page that lists the upgrade rules. */
+export const withUpgradeRules = (page: string): string =>
   between(
-    filled(page, { paths, fixes }),
+    filled(page, { hops, releases, flags }),
     'changes',
     MADE.replace('upgrade-rules', 'known-changes'),
     changes(),
   )
-
-/** Regenerates the developer page that lists the upgrade rules. */
-export const withUpgradeRules = (page: string): string => filled(page, { hops, releases, flags })
 
 const hops = (): string =>
   table(
