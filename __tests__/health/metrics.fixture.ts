@@ -1,4 +1,6 @@
-import { IDS } from '../cluster/answers.fixture.js'
+import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
+import type { MemberSignals } from '../../src/health/signals.js'
+import { IDS, ok } from '../cluster/answers.fixture.js'
 
 export const NOW = 1.8e9
 
@@ -65,4 +67,11 @@ export const metricsText = (figures: Figures = {}): string => {
     `process_open_fds ${all.openFiles}`,
     `process_start_time_seconds ${NOW - all.uptimeSeconds}`,
   ].join('\n')
+}
+
+/** Returns a member's signal after two readings, the second of which has `later` too. */
+export const metricsAfter = (first: Figures, later: Figures = {}): MemberSignals => {
+  const texts = [metricsText(first), metricsText({ ...first, ...later })]
+  const read = parseVitalMetrics(texts, { now: NOW, ...DEFAULT_TIMEOUTS })!
+  return { metrics: ok({ ...read, ...DEFAULT_TIMEOUTS, knowsTimeouts: true, windowMs: 5000 }) }
 }

@@ -119,7 +119,8 @@ const rootCauseAdvice = ({ findings }: HealthVerdict): NextStep => {
   const causes = findings.filter(({ isRootCause }) => isRootCause)
   const firstOf = (member: string) => causes.find(({ members }) => members.includes(member))
   const first = causes.filter(
-    (cause, index) => index === 0 || cause.members.some((member) => firstOf(member) === cause),
+    (cause, index) =>
+      index === 0 || cause.members.length === 0 || cause.members.some((member) => firstOf(member) === cause),
   )
   return joinSteps(first)
 }

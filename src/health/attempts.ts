@@ -3,6 +3,7 @@ import { groupBy } from '../cluster/group-by.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { causeWithEvidence, type HealthFinding } from './finding.js'
+import { rankFindings } from './ranking.js'
 import type { EndpointHealth, HealthVerdict } from './verdict.js'
 
 /** One attempt of a check. Its times are those of `performance.now()`. */
@@ -45,7 +46,7 @@ export const withAttempts = (
   if (!verdict.healthy || !isUnexpected) return whole
   return {
     ...whole,
-    findings: [recoveredFinding(failed, waitedMs), ...verdict.findings],
+    findings: rankFindings([recoveredFinding(failed, waitedMs), ...verdict.findings]),
     rules: [...verdict.rules, { kind: 'recovered', title: 'The first attempt passes', result: 'warning' }],
   }
 }

@@ -1,8 +1,9 @@
 import { describeMixedVersions } from '../cluster/version.js'
 import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
-import { causeWithEvidence } from './finding.js'
+import { causeWithEvidence, isError } from './finding.js'
 import { withLatency } from './latency.js'
 import { stateFromMetricsPorts } from './metrics-port.js'
+import { rankFindings } from './ranking.js'
 import type { Evaluation, RuleInput } from './rule.js'
 import { HEALTH_RULES } from './rules.js'
 import { membershipNotes } from './rules/membership.js'
@@ -21,8 +22,8 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   })
   const found = results.flatMap((result) => result.findings)
   const gaps = results.flatMap((result) => result.gaps)
-  const errors = found.filter(({ severity }) => severity === 'error')
-  const findings = [...found, ...uncheckedWarnings(gaps, errors)]
+  const findings = rankFindings([...found, ...uncheckedWarnings(gaps, found.filter(isError))])
+  const errors = findings.filter(isError)
   const unchecked = gaps.map(({ unexpected, ...gap }): Unchecked =>
     unexpected ? { ...gap, isUnexpected: true } : gap,
   )
@@ -69,7 +70,7 @@ const ruleInput = (signals: HealthSignals): RuleInput => {
 }
 
 const ruleOutcome = (kind: string, { findings, gaps }: Evaluation): RuleResult['result'] => {
-  if (findings.some(({ severity }) => severity === 'error')) return 'error'
+  if (findings.some(isError)) return 'error'
   if (findings.length > 0) return 'warning'
   return gaps.some((gap) => gap.kind === kind) ? 'not checked' : 'passed'
 }

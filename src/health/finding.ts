@@ -13,17 +13,29 @@ export interface HealthStep extends NextStep {
   readonly nextInDiagnosis?: string | undefined
 }
 
+/** The findings that a cause accounts for. */
+export interface Symptoms {
+  readonly kinds: readonly HealthKind[]
+  /** Default: the members of the cause. Empty for the whole cluster. */
+  readonly members?: readonly string[]
+}
+
 export interface HealthFinding extends ReportedFinding, Omit<HealthStep, 'next'> {
   readonly kind: HealthKind
   readonly symptom?: Symptom
   /** The name of the alarm, if `kind` is `alarm`. */
   readonly alarm?: string
+  readonly explains?: Symptoms
+  /** Set by `rankFindings` on a symptom, whose next step is then that of this cause. */
+  readonly rootCause?: { readonly kind: HealthKind }
 }
 
 export const withoutUnreportedFields = (finding: HealthFinding): HealthFinding => {
-  const { nextRun, fixFirst, nextInDiagnosis, symptom, alarm, ...reported } = finding
+  const { nextRun, fixFirst, nextInDiagnosis, symptom, alarm, explains, ...reported } = finding
   return reported
 }
+
+export const isError = ({ severity }: ReportedFinding): boolean => severity === 'error'
 
 export const causeWithEvidence = ({ cause, evidence }: ReportedFinding): string =>
   evidence ? `${cause} (${evidence})` : cause

@@ -22,6 +22,7 @@ export type HealthKind =
   | 'latency'
   | 'leader'
   | 'leader-changes'
+  | 'maintenance'
   | 'members'
   | 'no-tls'
   | 'peer-link'

@@ -6,11 +6,13 @@ import { REACHABLE_CLIENT_PORTS } from './rules/client-port.js'
 import { CLOCKS_IN_SYNC } from './rules/clocks.js'
 import { DATA_FILES_IN_PLACE } from './rules/data-files.js'
 import { FEW_FREE_PAGES, ROOM_IN_DATABASE } from './rules/database.js'
+import { NOT_DEFRAGMENTING } from './rules/defragmentation.js'
 import { ROOM_ON_DISK } from './rules/disk-space.js'
 import { FREE_DESCRIPTORS } from './rules/file-descriptors.js'
 import { NOT_FROZEN } from './rules/frozen.js'
 import { WITHIN_MAX_LATENCY } from './rules/latency.js'
 import { STABLE_LEADER } from './rules/leader-changes.js'
+import { NO_MAINTENANCE } from './rules/maintenance.js'
 import { RAFT_MEMBERS, MEMBERSHIP } from './rules/membership.js'
 import { PEER_LINKS } from './rules/peer-links.js'
 import { FAST_REQUESTS, PROPOSALS_SUCCEED, REQUESTS_SUCCEED } from './rules/requests.js'
@@ -22,13 +24,14 @@ import { FAST_DISKS } from './rules/slow-disk.js'
 import { FAST_LINKS } from './rules/slow-link.js'
 import { CLUSTER_VERSION, NO_UNFINISHED_RESTORE } from './rules/unfinished.js'
 
-/** Every health rule, the most serious first. Findings are reported in this order. */
+/** Every health rule, the most serious first. Findings keep this order, but follow their causes. */
 export const HEALTH_RULES: readonly HealthRule[] = [
   SAME_DATA,
   RAFT_MEMBERS,
   DATA_FILES_IN_PLACE,
   SERVING,
   NOT_FROZEN,
+  NOT_DEFRAGMENTING,
   ROOM_ON_DISK,
   CERTIFICATE_HAS_ADDRESS,
   VALID_CERTIFICATES,
@@ -57,4 +60,5 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   NO_UNFINISHED_RESTORE,
   SAFE_SETTINGS,
   ADVERTISES_TLS,
+  NO_MAINTENANCE,
 ]

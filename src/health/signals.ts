@@ -3,6 +3,7 @@
  * checked. A signal that is absent was not requested.
  */
 import type { EtcdFlag } from '../cluster/desired.js'
+import type { LockHolder } from '../cluster/lock-holder.js'
 import type { MemberPems } from '../cluster/places.js'
 import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
 import type { ClientPortReach } from '../cluster/status/client-port.js'
@@ -59,6 +60,8 @@ export interface DetailSignals {
   /** The members for which `atOdds` has no evidence. */
   readonly raftUnknown?: readonly string[] | undefined
   readonly links?: readonly PeerReport[] | undefined
+  /** Another run, which holds the cluster's lock. */
+  readonly otherRun?: LockHolder | undefined
   readonly unfinishedRestore?: (NextStep & { readonly why: string }) | undefined
 }
 

@@ -4,19 +4,14 @@
  * (sh/service/lock.sh). A lost lock ends the run like a cancellation.
  */
 import { Readable } from 'node:stream'
+import { describeLockHolder, type LockHolder, type LockInfo } from '../cluster/lock-holder.js'
 import { Failure } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
+import { visibleLine } from '../text.js'
+import { fromBase64 } from './etcdctl.js'
+import { jsonStringField } from './history.js'
 import { describeHost } from './refusal.js'
 import { sh } from './scripts.js'
-
-/** The holder of a lock, as shown to a run that is refused. */
-export interface LockInfo {
-  /** URL of the run, or another name for it. */
-  readonly run: string
-  readonly actor: string
-  /** ISO 8601. */
-  readonly since: string
-}
 
 export interface HeldLock {
   /** Resolves when the lock is released or lost. Nothing may be changed on the host after that. */
@@ -41,6 +36,11 @@ export class LockedByOther extends Failure {}
 /** Interval of the heartbeat. The host releases the lock after four missed beats. */
 const HEARTBEAT_MS = 15_000
 
+const LOCK_FOLDER = '/run'
+
+export const lockFilePath = (serviceName: string, folder = LOCK_FOLDER): string =>
+  `${folder}/etcd-deploy/${serviceName}.lock`
+
 export interface LockRequest {
   readonly serviceName: string
   readonly info: LockInfo
@@ -57,7 +57,7 @@ export interface LockRequest {
  */
 export const holdLock = async (
   session: HostSession,
-  { serviceName, info, heartbeatMs = HEARTBEAT_MS, folder = '/run' }: LockRequest,
+  { serviceName, info, heartbeatMs = HEARTBEAT_MS, folder = LOCK_FOLDER }: LockRequest,
 ): Promise<HeldLock> => {
   const heartbeats = new Readable({ read: () => {} })
   const timer = setInterval(() => heartbeats.push('.'), heartbeatMs)
@@ -103,17 +103,17 @@ const explainLockError = (session: HostSession, serviceName: string, error: unkn
   return new LockedByOther({
     what: 'another run is working on this host',
     where,
-    why: describeHolder(holder[1] ?? ''),
+    why: describeLockHolder(parseLockHolder(holder[1] ?? '')),
     next: 'wait for it to finish, then run again; its lock is released when it ends, at most a minute after it loses its network',
     nextRun: {},
   })
 }
 
-const describeHolder = (coded: string): string => {
-  try {
-    const { run, actor, since } = JSON.parse(Buffer.from(coded, 'base64').toString('utf8')) as LockInfo
-    return `${run}, started by ${actor}, since ${since}`
-  } catch {
-    return 'its lock does not name the run'
-  }
-}
+/** Parses the text of a lock file. */
+export const parseLockHolder = (coded: string): LockHolder =>
+  Object.fromEntries(
+    ['run', 'actor', 'since', 'operation'].flatMap((key) => {
+      const value = visibleLine(jsonStringField(fromBase64(coded), key))
+      return value === '' ? [] : [[key, value]]
+    }),
+  )

@@ -176,6 +176,12 @@ export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
   return runningFactsIn(site, stdout)
 }
 
+/** The paths of the files that show what other runs do on a host. One that is absent is not read. */
+export interface RunFiles {
+  readonly lock?: string
+  readonly turn?: string
+}
+
 /**
  * Like `readRunningFacts`, but the same command also prints the host signals. `paths` are the settings to
  * assume where the member's process does not show them.
@@ -184,6 +190,7 @@ export const queryHostSignals = async (
   site: Site,
   recentSeconds: number,
   paths: readonly EtcdFlag[],
+  { lock = '', turn = '' }: RunFiles,
 ): Promise<{ readonly facts: RunningFacts; readonly stdout: string }> => {
   const found = site.discovery?.process
   const { stdout } = await site.run(
@@ -191,6 +198,8 @@ export const queryHostSignals = async (
       String(recentSeconds),
       String(found?.pid ?? 0),
       found?.container ? 'container' : '',
+      lock,
+      turn,
       ...paths.map(({ name, value }) => `--${name}=${value}`),
     ]),
   )

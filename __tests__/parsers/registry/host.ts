@@ -9,6 +9,7 @@ import { flagsIn } from '../../../src/etcd/settings/settings.js'
 import { Failure } from '../../../src/failure.js'
 import { parseSyncTimes } from '../../../src/host/data.js'
 import { explainExecError } from '../../../src/host/etcdctl.js'
+import { parseLockHolder } from '../../../src/host/lock.js'
 import { parseEnvironment } from '../../../src/host/parse-facts.js'
 import { parseStorage } from '../../../src/host/parse-storage.js'
 import { commandFailure } from '../../../src/host/refusal.js'
@@ -69,6 +70,11 @@ export const HOST: readonly Parser[] = [
       'now\t1798629452\nunit\tActiveState=active\nunit\tNRestarts=2\nunit\tWantedBy=a.target\nrestarts\t2\nmissing\t/a\nread\tfiles',
       'state\t7\tT\ndisk\tdata\trw 4096 100 50 10 5\t/d\nread\tdisks\nlost\twal\t/d/0.wal\t/e/0.wal\nread\tdata\nread\tall',
     ],
+  },
+  {
+    name: 'parseLockHolder',
+    read: (text) => parseLockHolder(Buffer.from(text).toString('base64')),
+    samples: ['{"run":"https://ci/7","actor":"a","since":"2026-11-23T08:00:00Z","operation":"reboot"}'],
   },
   {
     name: 'parseMemberHistory',

@@ -1,6 +1,7 @@
 import { bareHost, canonicalAddress, isIpAddress, isPlainUrl, urlHostname } from '../../cluster/member.js'
 import { certificatesIn } from '../../pki/certificate.js'
 import { certificateDaysLeft, expiryProblem } from '../certificate-expiry.js'
+import { OUTAGE } from '../ranking.js'
 import { type HealthRule, memberRule } from '../rule.js'
 import { expectedGap } from '../signal.js'
 
@@ -24,14 +25,15 @@ export const VALID_CERTIFICATES: HealthRule = memberRule({
       now,
     )
     if (problem === undefined) return []
-    const isRootCause = due.some(
-      ({ signal, health }) => health.down && (certificateDaysLeft([signal], now) ?? 0) < 0,
-    )
+    const expired = due
+      .filter(({ signal, health }) => health.down && (certificateDaysLeft([signal], now) ?? 0) < 0)
+      .map(({ name }) => name)
     const names = due.map(({ name }) => name)
     const scope = due.length < all.length && { evidence: `on ${names.join(', ')}` }
-    return [
-      { severity: isRootCause ? 'error' : 'warning', members: names, ...problem, ...scope, isRootCause },
-    ]
+    const finding = { members: names, ...problem, ...scope }
+    return expired.length > 0
+      ? [{ ...finding, severity: 'error', explains: { ...OUTAGE, members: expired } }]
+      : [{ ...finding, severity: 'warning' }]
   },
 })
 
@@ -53,7 +55,7 @@ export const CERTIFICATE_HAS_ADDRESS: HealthRule = memberRule({
         members: [name],
         cause: `the certificate of ${name} is not valid for its address ${address}`,
         next: 'run the deploy operation with ca-cert and ca-key, which issues a new one',
-        isRootCause: true,
+        explains: OUTAGE,
       }
     }),
 })

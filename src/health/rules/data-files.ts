@@ -2,6 +2,7 @@ import { shell } from '../../advised-command.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type NextStep, runOf } from '../../failure.js'
 import { hostSignal, type LostFile } from '../host-signals.js'
+import { OUTAGE } from '../ranking.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
 
 /** etcd keeps serving from files that it has open, so only its next start would reveal the loss. */
@@ -25,7 +26,7 @@ export const DATA_FILES_IN_PLACE = memberRule({
           cause: `${member.name} is still running, but would not find its ${what} after a restart`,
           evidence: examples.map(describeLostFile).join(', '),
           ...lostFilesAdvice(member, input),
-          isRootCause: true,
+          explains: OUTAGE,
         }
       }),
 })

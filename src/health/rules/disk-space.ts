@@ -4,6 +4,7 @@ import { shortSize } from '../../cluster/sizes.js'
 import { type NextStep, runOf } from '../../failure.js'
 import { count } from '../../text.js'
 import { type DiskSignals, hostSignal } from '../host-signals.js'
+import { OUTAGE } from '../ranking.js'
 import { type CheckedMember, memberRule } from '../rule.js'
 import { hasCrashed } from '../service-state.js'
 
@@ -53,7 +54,7 @@ export const ROOM_ON_DISK = memberRule({
           evidence,
           next: crashed ? `${next}; then run ${shell`systemctl restart ${crashed}`} there` : next,
           nextRun,
-          ...(crashed && { isRootCause: true }),
+          ...(crashed && { explains: OUTAGE }),
         }
       })
     }),

@@ -1,5 +1,6 @@
 import { shell } from '../../advised-command.js'
 import { findingAmong, type MeasuredMember } from '../metrics.js'
+import { OUTAGE } from '../ranking.js'
 import { type HealthRule, memberRule } from '../rule.js'
 import { expectedGap } from '../signal.js'
 import { withCommas } from '../wording.js'
@@ -33,7 +34,7 @@ export const FREE_DESCRIPTORS: HealthRule = memberRule({
     return [
       ...findingAmong(limited.filter(isExhausted), describeDescriptors, (names) => ({
         severity: 'error' as const,
-        isRootCause: true,
+        explains: OUTAGE,
         cause: `no file descriptors are left for new clients on ${names}`,
         next: NEXT,
       })),

@@ -1,6 +1,7 @@
 import { shell } from '../../advised-command.js'
 import { runOf } from '../../failure.js'
 import { hostSignal, type ProcessSignals } from '../host-signals.js'
+import { OUTAGE } from '../ranking.js'
 import { memberRule } from '../rule.js'
 
 export const NOT_FROZEN = memberRule({
@@ -25,7 +26,7 @@ export const NOT_FROZEN = memberRule({
           ? `run the restart operation, or resume the process with ${byHand}`
           : `unpause or restart its container, or resume the process with ${byHand}`,
         nextRun: signal.serviceName ? runOf('restart') : undefined,
-        isRootCause: true,
+        explains: OUTAGE,
       }
     }),
 })

@@ -3,6 +3,7 @@ import { shell } from '../../advised-command.js'
 import { type NextStep, runOf, stepIn } from '../../failure.js'
 import { count } from '../../text.js'
 import { hostSignal, RECENT_RESTART_MINUTES, type ServiceSignals, type BootSignals } from '../host-signals.js'
+import { OUTAGE } from '../ranking.js'
 import { memberRule, type RuleInput } from '../rule.js'
 import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '../service-state.js'
 
@@ -23,7 +24,7 @@ export const SERVICE_RUNNING = memberRule({
         members: [name],
         cause: stoppedCause(name, service),
         ...(stepIn(input.unfinishedRestore ?? {}) ?? stoppedAdvice(name, service, input)),
-        isRootCause: true,
+        explains: OUTAGE,
       })),
 })
 
@@ -101,7 +102,7 @@ export const NO_RECENT_RESTARTS = memberRule({
           ...(health.down &&
             !hasCrashed(service) &&
             health.memberId === '' && {
-              isRootCause: true,
+              explains: OUTAGE,
               next: `check ${journals} on ${name}; if its data is lost, the plan operation shows how to recover`,
               nextRun: runOf('plan'),
             }),

@@ -2,6 +2,7 @@ import { type Latency, RECOMMENDED_MS, SLOW_MS } from '../../cluster/status/diag
 import { deadLinks } from '../../cluster/status/peer-links.js'
 import { formatAge } from '../../time/format.js'
 import { findingAmong, isFrequent, type MeasuredMember, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
+import { OUTAGE } from '../ranking.js'
 import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
 import { expectedGap } from '../signal.js'
 import type { MetricsSignal } from '../signals.js'
@@ -40,7 +41,7 @@ export const FAST_DISKS: HealthRule = memberRule({
         (one) => slowDiskEvidence(one, input),
         (names, ill) => ({
           ...(isOutage
-            ? ({ severity: 'error', isRootCause: true } as const)
+            ? ({ severity: 'error', explains: OUTAGE } as const)
             : ({ severity: 'warning' } as const)),
           cause: `the disk of ${names} ${ill.some((one) => hangs(one, input) || slowSyncsNow(one.signal)) ? 'is' : 'has been'} too slow`,
           next: adviceOnSlowDisks(ill, members, input),

@@ -1,6 +1,8 @@
 /** Reads and parses the rows of host/sh/inspect/host-signals.sh. */
 import type { EtcdFlag } from '../../cluster/desired.js'
+import type { LockHolder } from '../../cluster/lock-holder.js'
 import { walFolder } from '../../cluster/places.js'
+import type { TurnMarker } from '../../cluster/roll/turn.js'
 import { exitReasonInJournal } from '../../etcd/exit-reason.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import {
@@ -13,18 +15,30 @@ import {
 } from '../../health/host-signals.js'
 import { expectedGap, knownSignal, unexpectedGap } from '../../health/signal.js'
 import { fromBase64 } from '../../host/etcdctl.js'
-import { queryHostSignals, type RunningFacts } from '../../host/network.js'
+import { parseLockHolder } from '../../host/lock.js'
+import { queryHostSignals, type RunFiles, type RunningFacts } from '../../host/network.js'
 import { parseServiceState } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
+import { parseTurnMarkers } from '../../host/turn-marker.js'
 import { splitOnce } from '../../text.js'
 
+export interface InspectedHost extends RunningFacts {
+  readonly signals: HostSignals
+  /** Absent unless a live run holds the lock. */
+  readonly lockHolder?: LockHolder
+  readonly turns: readonly TurnMarker[]
+}
+
 /** Reads a member's running facts and host signals with one command. Throws Failure. */
-export const inspectMemberHost = async (
-  site: Site,
-): Promise<RunningFacts & { readonly signals: HostSignals }> => {
+export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promise<InspectedHost> => {
   const { layout, discovery } = site
   const sentMs = Date.now()
-  const { facts, stdout } = await queryHostSignals(site, RECENT_RESTART_MINUTES * 60, expectedPaths(site))
+  const { facts, stdout } = await queryHostSignals(
+    site,
+    RECENT_RESTART_MINUTES * 60,
+    expectedPaths(site),
+    files,
+  )
   const settings = runningSettings({ ...facts, config: discovery?.config })
   const signals = parseHostSignals(stdout, {
     serviceName: layout.serviceName.startsWith('pid:') ? undefined : layout.serviceName,
@@ -34,7 +48,10 @@ export const inspectMemberHost = async (
     sentMs,
     gotMs: Date.now(),
   })
-  return { ...facts, signals }
+  const rows = signalRows(stdout)
+  const [holder] = rows('locked')
+  const turns = parseTurnMarkers(site.member, rows('turn'))
+  return { ...facts, signals, turns, ...(holder && { lockHolder: parseLockHolder(holder[0] ?? '') }) }
 }
 
 /** Only paths are taken from a config file, because its other settings may be secret. */
@@ -58,11 +75,15 @@ export interface HostSignalContext {
 /** Returns the fields of all rows with a key. */
 type SignalRows = (key: string) => readonly (readonly string[])[]
 
+const signalRows = (text: string): SignalRows => {
+  const lines = text.split('\n').map((line) => line.split('\t'))
+  return (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1))
+}
+
 const DISK_TIMED_OUT = unexpectedGap('the disk did not respond in time')
 
 export const parseHostSignals = (text: string, context: HostSignalContext): HostSignals => {
-  const lines = text.split('\n').map((line) => line.split('\t'))
-  const rows: SignalRows = (key) => lines.filter(([first]) => first === key).map((row) => row.slice(1))
+  const rows = signalRows(text)
   const service = serviceInRows(rows, context)
   const unknownPaths = context.hasUnknownPaths && expectedGap("etcd's data-dir setting could not be read")
   return {

@@ -7,7 +7,8 @@ import {
   worksWithOldMembers,
   healthNextStep,
 } from '../../health/advice.js'
-import { causeWithEvidence, findingMessage } from '../../health/finding.js'
+import { causeWithEvidence, findingMessage, isError } from '../../health/finding.js'
+import { isDisruptedByRun, isDueToMaintenance } from '../../health/rules/maintenance.js'
 import { describeEndpoint, type HealthVerdict, problemTexts } from '../../health/verdict.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
@@ -26,12 +27,16 @@ export const unhealthyFailure = (
   const what = isIncomplete ? 'the health check is incomplete' : 'the cluster is not healthy'
   const isOld = worksWithOldMembers(verdict)
   const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs
-  const causes = problemTexts(distinctProblems(problems))
+  const causes = [
+    // A warning is not among the problems, but can be their cause.
+    ...verdict.findings.filter((one) => one.isRootCause && !isError(one)).map(causeWithEvidence),
+    ...problemTexts(distinctProblems(problems)),
+  ]
   const failure = new Failure({
     // Waiting heals neither different data nor an outdated membership.
     what:
       divergence === undefined && !isOld && hasWaited
-        ? `${what} after ${formatDuration(desired.health.timeoutMs)}`
+        ? `${what} after ${formatDuration(desired.health.timeoutMs)} (health-timeout)`
         : what,
     why: causes.join('; '),
     causes,
@@ -44,7 +49,8 @@ export const unhealthyFailure = (
           : healthyCount,
     ...healthNextStep(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
     kinds: kindsOf(problems),
-    member: memberToBlame(verdict),
+    // Naming a member adds its journal and the advice to start it.
+    member: isDisruptedByRun(verdict) ? undefined : memberToBlame(verdict),
   })
   const [found, expected] = [verdict.clusterId, desired.health.expectClusterId]
   if (found && expected && found !== expected) {
@@ -72,9 +78,9 @@ const namedHosts = ({ endpoints }: HealthVerdict): readonly NamedHost[] =>
       .map((where) => ({ where, name, address }))
   })
 
-/** Throws Failure if `fail-on` is `warning` and a health rule has warned. */
+/** Throws Failure if `fail-on` is `warning` and a health rule has warned of more than maintenance. */
 export const enforceFailOn = ({ inputs: { desired }, progress }: Run): void => {
-  const findings = progress.verdict?.findings ?? []
+  const findings = (progress.verdict?.findings ?? []).filter((one) => !isDueToMaintenance(one))
   if (!desired.health.failsOnWarning || findings.length === 0) return
   throw new Failure({
     what: `the health check has ${count(findings.length, 'warning')}`,

@@ -24,7 +24,8 @@ export interface HostCollector extends Collector {
  * With `windowMs`, it watches the metrics for that long even if the cluster looks healthy.
  */
 export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: number): HostCollector => {
-  let running = inspectRunningMembers(run, sites)
+  const atStart = inspectRunningMembers(run, sites)
+  let running = atStart
   let finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
     isStopped: () => isClusterStopped(run, sites),
@@ -33,14 +34,16 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
         running = inspectRunningMembers(run, sites)
         finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
       }
-      const [{ members }, raft, unfinishedRestore] = await Promise.all([
+      const [{ members, otherRun }, raft, unfinishedRestore] = await Promise.all([
         running,
         findRaftMismatches(verdict, sites),
         running.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
       ])
       const ports = await finishSurvey(verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name)))
       const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }))
-      return { members: withPorts, ...raft, unfinishedRestore }
+      // A run that has ended since the start explains failed attempts, but no error that remains.
+      const ended = verdict.healthy ? (await atStart).otherRun : undefined
+      return { members: withPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? ended }
     },
   })
   return {

@@ -1,5 +1,6 @@
 import { Failure } from '../../failure.js'
 import { cannotBeJudged } from '../../health/advice.js'
+import { isDisruptedByRun } from '../../health/rules/maintenance.js'
 import type { Site } from '../../host/site.js'
 import type { Run } from '../run.js'
 
@@ -17,7 +18,7 @@ export const withLostQuorumAdvice = async (
   } catch (error) {
     const { verdict } = run.progress
     const serves = !verdict || cannotBeJudged(verdict) || verdict.endpoints.some(({ healthy }) => healthy)
-    if (run.signal.aborted || !(error instanceof Failure) || serves) throw error
+    if (run.signal.aborted || !(error instanceof Failure) || serves || isDisruptedByRun(verdict)) throw error
     // The advice needs the members' data, which is not read at found places.
     if (sites.some(({ discovery }) => discovery)) throw error
     const { lostQuorumAdvice } = await import(/* webpackChunkName: "planner" */ './recovery-advice.js')

@@ -1,6 +1,8 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
+import type { LockHolder } from '../../cluster/lock-holder.js'
 import type { Discovery, MemberPems } from '../../cluster/places.js'
+import { waitsForHook } from '../../cluster/roll/turn.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { timeoutsInSettings } from '../../etcd/api/vital-signs.js'
 import { judgeInForce, servesClientsWithTls, misadvertisedUrls } from '../../etcd/settings/in-force.js'
@@ -9,13 +11,14 @@ import { knownSettings } from '../../etcd/settings/settings.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import { errorClause } from '../../failure.js'
 import { certificateDaysLeft, hasUnloadedCa } from '../../health/certificate-expiry.js'
-import type { HostSignals } from '../../health/host-signals.js'
 import { expectedGap, type Gap, knownSignal, unexpectedGap } from '../../health/signal.js'
 import type { MemberSignals } from '../../health/signals.js'
 import type { MemberReading } from '../../health/status.js'
-import type { RunningFacts } from '../../host/network.js'
+import { lockFilePath } from '../../host/lock.js'
+import type { RunFiles } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
-import { inspectMemberHost } from '../../observe/health/host-signals.js'
+import { turnMarkerPath } from '../../host/turn-marker.js'
+import { type InspectedHost, inspectMemberHost } from '../../observe/health/host-signals.js'
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
 import { riskWarnings } from '../../plan/warnings/risks.js'
 import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weak-settings.js'
@@ -30,11 +33,13 @@ export interface Running {
   readonly readings: readonly MemberReading[]
   /** False if every host has said that it has no record of an unfinished restore. */
   readonly mayBeRestoring: boolean
+  /** Another run, which holds the lock on one of the hosts. */
+  readonly otherRun: LockHolder | undefined
 }
 
 const runningWarnings = (
   desired: Desired,
-  host: RunningFacts & { readonly signals: HostSignals },
+  host: InspectedHost,
   discovery: Discovery | undefined,
 ): readonly string[] => {
   const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer]
@@ -54,10 +59,15 @@ const runningWarnings = (
     ),
     ...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
     ...(host.switchTimer && desired.operation !== 'deploy' ? [unprovenSwitchWarning(host.switchTimer)] : []),
+    // While a run holds the lock, the turn may be in progress.
+    ...(!host.lockHolder && host.turns.some(waitsForHook) ? [MAY_BE_DRAINED] : []),
   ]
   const risks = riskWarnings(desired, { ...host, config }, !isOurs)
   return [...risks.map((text) => text.replace(`${host.member}: `, '')), ...weaknesses]
 }
+
+const MAY_BE_DRAINED =
+  'it may still be drained, because after-member has not succeeded since an earlier run began its turn; repeat that run with the hook, or with the command true as after-member if the member is back in service'
 
 const forcedStartWarning = (source: string): string =>
   `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`
@@ -67,15 +77,20 @@ const hostGaps = (gap: Gap): MemberSignals => ({ certificates: gap, settingRisks
 /** The signals of a member in a mode that does not read hosts. */
 export const withoutHostSignals = (reason: string): MemberSignals => hostGaps(expectedGap(reason))
 
+const filesOfOtherRuns = (desired: Desired, { discovery, layout }: Site): RunFiles => ({
+  lock: lockFilePath(discovery?.serviceName ?? desired.layout.serviceName),
+  turn: turnMarkerPath(layout.serviceName, {}),
+})
+
 /** Reads the signals that need root on a member's host. Never rejects. */
 export const inspectRunningMembers = async (
-  { inputs: { desired }, startedAt }: Run,
+  { inputs: { desired }, startedAt, locks }: Run,
   sites: readonly Site[],
 ): Promise<Running> => {
   const reasons = new Map<string, string>()
   const replies = await Promise.all(
     sites.map((site) =>
-      inspectMemberHost(site).then(
+      inspectMemberHost(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}).then(
         (host) => ({
           ...host,
           pems: site.discovery?.pems ?? host.pems,
@@ -107,6 +122,7 @@ export const inspectRunningMembers = async (
     certificates: hosts.map(({ pems }) => pems),
     requestMs: requestTimeoutMs(desired, hosts),
     mayBeRestoring: reasons.size > 0 || hosts.some(({ isRestoring }) => isRestoring),
+    otherRun: hosts.find(({ lockHolder }) => lockHolder)?.lockHolder,
     readings: hosts.map(({ member, pems, settings }) => ({
       of: member,
       certificateDaysLeft: certificateDaysLeft([pems], startedAt),

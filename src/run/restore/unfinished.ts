@@ -5,6 +5,7 @@ import {
   type RestoreRecord,
 } from '../../cluster/data/restore-record.js'
 import { Failure, type NextStep } from '../../failure.js'
+import { isDisruptedByRun } from '../../health/rules/maintenance.js'
 import { readUnfinishedRestores } from '../../host/restore.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Run } from '../run.js'
@@ -30,11 +31,13 @@ const unfinishedRestoreAdvice = (records: readonly RestoreRecord[]) => ({
  * another cluster's, and only adds a note.
  */
 export const explainUnfinishedRestore = async (
-  { inputs, signal }: Run,
+  { inputs, signal, progress }: Run,
   sessions: readonly HostSession[],
   error: unknown,
 ): Promise<unknown> => {
   if (signal.aborted || !(error instanceof Failure)) return error
+  // The restore may still be running.
+  if (isDisruptedByRun(progress.verdict)) return error
   const records = await readUnfinishedRecordsOfHosts(sessions)
   if (records.length === 0) return error
   const { why, next, advice } = unfinishedRestoreAdvice(records)

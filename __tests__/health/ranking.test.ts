@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest'
+import { healthAdvice } from '../../src/health/advice.js'
+import { attemptOf, withAttempts } from '../../src/health/attempts.js'
+import type { HostSignals } from '../../src/health/host-signals.js'
+import type { MemberSignals } from '../../src/health/signals.js'
+import type { HealthVerdict } from '../../src/health/verdict.js'
+import { enforceFailOn, unhealthyFailure } from '../../src/run/health/failure.js'
+import { withLostQuorumAdvice } from '../../src/run/health/lost-quorum.js'
+import { failed, good, nameOf, ok, unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
+import { healthRun } from '../run/health-run.fixture.js'
+import { metricsAfter } from './metrics.fixture.js'
+import { verdictOn } from './signals.fixture.js'
+
+const DOWN = withEndpoint(1, (answers) => unhealthy(answers, 'context deadline exceeded'))
+const ALL_DOWN = { ...good, endpoints: good.endpoints.map((one) => unhealthy(one, 'timeout')) }
+
+const hostWith = (signals: object): MemberSignals => {
+  const parts = ['service', 'restarts', 'boot', 'process', 'lostFiles', 'disks', 'clock']
+  const unread = Object.fromEntries(parts.map((part) => [part, failed('unread')]))
+  return { host: ok({ ...unread, ...signals } as unknown as HostSignals) }
+}
+const STOPPED = hostWith({
+  service: ok({ name: 'etcd', loadState: 'loaded', activeState: 'inactive', subState: 'dead', result: '' }),
+})
+const FROZEN = hostWith({ process: ok({ pid: 7, serviceName: 'etcd', frozen: { by: 'signal' } }) })
+
+const kindsIn = ({ findings }: HealthVerdict) => findings.map(({ kind }) => kind)
+const stepsIn = ({ findings }: HealthVerdict) => [...new Set(findings.map(({ next }) => next))]
+const adviceOn = (verdict: HealthVerdict) => healthAdvice(verdict, { askedFrom: 'hosts' })
+
+describe('a cause', () => {
+  it('comes before its symptoms, which take its next step', () => {
+    const verdict = verdictOn({ members: [{}, STOPPED] }, DOWN)
+    expect(kindsIn(verdict)).toEqual(['stopped', 'down'])
+    expect(stepsIn(verdict)).toEqual([`run systemctl start etcd on ${nameOf(1)}`])
+    expect(verdict.problems.map(({ kind }) => kind)).toEqual(['stopped', 'down'])
+  })
+
+  it('does not explain the outage of another member', () => {
+    const { findings } = verdictOn({ members: [{}, STOPPED] }, ALL_DOWN)
+    const explained = findings.filter(({ rootCause }) => rootCause)
+    expect(explained).toMatchObject([{ kind: 'down', members: [nameOf(1)] }])
+  })
+})
+
+describe('a defragmentation', () => {
+  it('is named as the reason why a member is down and slow, with the advice to wait', () => {
+    const verdict = verdictOn(
+      { members: [{}, metricsAfter({ defragmenting: 1 }, { slowApplies: 50 })] },
+      DOWN,
+    )
+    expect(verdict.findings).toMatchObject([
+      { kind: 'down', members: [nameOf(1)], cause: expect.stringContaining('is being defragmented') },
+      { kind: 'slow-requests' },
+    ])
+    expect(stepsIn(verdict)).toEqual([adviceOn(verdict)])
+    expect(adviceOn(verdict)).toContain('do not restart the member')
+  })
+
+  it('is no finding while the member serves', () => {
+    expect(kindsIn(verdictOn({ members: [{}, metricsAfter({ defragmenting: 1 })] }))).toEqual([])
+  })
+})
+
+describe("another run's lock", () => {
+  const otherRun = {
+    run: 'https://ci/7',
+    actor: 'octocat',
+    since: '2026-11-23T08:00:00Z',
+    operation: 'reboot',
+  }
+  const WAIT = 'let that run finish without changing anything by hand, and then check again'
+  const failOnWarning = (verdict: HealthVerdict) => () => {
+    const run = healthRun({ 'fail-on': 'warning' })
+    run.progress.verdict = verdict
+    enforceFailOn(run)
+  }
+
+  it('is the warning maintenance on a healthy cluster', () => {
+    expect(verdictOn({ otherRun })).toMatchObject({
+      healthy: true,
+      findings: [
+        {
+          kind: 'maintenance',
+          severity: 'warning',
+          members: [],
+          evidence: 'reboot in https://ci/7, started by octocat, since 2026-11-23T08:00:00Z',
+        },
+      ],
+    })
+  })
+
+  it('leads the failure of a check that finds a stopped member, and advises no repair', () => {
+    const verdict = verdictOn({ otherRun, members: [{}, STOPPED] }, DOWN)
+    expect([verdict.healthy, kindsIn(verdict), stepsIn(verdict)]).toEqual([
+      false,
+      ['maintenance', 'stopped', 'down'],
+      [WAIT],
+    ])
+    expect(unhealthyFailure(healthRun({}), verdict, 0).facts).toMatchObject({
+      why: expect.stringMatching(/^another run of etcd-deploy .*reboot.* is stopped/),
+      next: WAIT,
+      member: undefined,
+    })
+  })
+
+  it('keeps a check without a quorum from advising a recovery', async () => {
+    const run = healthRun({})
+    const verdict = (run.progress.verdict = verdictOn({ otherRun }, ALL_DOWN))
+    const failure = unhealthyFailure(run, verdict, 0)
+    await expect(withLostQuorumAdvice(run, [], () => Promise.reject(failure))).rejects.toBe(failure)
+  })
+
+  it('does not explain an outage if that run is a backup', () => {
+    const verdict = verdictOn(
+      { otherRun: { ...otherRun, operation: 'backup' }, members: [{}, STOPPED] },
+      DOWN,
+    )
+    expect(kindsIn(verdict)).toEqual(['stopped', 'down', 'maintenance'])
+    expect(adviceOn(verdict)).toBe(`run systemctl start etcd on ${nameOf(1)}`)
+  })
+
+  it('does not hide a cause that no run brings about', () => {
+    const verdict = verdictOn({ otherRun, members: [{}, FROZEN] }, DOWN)
+    expect(kindsIn(verdict)).toEqual(['frozen', 'down', 'maintenance'])
+    expect(adviceOn(verdict)).toMatch(/resume the process.*let that run finish/)
+  })
+
+  it('and the warnings that it explains pass with fail-on: warning, but other warnings fail', () => {
+    const upgrading = withStatus(0, { storageVersion: '3.5.0' })
+    const attempts = [attemptOf(0, 1, verdictOn({}, DOWN)), attemptOf(2, 3, verdictOn({}))]
+    const verdict = withAttempts(verdictOn({ otherRun }, upgrading), attempts, false)
+    expect(kindsIn(verdict)).toEqual(['maintenance', 'recovered', 'cluster-version'])
+    expect(stepsIn(verdict)).toEqual([WAIT])
+    expect(failOnWarning(verdict)).not.toThrow()
+    expect(failOnWarning(verdictOn({ otherRun, members: [{ settingRisks: ok(['a risk']) }] }))).toThrow(
+      'has 1 warning',
+    )
+  })
+})
+
+it('a check that fails after its wait names the input health-timeout', () => {
+  expect(unhealthyFailure(healthRun({ 'health-timeout': '5s' }), verdictOn({}, DOWN), 5000).facts.what).toBe(
+    'the cluster is not healthy after 5.0 s (health-timeout)',
+  )
+})

@@ -1,0 +1,18 @@
+/** The run that holds a lock, as the lock file records it. */
+export interface LockInfo {
+  /** URL of the run, or another name for it. */
+  readonly run: string
+  readonly actor: string
+  /** ISO 8601. */
+  readonly since: string
+  /** Absent in the locks of version 1.1.0 and earlier. */
+  readonly operation?: string
+}
+
+/** Empty if the lock file is damaged. */
+export type LockHolder = Partial<LockInfo>
+
+export const describeLockHolder = ({ run, actor, since, operation }: LockHolder): string =>
+  run && actor && since
+    ? `${operation ? `${operation} in ` : ''}${run}, started by ${actor}, since ${since}`
+    : 'its lock does not name the run'

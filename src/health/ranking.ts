@@ -1,0 +1,52 @@
+/** Puts each cause above its symptoms. A rule only declares what its finding `explains`. */
+import type { HealthFinding, Symptoms } from './finding.js'
+
+/** What other rules find on a member that cannot serve. */
+export const OUTAGE: Symptoms = {
+  kinds: [
+    'down',
+    'tls',
+    'status',
+    'latency',
+    'leader',
+    'peer-link',
+    'slow-requests',
+    'failed-proposals',
+    'failed-requests',
+  ],
+}
+
+const explains = (cause: HealthFinding, symptom: HealthFinding): boolean => {
+  if (cause === symptom || !cause.explains?.kinds.includes(symptom.kind)) return false
+  const { members = cause.members } = cause.explains
+  return (
+    members.length === 0 ||
+    (symptom.members.length > 0 && symptom.members.every((member) => members.includes(member)))
+  )
+}
+
+/**
+ * Moves each cause in front of its symptoms, and gives them its next step. `all` have the most serious first,
+ * which decides between two causes. A symptom stays, because alerts match its kind, unless its cause has that
+ * kind too.
+ */
+export const rankFindings = (all: readonly HealthFinding[]): readonly HealthFinding[] => {
+  const findings = all.filter((one) => !all.some((cause) => cause.kind === one.kind && explains(cause, one)))
+  const withCauses = (finding: HealthFinding, seen: readonly HealthFinding[] = []): HealthFinding[] => {
+    const cause = findings.find((one) => !seen.includes(one) && explains(one, finding))
+    return [...(cause ? withCauses(cause, [...seen, finding]) : []), finding]
+  }
+  return [...new Set(findings.flatMap((finding) => withCauses(finding)))].map((finding) => {
+    const root = withCauses(finding)[0]!
+    if (root !== finding) return asSymptomOf(root, finding)
+    const isRootCause =
+      finding.explains !== undefined &&
+      findings.some((one) => one.severity === 'error' && (one === finding || explains(finding, one)))
+    return isRootCause ? { ...finding, isRootCause } : finding
+  })
+}
+
+const asSymptomOf = (
+  { kind, next, nextRun, fixFirst, nextInDiagnosis }: HealthFinding,
+  symptom: HealthFinding,
+): HealthFinding => ({ ...symptom, next, nextRun, fixFirst, nextInDiagnosis, rootCause: { kind } })

@@ -1,0 +1,21 @@
+import { OUTAGE } from '../ranking.js'
+import { memberRule } from '../rule.js'
+import { describeEndpoint } from '../verdict.js'
+
+/** Only explains an outage. etcd blocks all reads and writes of a member while it rewrites the database. */
+export const NOT_DEFRAGMENTING = memberRule({
+  kind: 'down',
+  title: 'No defragmentation blocks a member',
+  subject: 'defragmentations',
+  signal: ({ health, metrics }) => (health.down && metrics?.ok ? metrics : undefined),
+  evaluate: (members) =>
+    members
+      .filter(({ signal }) => signal.isDefragmenting)
+      .map(({ name, health }) => ({
+        severity: 'error',
+        members: [name],
+        cause: `${describeEndpoint(health)} is being defragmented, and serves no requests until that ends`,
+        next: 'wait for the defragmentation, and do not restart the member; if planned ones take this long, raise health-timeout',
+        explains: OUTAGE,
+      })),
+})

@@ -1,0 +1,56 @@
+import { describeLockHolder } from '../../cluster/lock-holder.js'
+import type { HealthFinding, Symptoms } from '../finding.js'
+import { OUTAGE } from '../ranking.js'
+import { clusterRule } from '../rule.js'
+import { knownSignal } from '../signal.js'
+import type { HealthVerdict } from '../verdict.js'
+
+/** What a run causes by taking members out of service. Damage, such as an alarm, is never part of that. */
+const DISRUPTION: Symptoms = {
+  kinds: [
+    ...OUTAGE.kinds,
+    'stopped',
+    'unread',
+    'term',
+    'members',
+    'recovered',
+    'unchecked',
+    'client-port',
+    'leader-changes',
+    'cluster-version',
+    'restore-unfinished',
+  ],
+}
+
+/** These lock the cluster, but leave every member in service. */
+const UNDISRUPTIVE = ['backup', 'restore-keys']
+
+export const NO_MAINTENANCE = clusterRule({
+  kind: 'maintenance',
+  title: 'No other run is working on the cluster',
+  subject: 'other runs',
+  signal: ({ otherRun }) => otherRun && knownSignal(otherRun),
+  evaluate: (holder) => [
+    {
+      kind: 'maintenance',
+      severity: 'warning',
+      members: [],
+      cause: 'another run of etcd-deploy has locked the cluster for maintenance',
+      evidence: describeLockHolder(holder),
+      next: 'let that run finish without changing anything by hand, and then check again',
+      ...(!UNDISRUPTIVE.includes(holder.operation ?? '') && { explains: DISRUPTION }),
+    },
+  ],
+})
+
+export const isDueToMaintenance = (finding: HealthFinding): boolean =>
+  (finding.rootCause ?? finding).kind === 'maintenance'
+
+/** Checks whether another run holds the lock, and explains every error that the check has found. */
+export const isOnlyMaintenance = ({ findings }: Pick<HealthVerdict, 'findings'>): boolean =>
+  findings.some(isDueToMaintenance) &&
+  findings.every((finding) => finding.severity !== 'error' || isDueToMaintenance(finding))
+
+/** Checks whether another run is a reason for a failed check, so that nobody should repair anything yet. */
+export const isDisruptedByRun = (verdict: HealthVerdict | undefined): boolean =>
+  verdict?.findings.some(({ kind, isRootCause }) => kind === 'maintenance' && isRootCause) === true
