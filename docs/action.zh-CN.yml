@@ -66,6 +66,8 @@ inputs:
   ssh-proxy-command: >-
     在 runner 上执行的命令，以其标准输入和标准输出作为 SSH 连接，与 OpenSSH 的 ProxyCommand 相同，适用于 AWS SSM、Google IAP、cloudflared 等。`%h`
     为主机，`%p` 为端口，`%r` 为 SSH 用户，`%%` 为百分号。设置了 `ssh-jump` 时，用它连接第一台跳板机。
+  wait-for-hosts: >-
+    主机无法连接或仍在启动时，首次连接最多重试多久，例如在 `terraform apply` 之后设为 `5m`。密钥被拒绝或主机公钥不符时不会重试。默认值：`0s`。
 
   # 证书
   ca-cert: >-

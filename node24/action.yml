@@ -95,6 +95,10 @@ inputs:
       Command that carries the SSH connection over its stdin and stdout, like OpenSSH's ProxyCommand. It runs on the
       runner. Use it for tunnels such as AWS SSM, Google IAP or cloudflared. `%h` expands to the host, `%p` to the port,
       `%r` to the SSH user and `%%` to a percent sign. With `ssh-jump`, the command connects to the first jump host.
+  wait-for-hosts:
+    description: >-
+      How long to retry the first connection while a host is unreachable or still booting, such as `5m` after
+      `terraform apply`. A rejected key or a wrong host key is never retried. Default: `0s`.
 
   # Certificates
   ca-cert:

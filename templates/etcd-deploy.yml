@@ -92,6 +92,10 @@ spec:
         port, `%r` to the SSH user and `%%` to a percent sign. With `ssh-jump`, the command connects to the first jump
         host.
       default: ""
+    wait-for-hosts:
+      description: "How long to retry the first connection while a host is unreachable or still booting, such as `5m` after
+        `terraform apply`. A rejected key or a wrong host key is never retried. Default: `0s`."
+      default: ""
     ca-sign-command:
       description: Command that signs certificates in place of `ca-key`, for an external CA such as Vault, step-ca or AWS
         Private CA. It runs on the runner, reads a PEM certificate request from stdin, and must print the PEM
@@ -449,6 +453,7 @@ spec:
     ETCD_DEPLOY_SSH_HOST_KEY_CHECKING: '$[[ inputs.ssh-host-key-checking ]]'
     ETCD_DEPLOY_SSH_JUMP: '$[[ inputs.ssh-jump ]]'
     ETCD_DEPLOY_SSH_PROXY_COMMAND: { value: '$[[ inputs.ssh-proxy-command ]]', expand: false }
+    ETCD_DEPLOY_WAIT_FOR_HOSTS: '$[[ inputs.wait-for-hosts ]]'
     ETCD_DEPLOY_CA_SIGN_COMMAND: { value: '$[[ inputs.ca-sign-command ]]', expand: false }
     ETCD_DEPLOY_CA_ROTATION: '$[[ inputs.ca-rotation ]]'
     ETCD_DEPLOY_ETCD_USER: '$[[ inputs.etcd-user ]]'

@@ -19,7 +19,7 @@ const first = (number: number, seed = 'a', only: readonly string[] = []): readon
 const UNCHANGED = {
   'say how hosts are reached, or where files come from':
     'cluster config reports endpoints ssh-user ssh-port ssh-private-key ssh-passphrase sudo-password ssh-certificate ssh-known-hosts ssh-host-key-checking ssh-jump ' +
-    'ssh-proxy-command ca-sign-command client-cert client-key etcd-user etcd-password download-base-url archive archive-sha256',
+    'ssh-proxy-command wait-for-hosts ca-sign-command client-cert client-key etcd-user etcd-password download-base-url archive archive-sha256',
   'are about one run, and stay on no host':
     'operation allow-even-members expect-cluster-id client-certificates move-data health-timeout max-latency fail-on commit-probe max-fsync ' +
     'allow-downtime allow-downgrade soak max-write-gap canary before-member after-member reboot-when reboot-timeout expect-plan snapshot snapshot-dir snapshot-keep ' +

@@ -239,6 +239,8 @@ export interface Inputs {
   readonly keyring?: Keyring
   /** Command lines for the runner, which are in no plan and in no report. */
   readonly commands: Commands
+  /** How long the first connection waits for hosts that are unreachable or still booting. */
+  readonly waitForHostsMs: number
   /** The CA with its key. Absent if `ca-key` is not set. */
   readonly authority?: Authority
   /** The CA that `ca-sign-command` signs for; absent without it. */
@@ -308,7 +310,8 @@ const readOptionalSettings = (
 const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: Date) => {
   const ssh = readSsh(form, defaults, needs)
   checkSshCertificate(form, now)
-  return { ssh, sshProxy: readProxyCommand(form, ssh?.jumps ?? [], needs.targets) }
+  const sshProxy = readProxyCommand(form, ssh?.jumps ?? [], needs.targets)
+  return { ssh, sshProxy, waitMs: form.ask('wait-for-hosts', durationUpTo(HOUR_MS, '5m', 0)) ?? 0 }
 }
 
 /**
@@ -329,7 +332,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   const viaSsh = form.text('hosts') !== ''
   const targets = (hosts ? stayingAndLeavingMembers(hosts) : []).map((member) => member.ssh)
   const sshNeeds = { needed: viaSsh, targets, agent: env.SSH_AUTH_SOCK, hasKeyring }
-  const { ssh, sshProxy } = readSshAccess(form, sshDefaults, sshNeeds, now)
+  const { ssh, ...connection } = readSshAccess(form, sshDefaults, sshNeeds, now)
   const hasHttps = (endpoints ?? []).some((url) => url.startsWith('https:'))
   const tlsEndpoints = operationNeeds(asked)?.endpoints === true && !viaSsh && hasHttps
   const { declared: users, request } = readUserInputs(form, asked)
@@ -375,7 +378,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
   checkSnapshotDownload(form, asked, env)
   rejectMisplacedSecrets(form)
   rejectInvalidUtf8(form)
-  return { desired, sshProxy, ...credentials }
+  return { desired, ...connection, ...credentials }
 }
 
 /**
@@ -399,7 +402,7 @@ export const readInputs = (
   }: InputOrigins = {},
 ): Inputs => {
   const form = openForm(read, secrets, empty, Object.keys(origins))
-  const { desired, sshProxy, authority, issuer, client } = readDesired(form, env, now, keyring !== undefined)
+  const { desired, sshProxy, waitMs, authority, issuer, client } = readDesired(form, env, now, !!keyring)
   if (desired === undefined || problems.length + form.problems.length > 0)
     throw refusalOfInputs(form, { problems, from, origins })
   const [missingCa, missingKey] = ['ca-cert', 'ca-key'].map((name) =>
@@ -412,6 +415,7 @@ export const readInputs = (
     givenPlaces: Object.freeze(givenPlaces(form, desired)),
     secrets: gatherSecrets(form.text, client),
     commands: Object.freeze({ sshProxy, caSign: form.text('ca-sign-command').trim() }),
+    waitForHostsMs: waitMs,
     ...(keyring && { keyring }),
     ...(cluster && { clusterName: cluster.name }),
     ...(authority === undefined ? {} : { authority }),

@@ -39,6 +39,7 @@ export const INPUTS = {
   'ssh-host-key-checking': { type: ['strict', 'accept-new'], usedBy: ALL, file: true },
   'ssh-jump': { type: 'list', usedBy: ALL, file: true },
   'ssh-proxy-command': { type: 'command', usedBy: ALL, file: true, freeText: true },
+  'wait-for-hosts': { type: 'duration', usedBy: ALL, file: true },
 
   // Certificates
   'ca-cert': { type: 'certificate', usedBy: [...ROLLING, ...CHECKS, 'backup', 'restore'], file: true },

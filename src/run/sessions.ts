@@ -6,16 +6,16 @@ import { isOutputSafeToLog } from '../host/loggable-output.js'
 import { type HeldLock, holdLock, type RunLock } from '../host/lock.js'
 import type { EtcdSession, Site } from '../host/site.js'
 import { environmentWithCredentials, startLocalCommand } from '../runner/shell.js'
-import { isUnreachable } from '../ssh/connect-failure.js'
+import { isTransient, isUnreachable } from '../ssh/connect-failure.js'
 import type { HostSession } from '../ssh/port.js'
-import { combineHostFailures, type OpenOptions, openReachable, openSession } from '../ssh/session.js'
+import { combineHostFailures, type OpenOptions, openSession } from '../ssh/session.js'
 import { sudoLogWarning } from '../ssh/sudo-log.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
 import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { untilAborted } from '../time/abort.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
-import { untilAnyHostAnswers } from './health/first-connection.js'
+import { closeSessions, untilAnyHostAnswers, waitingForHosts } from './first-connection.js'
 import type { Logins } from './health/host-routes.js'
 import { findMembers } from './locate/for-queries.js'
 import { type ServiceLock, overSessions, locksOf, withEtcdLogin } from './locate/sites.js'
@@ -38,14 +38,19 @@ type WorkWithoutRoot<T> = (logins: Logins) => Promise<T>
 export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
   const members = stayingAndLeavingMembers(run.inputs.desired)
   const sessions = await connectToHosts(run, async (options) => {
-    const opened = await openReachable(members, options)
+    const opened = await waitingForHosts(run, members, options, 'all')()
     if (opened.failures.length === 0) return opened.sessions
     await closeSessions(opened.sessions)
-    const advice = opened.sessions.length > 0 ? IF_HOST_IS_LOST[run.inputs.desired.operation] : undefined
-    throw combineHostFailures(
-      opened.failures.map((failure) => withAdviceOnLoss(failure, advice)),
-      members.length,
+    const { operation } = run.inputs.desired
+    const ifBooting = operation === 'deploy' && run.inputs.waitForHostsMs === 0
+    const ifLost = opened.sessions.length > 0 && IF_HOST_IS_LOST[operation]
+    const advised = opened.failures.map((failure) =>
+      withMoreAdvice(failure, [
+        ifBooting && isTransient(failure) && 'if the host is still booting, set wait-for-hosts',
+        ifLost && isUnreachable(failure) && `if that host is permanently lost, ${ifLost}`,
+      ]),
     )
+    throw combineHostFailures(advised, members.length)
   })
   return useAndClose(run, sessions, work)
 }
@@ -59,10 +64,10 @@ const IF_HOST_IS_LOST: Partial<Record<Operation, string>> = {
   destroy: LEAVE_OUT,
 }
 
-const withAdviceOnLoss = (failure: unknown, advice: string | undefined): unknown =>
-  advice && failure instanceof Failure && isUnreachable(failure)
+const withMoreAdvice = (failure: unknown, advice: readonly (string | false | undefined)[]): unknown =>
+  failure instanceof Failure && advice.some(Boolean)
     ? failure.withFacts({
-        next: `${failure.facts.next}; if that host is permanently lost, ${advice}`,
+        next: [failure.facts.next, ...advice].filter(Boolean).join('; '),
         nextRun: failure.facts.nextRun,
       })
     : failure
@@ -79,9 +84,8 @@ export const withReachable = async <T>(
   const { members, operation } = run.inputs.desired
   let failures: Logins['failures'] = new Map()
   const sessions = await connectToHosts(run, async (options) => {
-    const opened = await untilAnyHostAnswers(run, () =>
-      openReachable(members, { ...options, mayLackRoot: withoutRoot !== undefined }),
-    )
+    const open = waitingForHosts(run, members, { ...options, mayLackRoot: withoutRoot !== undefined }, 'any')
+    const opened = await untilAnyHostAnswers(run, open)
     const missing = members.filter(({ name }) => !opened.sessions.some(({ member }) => member === name))
     failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]))
     const hasRoot = opened.sessions.some(isRootSession)
@@ -181,10 +185,6 @@ const useAndClose = async <T>(run: Run, opened: readonly HostSession[], work: Wo
     // run.
     if (run.inputs.commands.sshProxy !== '') await closing
   }
-}
-
-const closeSessions = async (sessions: readonly HostSession[]): Promise<void> => {
-  await Promise.all(sessions.map((session) => session.close()))
 }
 
 const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, place }: Run): OpenOptions => ({

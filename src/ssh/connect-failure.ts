@@ -56,6 +56,17 @@ export const isTransient = (error: unknown): boolean => {
   return trouble?.kind === 'timeout' || isUnreachable(error)
 }
 
+/**
+ * Checks whether a host that was just created can fail in this way. Its name may not be published yet, nor
+ * its tunnel agent running, and sshd throttles a client after logins that pam_nologin has rejected.
+ */
+export const mayBeBooting = (error: unknown): boolean => {
+  const [trouble] = troublesIn(error)
+  if (trouble?.kind === 'socket' || trouble?.kind === 'proxy') return true
+  if (trouble?.kind === 'closed' && THROTTLED.test(trouble.said)) return true
+  return (trouble?.kind === 'login' && trouble.said.includes('System is going down')) || isTransient(error)
+}
+
 export const showsOtherHostKey = (error: unknown): boolean =>
   troublesIn(error).some(({ kind }) => kind === 'host-key')
 

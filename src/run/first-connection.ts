@@ -1,0 +1,112 @@
+/** Retries the first connection of a run, for `wait-for-hosts` and for `health-timeout`. */
+import type { Member } from '../cluster/member.js'
+import { errorClause, Failure } from '../failure.js'
+import { isTransient, mayBeBooting } from '../ssh/connect-failure.js'
+import type { HostSession } from '../ssh/port.js'
+import { combineHostFailures, type Opened, type OpenOptions, openReachable } from '../ssh/session.js'
+import { pause } from '../time/abort.js'
+import { formatAge, formatDuration } from '../time/format.js'
+import type { Run } from './run.js'
+
+const RETRY_MS = 2000
+
+/** `ufw limit` blocks an address at six connections in 30 s, so the pauses grow to this length. */
+const MAX_RETRY_MS = 10_000
+
+export const closeSessions = async (sessions: readonly HostSession[]): Promise<void> => {
+  await Promise.all(sessions.map((session) => session.close()))
+}
+
+/**
+ * Returns a function that opens sessions to the members' hosts. Until `wait-for-hosts` has passed, it retries
+ * those that may be booting. If the operation needs `all` hosts, any other failure ends the wait.
+ */
+export const waitingForHosts = (
+  run: Run,
+  members: readonly Member[],
+  options: OpenOptions,
+  needs: 'all' | 'any',
+): (() => Promise<Opened>) => {
+  const end = performance.now() + run.inputs.waitForHostsMs
+  const open = openerWithPinnedKeys(options)
+  return async () => {
+    const failed = new Map<Member, unknown>()
+    let pauses = 0
+    for (let wanted = members; ;) {
+      const { sessions, failures } = await open(wanted)
+      for (const member of wanted) failed.delete(member)
+      for (const [member, failure] of failures) failed.set(member, failure)
+      const booting = members.filter((member) => mayBeBooting(failed.get(member)))
+      const leftMs = end - performance.now()
+      const isOver = booting.length === 0 || leftMs <= 0 || (needs === 'all' && booting.length < failed.size)
+      if (isOver && sessions.length + failed.size === members.length) {
+        const distinct = new Set(members.filter((one) => failed.has(one)).map((one) => failed.get(one)))
+        const hasTimedOut = run.inputs.waitForHostsMs > 0 && leftMs <= 0
+        return {
+          sessions,
+          failures: [...distinct].map((one) => (hasTimedOut ? afterWaiting(run, one) : one)),
+        }
+      }
+      // A host may reboot while another one is awaited, so the sessions are all opened together at the end.
+      await closeSessions(sessions)
+      wanted = isOver ? members.filter((member) => !failed.has(member)) : booting
+      if (isOver) continue
+      if (pauses === 0) announceWait(run, booting, failed.get(booting[0]!))
+      await pause(Math.min(RETRY_MS * 2 ** pauses++, MAX_RETRY_MS, leftMs), run.signal)
+    }
+  }
+}
+
+/** Later attempts require a key that `accept-new` has accepted. A jump host's failure is every member's. */
+const openerWithPinnedKeys = (options: OpenOptions) => {
+  let { knownHosts } = options
+  const onAcceptedKey: OpenOptions['onAcceptedKey'] = (line, ...details) => {
+    knownHosts += `\n${line}`
+    options.onAcceptedKey?.(line, ...details)
+  }
+  return async (members: readonly Member[]) => {
+    const { sessions, failures } = await openReachable(members, {
+      ...options,
+      knownHosts,
+      onAcceptedKey,
+    }).catch((error: unknown): Opened => ({ sessions: [], failures: members.map(() => error) }))
+    const missing = members.filter(({ name }) => !sessions.some(({ member }) => member === name))
+    return { sessions, failures: missing.map((member, index) => [member, failures[index]] as const) }
+  }
+}
+
+const announceWait = ({ ci, inputs }: Run, members: readonly Member[], cause: unknown): void => {
+  const names = members.map(({ name }) => name).join(', ')
+  ci.info(`waiting up to ${formatAge(inputs.waitForHostsMs)} for ${names}: ${errorClause(cause)}`)
+}
+
+const afterWaiting = ({ inputs }: Run, failure: unknown): unknown =>
+  failure instanceof Failure && mayBeBooting(failure)
+    ? failure.withFacts({
+        what: `${failure.facts.what} after waiting ${formatAge(inputs.waitForHostsMs)} (wait-for-hosts)`,
+      })
+    : failure
+
+/**
+ * Returns the result of `open` if it has a session, and otherwise throws the failures of the hosts. `health`
+ * first repeats it for up to `health-timeout` while they are transient, and records these attempts.
+ */
+export const untilAnyHostAnswers = async (run: Run, open: () => Promise<Opened>): Promise<Opened> => {
+  const { members, operation, health } = run.inputs.desired
+  const end = performance.now() + (operation === 'health' ? health.timeoutMs : 0)
+  for (;;) {
+    const from = performance.now()
+    const opened = await open()
+    if (opened.sessions.length > 0) return opened
+    const failure = combineHostFailures(opened.failures, members.length)
+    const to = performance.now()
+    if (to >= end || !opened.failures.every(isTransient)) throw failure
+    const cause = errorClause(failure)
+    const { failedConnections = [] } = run.progress
+    if (failedConnections.length === 0)
+      run.ci.info(`waiting up to ${formatDuration(health.timeoutMs)}: ${cause}`)
+    const errors = [{ kind: 'status', severity: 'error', members: [], cause, next: '' }] as const
+    run.progress.failedConnections = [...failedConnections, { from, to, errors, endpoints: [] }]
+    await pause(Math.min(RETRY_MS, end - to), run.signal)
+  }
+}
