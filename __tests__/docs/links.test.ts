@@ -2,7 +2,7 @@ import { posix } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readPage, slugOf, type Page } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
-import { RELEASED_REFERENCES } from './released-references.js'
+import { POINTERS, RELEASED_REFERENCES } from './released-references.js'
 
 /** Returns the links of a page whose target file or heading does not exist. */
 const brokenLinks = (
@@ -85,12 +85,16 @@ describe('references to the documentation in messages, inputs and workflows', ()
 
   it('are found in the source and in the example workflows', () => {
     expect([...current]).toEqual(
-      expect.arrayContaining(['docs/backup.md#restore-a-snapshot', 'docs/examples/fleet.yml']),
+      expect.arrayContaining(['docs/members.md#replace-a-member', 'docs/examples/fleet.yml']),
     )
   })
 
   it('resolve', () => {
     expect([...current].filter((reference) => !resolves(reference))).toEqual([])
+  })
+
+  it('lead to the instructions instead of a pointer to them', () => {
+    expect(POINTERS.filter((pointer) => current.has(pointer))).toEqual([])
   })
 
   it('still resolve if a release printed them or wrote them into a repository', () => {

@@ -87,7 +87,7 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
   throw new Failure({
     what: `the record of an earlier restore in ${STATE_DIR} cannot be read`,
     where: member,
-    next: 'use the version of the action that wrote it, or see docs/backup.md#an-interrupted-restore',
+    next: 'use the version of the action that wrote it, or see docs/restore.md#an-interrupted-restore',
   })
 }
 
@@ -269,7 +269,7 @@ export const openRestored = (
     {
       21: {
         why: `its new data in ${site.layout.dataDir} is missing, or is not the data that was verified`,
-        next: 'mount its disk and run again; if the disk is lost, see docs/backup.md#an-interrupted-restore',
+        next: 'mount its disk and run again; if the disk is lost, see docs/restore.md#an-interrupted-restore',
         nextRun: {},
       },
     },

@@ -114,7 +114,7 @@ for (const [history, make, states] of CLUSTERS) {
       const { lab, hosts, name, onAll } = cluster
       await onAll('systemctl stop etcd; mkdir -p /root/disk && mv /var/lib/etcd/member /root/disk/')
       expect(findingsOf(await refused(lab, await cluster.inputs(VERSION), hosts))).toEqual(
-        hosts.map((host) => finding('log-missing', name(host), LOG, 'docs/backup.md')),
+        hosts.map((host) => finding('log-missing', name(host), LOG, 'docs/restore.md')),
       )
       await expectWholeAgain(hosts)
     })

@@ -101,14 +101,14 @@ describe('the plan of a restore', () => {
     expect([clientEffects, warnings, down.clientEffects].flat()).toMatchInlineSnapshot(`
       [
         "keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: /service/pg (2 keys)",
-        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused; see docs/backup.md#patroni",
-        "Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes",
+        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused; see docs/restore.md#patroni",
+        "Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes",
         "APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time",
         "other clients lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves",
         "the plan may not name all clients, locks and leader keys of the snapshot: it timed out",
         "keys with a lease, such as old locks and leader keys, become valid again: /service/pg (2 keys); set restore-leases to revoke to leave them out, or to keep if they are wanted",
         "all leases are revoked, which deletes their keys, so clients must take locks and register again: /service/pg (2 keys)",
-        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data; see docs/backup.md#patroni",
+        "Patroni (/service/pg) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data; see docs/restore.md#patroni",
       ]
     `)
   })

@@ -77,7 +77,7 @@ export type UnfinishedRestore = Pick<
   'phase' | 'clusterId' | 'oldClusterId' | 'members' | 'suffix' | 'wasRunning'
 >
 
-export const RESTORE_PAGE = 'docs/backup.md#an-interrupted-restore'
+export const RESTORE_PAGE = 'docs/restore.md#an-interrupted-restore'
 
 export const FINISH_RESTORE = `run the restore operation again with the same inputs; see ${RESTORE_PAGE}`
 

@@ -122,13 +122,13 @@ const adviceToHostWithoutData = (
   if (evidence.kind === 'unlinked') {
     return remaining === 'quorum'
       ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run ${shell`systemctl stop ${serviceName}`} there, and run again: the member is replaced`
-      : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/backup.md#restore-a-snapshot'
+      : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/restore.md'
   }
   if (runs) return 'leave it running and check its journal: it may be about to create its log; then run again'
   const mayBeNew = evidence.kind !== 'lost' && listed === undefined
   const back = `bring its disk back (is it mounted?) and run ${shell`systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
   if (remaining === 'none') {
-    return `${back}; otherwise restore a snapshot (docs/backup.md#restore-a-snapshot); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`
+    return `${back}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`
   }
   return remaining === 'minority'
     ? `${back}; if it is permanently lost, see docs/lost-quorum.md`

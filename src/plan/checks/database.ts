@@ -39,7 +39,7 @@ const adviceOnDeletedData = (desired: Desired, { hosts, cluster }: Observed, hos
   if (!host.deleted?.isRewritable) {
     return isReplaceable
       ? replace
-      : 'do not stop it: run the backup operation now, then restore that snapshot (docs/backup.md#restore-a-snapshot)'
+      : 'do not stop it: run the backup operation now, then restore that snapshot (docs/restore.md)'
   }
   const defragment =
     (cluster?.statuses?.length ?? 0) < voters

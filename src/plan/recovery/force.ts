@@ -76,7 +76,7 @@ export const survivorFindings = (
         problem: damaged === undefined ? 'holds no data of that cluster' : `its data is damaged (${damaged})`,
         next: best
           ? `set force-new-cluster to ${best.member}, which has the most recent data`
-          : 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
+          : 'restore a snapshot: see docs/restore.md',
       },
     ]
   }
@@ -86,7 +86,7 @@ export const survivorFindings = (
         kind: 'member-list-unknown',
         about: aboutMembers(member),
         problem: 'its database does not list the other members, so it is unknown which could come back',
-        next: 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
+        next: 'restore a snapshot: see docs/restore.md',
       },
     ]
   }
@@ -98,7 +98,7 @@ export const survivorFindings = (
         kind: 'config-file',
         about: aboutMembers(member),
         problem: `reads its settings only from ${file.source}, so it would ignore --force-new-cluster`,
-        next: 'write them as flags into its unit, or restore a snapshot: see docs/backup.md#restore-a-snapshot',
+        next: 'write them as flags into its unit, or restore a snapshot: see docs/restore.md',
       },
     ]
   }
@@ -114,7 +114,7 @@ export const survivorFindings = (
 
 const ADVICE: Partial<Record<Evidence['kind'], string>> = {
   unlinked:
-    'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/backup.md#restore-a-snapshot',
+    'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/restore.md',
 }
 
 /**

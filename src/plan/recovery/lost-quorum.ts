@@ -50,7 +50,7 @@ export const recoveryOptions = (
       kind: 'option-restore-snapshot',
       about: ABOUT_CLUSTER,
       problem: 'restoring a snapshot loses everything that was written after it was taken',
-      next: 'last option, if no member has usable data: see docs/backup.md#restore-a-snapshot',
+      next: 'last option, if no member has usable data: see docs/restore.md',
     },
   ]
 }

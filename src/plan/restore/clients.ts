@@ -27,7 +27,7 @@ const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
     ? 'To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. ' +
       'Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused'
     : 'It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data'
-  return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/backup.md#patroni`
+  return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/restore.md#patroni`
 }
 
 export const clientEffects = (
@@ -42,7 +42,7 @@ export const clientEffects = (
     ...when(patroni.length > 0, patroniEffect(clients, isServing)),
     ...when(
       hasKubernetes,
-      'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes',
+      'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes',
     ),
     // It does so when its watch is compacted (apisix/core/config_etcd.lua).
     ...when(
