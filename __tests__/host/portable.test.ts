@@ -60,6 +60,12 @@ describe('host scripts', () => {
     expect(unportable(script)).toEqual([use])
   })
 
+  // bash writes it to a temporary file: always before 5.1, and later if it is larger than a pipe's buffer. On
+  // a full disk, the script then skips the command and continues.
+  it('use no here-document', () => {
+    expect(scriptsWith(/<</)).toEqual([])
+  })
+
   it('give chown an explicit group', () => {
     expect(scriptsWith(/chown [^;&|\n]*\w:["\s]|owner=\$\w+:\s/)).toEqual([])
   })
@@ -82,6 +88,29 @@ describe.each(SHELLS)('portable shell functions under $name', ({ argv }) => {
   it.each(['', 'head\\n', 'head\\nnone - - - - /\\n'])('free_bytes fails if df prints %j', async (text) => {
     const result = await run(`. lib/free-bytes.sh\ndf() { printf '${text}'; }\nfree_bytes /`)
     expect(result).toMatchObject({ code: 1, stdout: '', stderr: 'df does not tell the free space in /\n' })
+  })
+
+  it('each_line passes on each line as it is, in the same shell', async () => {
+    const { stdout } = await run(`. lib/each-line.sh
+add() { seen="$seen[$1]"; }
+seen=''
+each_line "$(printf ' a  b \\n\\n/*\\nc\\\\')" add
+echo "$seen"`)
+    expect(stdout).toBe('[ a  b ][/*][c\\]\n')
+  })
+
+  it('each_line stops at the first failure and returns its status', async () => {
+    const script = '. lib/each-line.sh\ntry() { echo "$1"; return "$1"; }\neach_line "$(seq 0 3 9)" try'
+    expect(await run(script)).toMatchObject({ code: 3, stdout: '0\n3\n' })
+  })
+
+  it.each(['', 'a'])('each_line keeps word splitting and globbing for the text %j', async (text) => {
+    const { stdout } = await run(`. lib/each-line.sh
+words='/et[c] b'
+count() { set -- $words; echo "$#$1"; }
+each_line '${text}' count; count
+set -f; each_line '${text}' count; count`)
+    expect([...new Set(stdout.trim().split('\n'))]).toEqual(['2/etc', '2/et[c]'])
   })
 
   it('the architecture warning of etcd 3.4 on arm64 is not parsed as its version', async () => {

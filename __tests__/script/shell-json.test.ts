@@ -55,11 +55,6 @@ describe('shellScript', () => {
       'set -u\none() { :; }\ntwo() { one; }\ntwo\n',
     ],
     [
-      'leaves a here-document unchanged',
-      'cat <<UNIT || x\n[Unit]\n\n# Of systemd.\n. lib/one.sh\nUNIT\n\n# Why.\nx\n',
-      'set -u\ncat <<UNIT || x\n[Unit]\n\n# Of systemd.\n. lib/one.sh\nUNIT\nx\n',
-    ],
-    [
       'keeps the header comment after a shebang',
       '#!/bin/sh\n# Whose.\n\n# How.\nx\n',
       '#!/bin/sh\n# Whose.\nset -u\nx\n',

@@ -22,7 +22,7 @@ export type ReadShell = (path: string) => string
 
 export const readShell: ReadShell = (path) => readFileSync(join(FOLDER, path), 'utf8')
 
-/** Drops empty lines and comment lines, except in a here-document, and splits the rest at each `. PATH`. */
+/** Drops empty lines and comment lines, and splits the rest at each `. PATH`. */
 const parseShell = (text: string): ShellFile => {
   const pieces: ShellFile[number][] = []
   const keep = (line: string): void => {
@@ -30,14 +30,10 @@ const parseShell = (text: string): ShellFile => {
     if (typeof last === 'string') pieces[pieces.length - 1] = `${last}${line}\n`
     else pieces.push(`${line}\n`)
   }
-  let end: string | undefined
   for (const line of text.split('\n')) {
-    const isText = end !== undefined
-    if (isText && line.trim() === end) end = undefined
-    else end ??= /<<-?\s*['"]?([A-Z]+)/.exec(line)?.[1]
-    const include = isText ? undefined : /^\s*\. (\S+\.sh)$/.exec(line)?.[1]
+    const include = /^\s*\. (\S+\.sh)$/.exec(line)?.[1]
     if (include !== undefined) pieces.push({ include })
-    else if (isText || !/^\s*(?:#|$)/.test(line)) keep(line)
+    else if (!/^\s*(?:#|$)/.test(line)) keep(line)
   }
   return pieces
 }

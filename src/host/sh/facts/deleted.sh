@@ -2,6 +2,7 @@
 # was deleted or replaced. A third field `rewritable` means that only the database file is affected.
 # Needs `$first_log`, the oldest WAL file or ''.
 
+. lib/each-line.sh
 . lib/has-open.sh
 database=$data/member/snap/db deleted='' rewritable=''
 # Look for deleted files among all that etcd has open. It may use other directories than the requested ones,
@@ -11,14 +12,13 @@ if [ "$pid" != 0 ] && { [ -z "$first_log" ] || ! has_open "$pid" "$database"; };
   unlinked=$(ls -l "/proc/$pid/fd" 2>/dev/null | sed -nE 's,.* -> (/.*(/member/snap/db|\.wal)) \(deleted\)$,\1,p')
   # Ignore a deleted file if etcd also has a newer one open: etcd itself replaces its database and purges WAL
   # files while they are open.
-  while IFS= read -r file; do
-    case $file in
-      *.wal) has_open "$pid" "/proc/$pid/root${file%/*}"/*.wal || { deleted=${file%/*}; break; } ;;
-      ?*) has_open "$pid" "/proc/$pid/root$file" || deleted=$file ;;
+  check_unlinked() {
+    case $1 in
+      *.wal) has_open "$pid" "/proc/$pid/root${1%/*}"/*.wal || { deleted=${1%/*}; false; } ;;
+      *) has_open "$pid" "/proc/$pid/root$1" || deleted=$1 ;;
     esac
-  done <<EOF
-$unlinked
-EOF
+  }
+  each_line "$unlinked" check_unlinked
 fi
 if [ -z "$deleted" ] && [ ! -e "$database" ] && [ -n "$first_log" ] && [ -d "$data/member" ]; then deleted=$database; fi
 if [ -n "$deleted" ] && [ -n "$first_log" ] && [ "${deleted%/db}" -ef "$data/member/snap" ]; then

@@ -75,9 +75,7 @@ env_unit() { # PATH
   done
 }
 set -f
-env_all manager '' '' '' <<EOF
-$(systemctl show-environment)
-EOF
+systemctl show-environment | env_all manager '' '' ''
 [ ! -f "$unit" ] || env_unit "$unit"
 set +f
 # shellcheck disable=SC2086 # a list of paths

@@ -218,7 +218,7 @@ found_configs() { # FILES, or patterns that match none: most hosts have no conta
 }
 found_configs /var/lib/docker/containers/*/config.v2.json /var/snap/docker/common/var-lib-docker/containers/*/config.v2.json \
   "${found_docker:-/var/lib/docker}"/containers/*/config.v2.json /var/lib/containers/storage/*-containers/*/userdata/config.json
-while IFS= read -r found_file; do
+[ -z "$found_files" ] || printf '%s\n' "$found_files" | while IFS= read -r found_file; do
   found_id=${found_file%/userdata/config.json} found_id=${found_id%/config.v2.json} found_id=${found_id##*/}
   case $found_id,$found_cgroups in ,* | *,*"$found_id"*) continue ;; esac
   found_text=$(head -c 262144 -- "$found_file")
@@ -233,9 +233,7 @@ while IFS= read -r found_file; do
   say container "$found_id" "${found_name:-$found_id}" "$(printf '%s\n' "$found_lines" | found_coded)"
   say start "$found_id" "$(printf '%s\n' "$found_text" | grep -oE '"ETCD_[A-Z_]+=[^"]*"' | tr -d '"' | found_vars | grep -vE '^ETCD_(DATA|WAL)_DIR=' | found_coded)"
   printf '%s\n' "$found_held" | while IFS= read -r found; do say holds "$found_id" "$found"; done
-done <<EOF
-$found_files
-EOF
+done
 
 # Look for etcd data in the common data directories of distributions, installers and manual setups.
 for found in /var/lib/etcd /var/lib/etcd/* /var/lib/etcd-events /var/lib/etcd2 \

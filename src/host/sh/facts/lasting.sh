@@ -2,6 +2,8 @@
 # manual intervention. PLACE is the mount point or encrypted device that causes this. `$root` is a prefix for
 # system paths, and is empty except in tests.
 
+. lib/each-line.sh
+
 # `mounted COLUMN PATH` prints a findmnt column for the file system that is mounted at a path now.
 # `listed COLUMN POINT` prints it for a mount point's entry in /etc/fstab.
 mounted() { findmnt -n -v -o "$1" -T "$2" | tail -n 1; }
@@ -62,14 +64,13 @@ check_encryption() {
     return
   fi
   above=''
-  # lsblk lists each device before the device that backs it.
-  while read -r kind below; do
-    [ -z "$above" ] || opens_by_itself "${above##*/}" "$below" || fleeting passphrase "$above"
-    above=''
-    [ "$kind" != crypt ] || above=$below
-  done <<END
-$(lsblk -s -n -r -p -o TYPE,NAME -- "$device" 2>/dev/null)
-END
+  each_line "$(lsblk -s -n -r -p -o TYPE,NAME -- "$device" 2>/dev/null)" check_backing_device
+}
+# Takes a line `TYPE NAME` of lsblk, which lists each device before the device that backs it.
+check_backing_device() {
+  [ -z "$above" ] || opens_by_itself "${above##*/}" "${1#* }" || fleeting passphrase "$above"
+  above=''
+  [ "${1%% *}" != crypt ] || above=${1#* }
 }
 
 # Checks that each mount from a path up to / returns after a reboot. Only the nearest mount stores the path's

@@ -13,6 +13,7 @@ say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
 . lib/raft-snapshot.sh
 
 say clock "$(date +%s%N)"
+. lib/each-line.sh
 . lib/path-checks.sh
 . lib/show-service.sh
 . lib/dependents.sh
@@ -56,12 +57,11 @@ slow=$(
   wait
 )
 pid=0
-while IFS= read -r line; do
-  case $line in binary* | offer*) printf '%s\n' "$line" ;; *) say show "$line" ;; esac
-  case $line in MainPID=*) pid=${line#MainPID=} ;; esac
-done <<EOF
-$slow
-EOF
+slow_row() {
+  case $1 in binary* | offer*) printf '%s\n' "$1" ;; *) say show "$1" ;; esac
+  case $1 in MainPID=*) pid=${1#MainPID=} ;; esac
+}
+each_line "$slow" slow_row
 
 read_member() {
 . facts/process.sh

@@ -44,9 +44,8 @@ for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
     -e '\,/member/wal/[^/]*\.wal,h' -e '${g;s,^[^/]* -> \(/.*\)/member/wal/[^/]*$,\1,p;}' | head -n 1)
   # Skip a process without a data directory, such as an etcd proxy or etcdctl.
   [ -n "$database" ] || continue
-  read -r uid gid groups <<EOF
-$(awk '/^[UG]id:/ { printf "%s ", $2 } /^Groups:/ { for (i = 2; i <= NF; i++) printf "%s%s", $i, (i < NF ? "," : "") }' "/proc/$pid/status")
-EOF
+  ids=$(awk '/^[UG]id:/ { printf "%s ", $2 } /^Groups:/ { for (i = 2; i <= NF; i++) printf "%s%s", $i, (i < NF ? "," : "") }' "/proc/$pid/status")
+  uid=${ids%% *} gid=${ids#* } gid=${gid%% *} groups=${ids##* }
   folder=$(readlink -- "/proc/$pid/cwd")
   variables=$(tr '\0' '\n' <"/proc/$pid/environ" | grep -E '^ETCD_(NAME|QUOTA_BACKEND_BYTES|[A-Z_]*_(FILE|URLS))=')
   config=$(tr '\0' '\n' <"/proc/$pid/cmdline" | found_last)

@@ -17,24 +17,26 @@ detached() { { exec timeout -k 1 4 "$@" </dev/null 2>/dev/null & } | timeout 4 c
 now=$(date +%s)
 say now "$now"
 
+. lib/each-line.sh
 . lib/show-service.sh
 shown='' restarts=0 invocation='' last_pid=0 result=success unit_file='' command='' sub_state='' env_files=''
 case $service in pid:*) ;; *)
   shown=$(detached systemctl show -p "$service_properties,FreezerState,FragmentPath,ExecStart,ExecMainPID,\
 InvocationID,WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,Environment,EnvironmentFiles" -- "$service.service") ;;
 esac
-while IFS= read -r line; do
+unit_row() {
+  line=$1
   case $line in
     # ExecStart and Environment may contain secrets, so print only whether they set force-new-cluster.
     ExecStart=*)
       command=${line#*path=}
       case $line in *-force-new-cluster\ * | *-force-new-cluster=[tT1]*) say forces ExecStart ;; esac
-      continue ;;
+      return 0 ;;
     Environment=*)
       case $line in *[=\ ]ETCD_FORCE_NEW_CLUSTER=[tT1]*) say forces Environment ;; esac
-      continue ;;
+      return 0 ;;
     EnvironmentFile*=/*) line=${line#*=}; env_files="$env_files${line% (ignore_errors=*}
-"; continue ;;
+"; return 0 ;;
     SubState=*) sub_state=${line#*=} ;;
     NRestarts=[0-9]*) restarts=${line#*=} ;;
     InvocationID=*) invocation=${line#*=} ;;
@@ -42,16 +44,14 @@ while IFS= read -r line; do
     Result=*) result=${line#*=} ;;
     FragmentPath=*) unit_file=${line#*=} ;;
   esac
-  [ -z "$line" ] || say unit "$line"
-done <<EOF
-$shown
-EOF
+  say unit "$line"
+}
+each_line "$shown" unit_row
 
-while IFS= read -r file && [ -n "$file" ]; do
-  [ -z "$(detached grep -l -E "^ *ETCD_FORCE_NEW_CLUSTER *= *[\"']?[tT1]" -- "$file")" ] || say forces "$file"
-done <<EOF
-$env_files
-EOF
+check_environment_file() {
+  [ -z "$(detached grep -l -E "^ *ETCD_FORCE_NEW_CLUSTER *= *[\"']?[tT1]" -- "$1")" ] || say forces "$1"
+}
+each_line "$env_files" check_environment_file
 
 . signals/exits.sh
 

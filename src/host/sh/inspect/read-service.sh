@@ -9,18 +9,20 @@
 
 service=$1 units=$2
 . lib/base64-file.sh
+. lib/each-line.sh
 . lib/unit-files.sh
 exec 2>/dev/null
 
 unit='' loaded_drop_ins='' user='' group='' more='' pid=0
-while IFS='=' read -r key value; do
-  case $key in
+take_property() {
+  value=${1#*=}
+  case ${1%%=*} in
     FragmentPath) unit=$value ;; DropInPaths) loaded_drop_ins=$value ;; MainPID) pid=$value ;;
     User) user=$value ;; Group) group=$value ;; SupplementaryGroups) more=$value ;; ExecMainStartTimestamp) started_at=$value ;;
   esac
-done <<EOF
-$(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups,ExecMainStartTimestamp -- "$service.service")
-EOF
+}
+shown=$(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups,ExecMainStartTimestamp -- "$service.service")
+each_line "$shown" take_property
 # Use the unit on disk, even if systemd has not loaded it yet. Skip a transient unit, which disappears when
 # its process ends.
 [ ! -f "$units/$service.service" ] || unit=$units/$service.service

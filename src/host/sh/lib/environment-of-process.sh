@@ -3,7 +3,5 @@
 
 [ "$pid" -eq 0 ] || ! [ -r "/proc/$pid/environ" ] || {
   env_row process '' '' '' ''
-  env_all process '' '' '' <<EOF
-$(tr '\0' '\n' <"/proc/$pid/environ")
-EOF
+  tr '\0' '\n' <"/proc/$pid/environ" | env_all process '' '' ''
 }

@@ -7,6 +7,7 @@
 # delete.
 
 . lib/as-user.sh
+. lib/each-line.sh
 . lib/with-group.sh
 
 read_hand_over() {
@@ -30,6 +31,12 @@ give_data() {
 keep_copy() {
   [ ! -f "$1" ] || { durable_mkdir "$state/replaced" && cp -p -- "$1" "$state/replaced/" && flush_new "$state/replaced/${1##*/}"; }
 }
+save_obsolete() {
+  [ -f "$1" ] || return 0
+  _count=$((_count + 1))
+  guard "${1%/*}/"
+  keep_copy "$1" && cp -p -- "$1" "$_saved/obsolete-$_count" && printf 'obsolete-%s\t%s\n' "$_count" "$1" >>"$_saved/files"
+}
 
 # Stops the member under its former unit, so that two processes never share the data, and installs the new one.
 # shellcheck disable=SC2154 # read_hand_over sets them
@@ -40,15 +47,7 @@ hand_over() {
   guard "$units" "${key%/*}/"
   # Check the paths before stopping the member: if changing the owner is refused, the rollback would fail too.
   [ "$old_user" = "$new_user" ] || guard "${data%/*}/" ${wal:+"${wal%/*}/"}
-  while IFS= read -r _path; do
-    [ -f "$_path" ] || continue
-    _count=$((_count + 1))
-    guard "${_path%/*}/"
-    keep_copy "$_path" && cp -p -- "$_path" "$_saved/obsolete-$_count" &&
-      printf 'obsolete-%s\t%s\n' "$_count" "$_path" >>"$_saved/files" || return 1
-  done <<EOF
-$_obsolete
-EOF
+  each_line "$_obsolete" save_obsolete || return 1
   beside "$_new"
   keep_copy "$_new" && cp -- "$state/next/new-unit" "$temp" && chmod 0644 -- "$temp" || return 1
   flush "$temp" "$_saved"/* "$_saved" && durable_rename "$state/next/hand-over" "$_saved/hand-over" || return 1
@@ -57,7 +56,7 @@ EOF
   chown -h -- "$(with_group "$new_user")" "$key" && chmod 0600 -- "$key" && flush "$key" || return 1
   [ "$old_service" = "$new_service" ] || durable_disable "$old_service" --no-reload || return 1
   durable_rename "$temp" "$_new" || return 1
-  printf '%s\n' "$_obsolete" | while IFS= read -r _path; do durable_remove "$_path" || exit; done || return 1
+  each_line "$_obsolete" durable_remove || return 1
   # Enabling the service also reloads systemd.
   durable_enable "$new_service"
 }

@@ -16,6 +16,7 @@
 # `ahead PATH...` checks all directories on these paths in advance, with one process. That is just as safe: a
 # private directory below private ones stays private, and a walk stops at the first one that is not.
 
+. lib/each-line.sh
 making=no private_ways= exposed= openness=
 private() {
   case $private_ways in *"//$PWD//"*) return 0 ;; esac
@@ -38,14 +39,13 @@ ahead() {
   done
   shift $_given
   [ $# -gt 0 ] || return 0
-  # Append a slash to each name, so that `read` keeps a trailing space.
   _seen=$(stat -c '%u %A %a %n/' -- / "$@" 2>/dev/null) || :
-  while read -r _owner _kind _mode _way; do
-    _way=${_way%/}
-    case $_owner,$_kind,$_mode,$_way in *//*) ;; 0,d*,*[2367],* | 0,d*,*[2367]?,*) ;; 0,d*) private_ways="$private_ways|//$_way//" ;; esac
-  done <<EOF
-$_seen
-EOF
+  each_line "$_seen" remember_if_private
+}
+remember_if_private() { # 'UID MODE OCTAL-MODE PATH/'
+  _way=${1#* * * } _way=${_way%/}
+  case $_way in *//*) return 0 ;; esac
+  case ${1%" $_way/"} in *[2367] | *[2367]?) ;; 0\ d*) private_ways="$private_ways|//$_way//" ;; esac
 }
 approach() {
   _rest=$1 _links=0

@@ -78,17 +78,13 @@ again="$again /bin/sh -c \"while [ -e $state/previous/revert ]; do sleep 5; /bin
 # The rollback unit also runs at boot, because a reboot cancels the timer and would leave the change
 # unconfirmed forever.
 umask 022
-durable_write "$units/$revert.service" <<UNIT || undo 24
-[Unit]
-Description=Take the unconfirmed change of $service by etcd-deploy back
-ConditionPathExists=$state/previous/revert
-Before=$service.service
-
-[Service]
-Type=oneshot
-SyslogIdentifier=etcd-deploy
-ExecStart=/bin/sh -c 'for try in 1 2 3 4 5; do /bin/sh $state/previous/revert && exit 0; sleep 3; done; $again; exit 1'
-UNIT
+printf '%s\n' '[Unit]' \
+  "Description=Take the unconfirmed change of $service by etcd-deploy back" \
+  "ConditionPathExists=$state/previous/revert" \
+  "Before=$service.service" \
+  '' '[Service]' Type=oneshot SyslogIdentifier=etcd-deploy \
+  "ExecStart=/bin/sh -c 'for try in 1 2 3 4 5; do /bin/sh $state/previous/revert && exit 0; sleep 3; done; $again; exit 1'" |
+  durable_write "$units/$revert.service" || undo 24
 link=$units/multi-user.target.wants/$revert.service
 { durable_mkdir "${link%/*}" && ln -s -f -T -- "$units/$revert.service" "$link" && flush_names "$link"; } || undo 24
 start_timer() { systemd-run --quiet --on-active="$seconds" --timer-property=AccuracySec=100ms --unit="$revert"; }
