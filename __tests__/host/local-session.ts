@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { connect } from 'node:net'
+import { join } from 'node:path'
 import { Duplex } from 'node:stream'
 import type { ClientChannel } from 'ssh2'
 import { type ExecContext, runRemoteCommand } from '../../src/ssh/exec.js'
@@ -9,15 +10,39 @@ import { holdCommand } from '../../src/ssh/hold.js'
 import { type HostSession, OpenFailure } from '../../src/ssh/port.js'
 import type { Ending, StartedCommand } from '../../src/ssh/session-channel.js'
 import { ENVIRONMENT, quote } from '../../src/ssh/shell.js'
+import { findTool } from '../e2e/support/tools.js'
+
+interface Shell {
+  readonly name: string
+  readonly argv: readonly string[]
+}
 
 /**
- * The shells that hosts use as `sh`. Every script must work under both. ONLY_SHELL selects one, so that
- * script/test uses dash and the `slow` shard uses bash (vitest.config.ts).
+ * A temporary directory that accepts no file, like a full one, but needs no root to set up. bash does not
+ * fall back to /tmp, because a process has write permission on this directory.
  */
-export const SHELLS: readonly { readonly name: string; readonly argv: readonly string[] }[] = [
-  { name: 'dash', argv: ['dash'] },
-  { name: 'bash --posix', argv: ['bash', '--posix'] },
-].filter(({ argv: [shell] }) => shell === (process.env['ONLY_SHELL'] ?? shell))
+const FULL_DIRECTORY = '/proc/self/fd'
+
+/** Returns bash 4.4 if it is installed. It also runs the scripts that a script starts with `sh`. */
+const oldBash = (): readonly Shell[] => {
+  const bash = findTool('bash')
+  if ('missing' in bash) return []
+  const start = `PATH=$0:$PATH TMPDIR=${FULL_DIRECTORY} exec sh "$@"`
+  return [
+    { name: 'bash 4.4 and a full /tmp', argv: ['/bin/sh', '-c', start, join(bash.path, '../../as-sh')] },
+  ]
+}
+
+const ONLY_SHELL = process.env['ONLY_SHELL']
+
+/**
+ * The shells that hosts use as `sh`. Every script must work under all of them. script/test sets ONLY_SHELL to
+ * dash, and the `slow` shard sets it to bash (vitest.config.ts).
+ */
+export const SHELLS: readonly Shell[] = [
+  ...(ONLY_SHELL === 'bash' ? [] : [{ name: 'dash', argv: ['dash'] }]),
+  ...(ONLY_SHELL === 'dash' ? [] : [{ name: 'bash --posix', argv: ['bash', '--posix'] }, ...oldBash()]),
+]
 
 /** The sync program that lib/durable.sh uses on this machine. */
 export const SYNC = existsSync('/usr/bin/gnusync') ? 'gnusync' : 'sync'
