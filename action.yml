@@ -361,7 +361,8 @@ inputs:
     description: >-
       Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its current
       plan has other work, and deletes no more than the approved plan. In a workflow, an empty value allows any plan, so
-      end the expression with `|| 'missing'`.
+      end the expression with `|| 'missing'`. With `pull-request`, the digest comes from the plan comment of the merged
+      pull request, if a second person approved after that comment was last changed. That needs `github-token`.
 
   # Snapshots
   snapshot:
@@ -477,6 +478,16 @@ inputs:
     description: >-
       Adds a page to the job summary. This input does not affect the log, the outputs or the JSON report.
       Default: `true`.
+  notify:
+    description: >-
+      Reports the result in the repository, on GitHub, Gitea or Forgejo. `comment` keeps one comment with the plan on
+      the pull request. `issue` keeps one issue open while this operation fails on this cluster. Requires
+      `github-token`. A notification that cannot be sent causes a warning, and does not change the step's result.
+  github-token:
+    description: >-
+      Secret. Token for `notify` and `expect-plan: pull-request`, usually the workflow's `github.token`. A comment needs
+      the permission `pull-requests: write`, an issue needs `issues: write`, and an approval needs `pull-requests: read`
+      and `contents: read`. The token is sent only to the server in `GITHUB_API_URL`.
 
 outputs:
   # Run result

@@ -185,7 +185,7 @@ inputs:
   reboot-when: >-
     `reboot` 重启哪些主机。`needed`：需要重启的主机，例如内核更新之后。设置了 `before-member` 时，在它执行之后才询问每台主机，因此可以在其中安装更新。`always`：所有主机。
   reboot-timeout: '`reboot` 等待一台主机关机并重新启动的最长时间。超时则本次运行停止。'
-  expect-plan: 已审批计划的 digest，来自输出 `plan-digest`。当前计划要做的工作与它不同时，会做出变更的操作将失败；删除的内容不会超出已审批的计划。在工作流中，空值会放行任何计划，因此请在表达式末尾加上 `|| 'missing'`。
+  expect-plan: 已审批计划的 digest，来自输出 `plan-digest`。当前计划要做的工作与它不同时，会做出变更的操作将失败；删除的内容不会超出已审批的计划。在工作流中，空值会放行任何计划，因此请在表达式末尾加上 `|| 'missing'`。设为 `pull-request` 时，digest 取自已合并的拉取请求中的计划评论，前提是另一个人在该评论最后一次修改之后批准了它；这需要 `github-token`。
 
   # 快照
   snapshot: '`deploy` 何时创建快照。`auto`：改变版本之前，以及增减成员之前。`always`：其他滚动更新之前也创建。`never`：不创建。'
@@ -234,6 +234,9 @@ inputs:
 
   # 结果
   summary: '`false`：不在作业摘要（job summary）中添加页面。日志、输出和 JSON 报告不受影响。'
+  notify: 在 GitHub、Gitea 或 Forgejo 的仓库中报告结果。`comment`：在拉取请求中维护一条包含计划的评论。`issue`：只要该操作在该集群上失败，就保持一个 issue 处于打开状态。需要 `github-token`。通知发送失败只会产生警告，不改变步骤的结果。
+  github-token: >-
+    Secret。供 `notify` 和 `expect-plan: pull-request` 使用的令牌，通常是工作流的 `github.token`。评论需要 `pull-requests: write` 权限，issue 需要 `issues: write`，审批需要 `pull-requests: read` 和 `contents: read`。令牌只会发送给 `GITHUB_API_URL` 所指的服务器。
 
 outputs:
   # 检查结论

@@ -326,7 +326,9 @@ spec:
     expect-plan:
       description: Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its
         current plan has other work, and deletes no more than the approved plan. In a workflow, an empty value allows
-        any plan, so end the expression with `|| 'missing'`.
+        any plan, so end the expression with `|| 'missing'`. With `pull-request`, the digest comes from the plan comment
+        of the merged pull request, if a second person approved after that comment was last changed. That needs
+        `github-token`.
       default: ""
     snapshot:
       description: "When `deploy` takes a snapshot. `auto` takes a snapshot before a version change and before members are

@@ -25,7 +25,7 @@ const UNCHANGED = {
     'allow-downtime allow-downgrade soak max-write-gap canary before-member after-member reboot-when reboot-timeout expect-plan snapshot snapshot-dir snapshot-keep ' +
     'snapshot-download snapshot-encrypt-to snapshot-verify max-snapshot-age restore-from snapshot-identity allow-unhashed-snapshot ' +
     'restore-keys restore-overwrite restore-leases allow-v2-loss cancel-restore remove-data remove-old-data defrag-threshold ' +
-    'recover-space confirm gone-members summary',
+    'recover-space confirm gone-members summary notify github-token',
   'count only at a bootstrap': 'cluster-token cluster-state',
   'count only when a certificate is issued or due': 'certificate-days renew-before',
 }

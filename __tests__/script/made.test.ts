@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { readActionAsRunner } from '../../script/generators/action-tables.js'
+import { NOT_ON_GITLAB } from '../../script/generators/gitlab-template.js'
 import { SECRET_INPUTS, variableOf } from '../../src/inputs/table.js'
 
 const file = (name: string): string => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
@@ -36,9 +37,11 @@ describe('the GitLab component', () => {
   const [job] = Object.values(jobs as Record<string, Job>)
   const handed = Object.keys(inputs).filter((name) => offered[name] !== undefined)
 
-  it('has every input of action.yml with its default, except secrets and ssh-known-hosts', () => {
-    const missing = Object.keys(inputs).filter((name) => !handed.includes(name))
-    expect(missing.sort()).toEqual([...SECRET_INPUTS, 'ssh-known-hosts'].sort())
+  it('has every input of action.yml with its default, except credentials and those for GitHub', () => {
+    const missing = Object.keys(inputs).filter((name) => ![...handed, ...NOT_ON_GITLAB].includes(name))
+    expect(missing.sort()).toEqual(
+      [...SECRET_INPUTS, 'ssh-known-hosts'].filter((name) => !NOT_ON_GITLAB.includes(name)).sort(),
+    )
     for (const name of handed) expect(offered[name]?.default).toBe(inputs[name]?.default ?? '')
     for (const name of missing) expect(text).toContain(`\n#   ${variableOf(name)}`)
   })

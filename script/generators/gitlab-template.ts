@@ -24,13 +24,20 @@ const JOB: Readonly<Record<string, Described>> = {
   },
 }
 
+/** These inputs need the API of GitHub, Gitea or Forgejo. */
+export const NOT_ON_GITLAB: readonly string[] = ['notify', 'github-token'] satisfies InputName[]
+
+const isOffered = (name: string): boolean => !NOT_ON_GITLAB.includes(name)
+
 const VERBATIM: readonly string[] = inputsWhere(({ type, verbatim }) => type === 'command' || verbatim)
 
 /** templates/etcd-deploy.yml: the GitLab component, with the inputs of action.yml. */
 export const gitlabTemplate = (yaml: string): string => {
   const { inputs } = readActionAsRunner(yaml)
   // A component's input cannot hold several lines, so credentials come from the project's variables.
-  const handed = Object.entries(inputs).filter(([name]) => !CREDENTIAL_INPUTS.includes(name as InputName))
+  const handed = Object.entries(inputs).filter(
+    ([name]) => isOffered(name) && !CREDENTIAL_INPUTS.includes(name as InputName),
+  )
   // GitLab before 18.10 rejects a `description` beside the inputs.
   const spec = {
     inputs: { ...JOB, ...Object.fromEntries(handed.map(([name, input]) => [name, optional(input)])) },
@@ -42,7 +49,7 @@ export const gitlabTemplate = (yaml: string): string => {
   return [
     '# Made from action.yml by script/generate. How to use it: docs/other-ci.md',
     '# Set these as CI/CD variables of the project, either masked (base64-encoded) or of type File:',
-    ...CREDENTIAL_INPUTS.map(
+    ...CREDENTIAL_INPUTS.filter(isOffered).map(
       (name) => `#   ${variableOf(name)}${HIDDEN_INPUTS.has(name) ? ' (secret)' : ''}`,
     ),
     stringify({ spec }, { lineWidth: 120 }).trimEnd(),

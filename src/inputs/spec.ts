@@ -246,4 +246,6 @@ export const INPUTS = {
 
   // Results
   summary: { type: 'boolean', usedBy: ALL, file: true },
+  notify: { type: ['comment', 'issue'], usedBy: ALL, file: false },
+  'github-token': { type: 'password', usedBy: ALL, file: false },
 } as const satisfies InputTable
