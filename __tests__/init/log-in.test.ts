@@ -59,3 +59,7 @@ it('knownHostsFor omits the keys of other hosts and revoked keys', () => {
     lineFor('a', good).trim(),
   )
 })
+
+it.each(['y', 'Y', 'YES'])('init accepts the answer %s for a host key', async (answer) => {
+  expect(await knownAfterLogin(answering([answer]))).toBe(host.knownHosts.trim())
+})

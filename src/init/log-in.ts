@@ -116,10 +116,10 @@ const confirmKeys = async (keys: readonly UnknownKey[], dialog: Dialog): Promise
     text: 'Do all of them match? (yes/no)',
     suggested: '',
     check: (text) => {
-      if (!/^(?:yes|no?)$/i.test(text)) throw new Failure({ what: 'type yes or no' })
+      if (!/^(?:y|yes|no?)$/i.test(text)) throw new Failure({ what: 'type yes or no' })
     },
   })
-  if (answer.toLowerCase() !== 'yes')
+  if (!/^y/i.test(answer))
     throw new Failure({
       what: 'the host keys were not confirmed',
       next: 'check the addresses, and find out who answers there',
