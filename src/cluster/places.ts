@@ -15,6 +15,9 @@ export const STATE_DIR = '/var/lib/etcd-deploy'
 /** The store of unpacked releases inside `bin-dir`, on its file system so that switching is one rename. */
 export const STORE = '.etcd'
 
+/** The names that the input `service-name` accepts. It rejects some that hosts have, such as `etcd@main`. */
+export const SERVICE_NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/
+
 export const unitName = ({ serviceName }: Pick<Layout, 'serviceName'>): string => `${serviceName}.service`
 
 /** Tests pass their own `unitDir`. */

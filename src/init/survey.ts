@@ -1,8 +1,9 @@
 import { type Desired, KEPT_INPUTS } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { unitName } from '../cluster/places.js'
+import { SERVICE_NAME, unitName } from '../cluster/places.js'
 import { RECOMMENDED } from '../etcd/releases/release.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
+import { placesIn } from '../etcd/unit/found-start.js'
 import { Failure } from '../failure.js'
 import { readFacts } from '../host/facts.js'
 import { parseVersionInput } from '../inputs/parse-release.js'
@@ -11,6 +12,7 @@ import { defaultOf, type InputName } from '../inputs/table.js'
 import { createCa } from '../pki/new-ca.js'
 import { blockedFailure } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
+import { presentPorts } from '../plan/other-etcds/advice.js'
 import type { Plan, ReadyPlan } from '../plan/plan.js'
 import { runsWithoutCa } from '../plan/state/adopted.js'
 import { servedVersion } from '../plan/state/versions.js'
@@ -141,8 +143,14 @@ const detectClusterInputs = async (
   const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))]
   // Some tools name the service after its member. With one on each host, there is nothing to choose.
   const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1)
-  const service = given['service-name'] ?? (isNamedByHost ? undefined : await chooseService(services, dialog))
-  const atService = { ...given, ...(service && { 'service-name': service }) }
+  const portsOf = async (name: string) => portInputs(await observe(() => name))
+  const service =
+    given['service-name'] ??
+    (isNamedByHost ? undefined : await chooseService(await withGivenPorts(services, given, portsOf), dialog))
+  const atService = {
+    ...(service && (SERVICE_NAME.test(service) ? { 'service-name': service } : await portsOf(service))),
+    ...given,
+  }
   const running = await observe((index) => service ?? byHost[index]?.[0])
   const hostsInput = (members: Desired['members']): string =>
     inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? ''
@@ -182,6 +190,29 @@ const servicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
   ]),
 ]
 
+/** Returns the inputs that select the hosts' service if `service-name` cannot, as for `etcd@main`. */
+const portInputs = (hosts: readonly HostObserved[]): InputTexts => {
+  const settings = hosts.map(serviceSettings).find(Boolean)
+  const [client, peer] = settings ? presentPorts(placesIn(settings)) : []
+  return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) }
+}
+
+/** Returns the services that use the ports in `given`, or all services if none does. */
+const withGivenPorts = async (
+  services: readonly string[],
+  given: InputTexts,
+  portsOf: (service: string) => Promise<InputTexts>,
+): Promise<readonly string[]> => {
+  const inputs = (['client-port', 'peer-port'] as const).filter((name) => given[name])
+  if (services.length < 2 || inputs.length === 0) return services
+  const matching: string[] = []
+  for (const service of services) {
+    const ports = await portsOf(service)
+    if (inputs.every((name) => ports[name] === given[name])) matching.push(service)
+  }
+  return matching.length > 0 ? matching : services
+}
+
 /**
  * Returns the only service name, or undefined if there is none. Asks the user if there are several, and
  * throws Failure if there is no terminal for that.
@@ -195,7 +226,7 @@ const chooseService = async (names: readonly string[], dialog: Dialog): Promise<
       if (!names.includes(name))
         throw new Failure({
           what: `the hosts have several etcd services: ${names.join(', ')}`,
-          next: 'choose one (--service-name)',
+          next: `choose one (${names.every((one) => SERVICE_NAME.test(one)) ? '--service-name' : '--peer-port'})`,
         })
     },
   })

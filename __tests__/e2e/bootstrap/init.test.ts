@@ -266,3 +266,38 @@ test('init needs only the hosts to adopt an existing cluster', async () => {
     version: expect.stringMatching(/^3\./) as string,
   })
 })
+
+test('init adopts an instance of a template unit, and selects it by its ports beside another etcd', async () => {
+  const { clusterId } = await adopt(lab, 'config-file', [1])
+  await lab.on(
+    1,
+    `set -e; systemctl disable --now etcd-prod; cd /etc/systemd/system; mv etcd-prod.service etcd@.service
+    systemctl daemon-reload; systemctl enable --now etcd@main`,
+  )
+  const initAs = (cluster: string, more = {}) =>
+    init({
+      ...more,
+      cluster,
+      ci: 'none',
+      config: `${cluster}.yml`,
+      hosts: addresses[0]!,
+      'ssh-private-key': `@${lab.ssh.keyFile}`,
+      'ssh-known-hosts': `@${lab.ssh.knownHostsFile}`,
+    })
+  const alone = await initAs('alone')
+  expect(alone.log).toMatch(/Found etcd as etcd@main\.service[^]*its plan is empty/)
+
+  await lab.on(
+    1,
+    `systemd-run --unit etcd-cache --service-type notify /opt/etcd/bin/etcd --data-dir /srv/cache \
+    --listen-client-urls http://127.0.0.1:2479 --advertise-client-urls http://127.0.0.1:2479 \
+    --listen-peer-urls http://127.0.0.1:2480`,
+  )
+  expect((await initAs('beside')).log).toContain('--peer-port')
+  expect((await initAs('beside', { 'peer-port': '12380' })).log).toContain('its plan is empty')
+  expect(describedInputs(join(repository, 'beside.yml'))).toMatchObject({
+    'client-port': '12379',
+    'peer-port': '12380',
+    'expect-cluster-id': clusterId,
+  })
+})

@@ -106,4 +106,15 @@ describe('a cluster whose inputs point to other paths or names', () => {
       next: mentioning('leave it running', 'service-name to etcd,'),
     })
   })
+
+  it('gets no advice to set service-name to an instance of a template, which the input rejects', () => {
+    const hosts = w.members.map((member) => ({
+      ...w.bareHost(member),
+      hasMemberData: true,
+      foreignEtcd: [{ pid: 5, unit: 'etcd@main.service', argv: w.runningHost(member).process!.argv }],
+    }))
+    const { message } = blockedFailure(blockedOf(planOf(w.world(hosts))))
+    expect(message).toContain('leave service-name out')
+    expect(message).not.toContain('service-name to')
+  })
 })

@@ -1,6 +1,7 @@
 import { shell } from '../../advised-command.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
+import { SERVICE_NAME } from '../../cluster/places.js'
 import type { EtcdPlaces } from '../../etcd/unit/found-start.js'
 import type { AdvisedRun } from '../../failure.js'
 import { when } from '../findings.js'
@@ -94,16 +95,20 @@ const ADVICE: Readonly<Record<OtherEtcdSituation, Advice>> = {
  */
 const inputChanges = ({ layout, etcd }: Desired, { places, unit }: OtherEtcdFacts): string => {
   const name = unit.replace(/\.service$/, '')
+  const isOtherName = name !== '' && name !== layout.serviceName
   const wal = walInput(places)
   const [clientPort, peerPort] = presentPorts(places)
   const sets = [
-    ...when(name !== '' && name !== layout.serviceName, `service-name to ${name}`),
+    ...when(isOtherName && SERVICE_NAME.test(name), `service-name to ${name}`),
     ...when(places.dataDir !== '' && places.dataDir !== layout.dataDir, `data-dir to ${places.dataDir}`),
     ...when(wal !== undefined && wal !== '' && wal !== layout.walDir, `wal-dir to ${wal}`),
     ...when(clientPort !== undefined && clientPort !== etcd.clientPort, `client-port to ${clientPort}`),
     ...when(peerPort !== undefined && peerPort !== etcd.peerPort, `peer-port to ${peerPort}`),
   ]
-  const drops = when(wal === '' && layout.walDir !== '', 'leave wal-dir out')
+  const drops = [
+    ...when(isOtherName && unit.endsWith('.service') && !SERVICE_NAME.test(name), 'leave service-name out'),
+    ...when(wal === '' && layout.walDir !== '', 'leave wal-dir out'),
+  ]
   return [...when(sets.length > 0, `set ${sets.join(', ')}`), ...drops].join(' and ')
 }
 
@@ -126,7 +131,7 @@ export const renamingFirst = (desired: Desired, places: EtcdPlaces): AdvisedRun 
  * Returns the client port that an etcd advertises and the peer port at which it listens, if they are known.
  * A member that has moved still has its first peer URL among its flags.
  */
-const presentPorts = ({ clientUrls, peerUrls }: EtcdPlaces): readonly (number | undefined)[] =>
+export const presentPorts = ({ clientUrls, peerUrls }: EtcdPlaces): readonly (number | undefined)[] =>
   [clientUrls[0], peerUrls.at(-1)].map((url = '') =>
     /^https?:/.test(url) && URL.canParse(url) ? portOf(url) : undefined,
   )
