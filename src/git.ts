@@ -33,16 +33,21 @@ const addIgnoreRules = async (path: string, rules: readonly string[]): Promise<v
   syncFile(path)
 }
 
-/** Returns a file that is tracked although a rule ignores it. Empty if there is none, or git cannot run. */
-const findTrackedFile = (directory: string, patterns: readonly string[]): Promise<string> =>
+/** Returns the output of a git command that only reads, or undefined if it fails or git cannot run. */
+export const askGit = (directory: string, ...args: readonly string[]): Promise<string | undefined> =>
   new Promise((done) => {
+    const options = { env: { PATH: process.env['PATH'], HOME: process.env['HOME'] }, timeout: 10_000 }
     // core.fsmonitor would run a command from the repository's configuration.
-    const args = ['-c', 'core.fsmonitor=', 'ls-files', '--cached', '--ignored', '--exclude-standard', '--']
-    const env = { PATH: process.env['PATH'], HOME: process.env['HOME'] }
-    execFile('git', ['-C', directory, ...args, ...patterns], { env, timeout: 10_000 }, (_, stdout) =>
-      done(stdout.split('\n')[0] ?? ''),
+    execFile('git', ['-C', directory, '-c', 'core.fsmonitor=', ...args], options, (error, stdout) =>
+      done(error ? undefined : stdout.trimEnd()),
     )
   })
+
+/** Returns a file that is tracked although a rule ignores it. Empty if there is none, or git cannot run. */
+const findTrackedFile = async (directory: string, patterns: readonly string[]): Promise<string> => {
+  const args = ['ls-files', '--cached', '--ignored', '--exclude-standard', '--', ...patterns]
+  return (await askGit(directory, ...args))?.split('\n')[0] ?? ''
+}
 
 /**
  * Makes git ignore the files that match `patterns` directly in an existing directory, if it is in a work

@@ -1,8 +1,9 @@
-import { existsSync, lstatSync, readFileSync, symlinkSync } from 'node:fs'
+import { existsSync, lstatSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { anyHost, ca, client } from '../inputs/setting.js'
 import { describedInputs } from '../workflows/described.js'
+import { gitIn } from '../workflows/recording-github.js'
 import { FOR_BLANK_HOSTS, newRepository } from './setting.js'
 
 const FILE = 'etcd-clusters.yml'
@@ -112,4 +113,24 @@ it('init leaves the cluster file unchanged if another file would be overwritten'
     'older',
     false,
   ])
+})
+
+it('init finds the default branch and the server from a linked worktree', async () => {
+  const { root, requestIn } = newRepository()
+  const git = gitIn(root)
+  git('remote', 'add', 'origin', 'git@git.example.org:a/b')
+  git('symbolic-ref', 'refs/remotes/origin/HEAD', 'refs/remotes/origin/trunk')
+  git('commit', '--allow-empty', '--message=first')
+  git('worktree', 'add', '../linked')
+  expect(await requestIn(join(root, '../linked'))).toMatchObject({
+    branches: ['trunk'],
+    server: 'enterprise',
+  })
+})
+
+it('init reports its assumptions if git cannot read the repository', async () => {
+  const { root, request, shown } = newRepository()
+  rmSync(join(root, '.git/HEAD'))
+  expect(await request()).toMatchObject({ branches: ['main', 'master'], server: 'github.com' })
+  expect(shown).toEqual([expect.stringMatching(/^Warning: git cannot read .* main or master/)])
 })

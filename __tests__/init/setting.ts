@@ -10,6 +10,7 @@ import { readInitRequest } from '../../src/init/request.js'
 import { NEW_CLUSTER } from '../../src/init/survey.js'
 import { workflowFiles } from '../../src/init/workflows.js'
 import { anyHost, ca, sshKey } from '../inputs/setting.js'
+import { gitIn } from '../workflows/recording-github.js'
 import { answering } from './answers.js'
 
 /** The inputs that `init` finds for three blank hosts. */
@@ -29,21 +30,26 @@ export const newRepository = (files: Readonly<Record<string, string | Buffer>> =
   const home = realpathSync(mkdtempSync(join(tmpdir(), 'etcd-deploy-init-')))
   onTestFinished(() => rmSync(home, { recursive: true }))
   const root = join(home, 'repository')
+  gitIn(home)('init', root)
+  const dialog = answering()
   const all = { '.git/refs/remotes/origin/HEAD': 'ref: refs/remotes/origin/main\n', ...files }
   for (const [path, content] of Object.entries(all)) {
     mkdirSync(dirname(join(root, path)), { recursive: true })
     writeFileSync(join(root, path), content)
   }
-  const request = (...words: readonly string[]) =>
+  const requestIn = (cwd: string, ...words: readonly string[]) =>
     readInitRequest(parseProgramArguments(['init', ...words, '--hosts=192.168.1.1']), {
       env: { HOME: home, SSH_AUTH_SOCK: join(home, 'agent') },
-      cwd: root,
-      dialog: answering(),
+      cwd,
+      dialog,
       keepSecret: () => {},
     })
+  const request = (...words: readonly string[]) => requestIn(root, ...words)
   return {
     root,
     request,
+    requestIn,
+    shown: dialog.shown,
     read: (path: string): string => readFileSync(join(root, path), 'utf8'),
     /** Writes the files that `init` would write with these arguments, after finding these inputs. */
     init: async (words: readonly string[], found: InputTexts = {}) => {

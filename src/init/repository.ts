@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { Failure, errorSentence } from '../failure.js'
+import { askGit, repositoryRoot } from '../git.js'
 import {
   CLUSTERS_FILE,
   type DescribedCluster,
@@ -22,19 +23,25 @@ export const usualConfigPath = (folder: string, root: string): string => {
   return folder === root || existsSync(path) ? path : usualConfigPath(dirname(folder), root)
 }
 
-/** Returns the default branch of the remote `origin`, or the two usual names if Git has not noted it. */
-export const defaultBranches = (root: string): readonly string[] => {
-  const path = join(root, '.git/refs/remotes/origin/HEAD')
-  const name = /^ref: refs\/remotes\/origin\/(\S+)/.exec(
-    existsSync(path) ? readFileSync(path, 'utf8') : '',
-  )?.[1]
-  return name === undefined ? ['main', 'master'] : [name]
+const ORIGIN = 'refs/remotes/origin/'
+
+export interface Remotes {
+  /** The default branch of `origin`, or the two usual names if git has not recorded it. */
+  readonly branches: readonly string[]
+  readonly host: 'github.com' | 'other' | 'none'
 }
 
-export const hasOnlyOtherRemotes = (root: string): boolean => {
-  const path = join(root, '.git/config')
-  const urls = (existsSync(path) ? readFileSync(path, 'utf8') : '').match(/^[ \t]*url *=.*/gm)
-  return urls !== null && !urls.some((url) => /\bgithub\.com[:/]/i.test(url))
+/** Asks git, because `.git` is only a file in a linked worktree or a submodule. */
+export const readRemotes = async (root: string, print: (line: string) => void): Promise<Remotes> => {
+  const usual = ['main', 'master']
+  const urls = repositoryRoot(root) === undefined ? '' : await askGit(root, 'remote', '--verbose')
+  if (urls === undefined)
+    print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`)
+  const head = urls === undefined ? '' : await askGit(root, 'symbolic-ref', `${ORIGIN}HEAD`)
+  return {
+    branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usual,
+    host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
+  }
 }
 
 /**

@@ -41,9 +41,9 @@ import { hostsOfAnswer } from './hosts-answer.js'
 import {
   checkNewName,
   clusterNamesIn,
-  defaultBranches,
   existingClusters,
   inheritedInputs,
+  readRemotes,
   usualConfigPath,
 } from './repository.js'
 import { askJobSettings, askWave } from './workflow-questions.js'
@@ -138,11 +138,13 @@ export const readInitRequest = async (
       : [],
   )
   const wave = await askWave(commandLine, existingClusters(place.configPath), dialog)
-  const jobs = await askJobSettings(commandLine, place, dialog)
+  const remotes = await readRemotes(place.root, dialog.print)
+  const jobs = await askJobSettings(commandLine, { ...place, remotes }, dialog)
   return {
     given,
     inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
     ...place,
+    branches: remotes.branches,
     wave,
     ...jobs,
     ...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
@@ -200,7 +202,7 @@ const askCluster = async (
     check: (name) => checkNewName(name, others),
   })
   const inherited = inheritedInputs(configPath, cluster, around.env)
-  return { cluster, inherited, cwd, root, configPath, branches: defaultBranches(root) }
+  return { cluster, inherited, cwd, root, configPath }
 }
 
 /**

@@ -4,7 +4,7 @@ import { Failure } from '../failure.js'
 import { type DescribedCluster, MAX_WAVE } from '../inputs/clusters-file.js'
 import type { InitRequest } from './decisions.js'
 import { askQuestion, type Dialog } from './dialog.js'
-import { hasOnlyOtherRemotes } from './repository.js'
+import type { Remotes } from './repository.js'
 
 const CI_CHOICES: Readonly<Record<InitRequest['ci'], string>> = {
   github: "an environment's required reviewers approve each deploy",
@@ -29,7 +29,7 @@ const askCi = async (given: string | undefined, dialog: Dialog): Promise<InitReq
 
 export const askJobSettings = async (
   { flags }: CommandLine,
-  { cluster, root }: Pick<InitRequest, 'cluster' | 'root'>,
+  { cluster, remotes }: Pick<InitRequest, 'cluster'> & { readonly remotes: Remotes },
   dialog: Dialog,
 ): Promise<Pick<InitRequest, 'ci' | 'server' | 'uses' | 'runsOn' | 'environment'>> => {
   const ci = await askCi(flags.get('ci')?.at(-1), dialog)
@@ -54,7 +54,7 @@ export const askJobSettings = async (
     'OWNER/REPO@REF',
   )
   // GitHub does not accept a URL in `uses`.
-  const server = uses.includes('://') ? 'gitea' : hasOnlyOtherRemotes(root) ? 'enterprise' : 'github.com'
+  const server = uses.includes('://') ? 'gitea' : remotes.host === 'other' ? 'enterprise' : 'github.com'
   if (server === 'gitea' && ci === 'github-review')
     throw new Failure({
       what: 'approval by pull request review is not available on Gitea or Forgejo',
