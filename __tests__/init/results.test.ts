@@ -3,10 +3,11 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { writeNewFiles } from '../../src/init/files.js'
+import { type NewFile, writeNewFiles } from '../../src/init/files.js'
 import type { InitRequest, InputTexts } from '../../src/init/decisions.js'
 import { parseForSurvey } from '../../src/init/request.js'
-import { keyFiles, nextSteps, terminalSteps } from '../../src/init/results.js'
+import { type Findings, keyFiles, terminalSteps } from '../../src/init/results.js'
+import { setupFile } from '../../src/init/setup-steps.js'
 import { NEW_CLUSTER } from '../../src/init/survey.js'
 import { createCa } from '../../src/pki/new-ca.js'
 import { userKey } from '../ssh/server.js'
@@ -26,6 +27,7 @@ const request: InitRequest = {
   cluster: 'eu',
   inherited: {},
   cwd: '/repo/sub',
+  home: '/me',
   root: '/repo',
   branches: ['main'],
   configPath: '/repo/etcd-clusters.yml',
@@ -45,6 +47,46 @@ const findings = (more: InputTexts = {}) => {
   return { inputs, isNewCluster: true, desired: parseForSurvey(inputs, {}).desired }
 }
 
+const nextSteps = (asked: InitRequest, found: Findings, keys: readonly NewFile[]): string =>
+  setupFile(asked, found, { keys, toCommit: [] }).text
+
+it('the next steps after init abbreviate the home directory, and name it once for all hosts', () => {
+  const inHome = { ...request, keysDir: '/me/my keys' }
+  const steps = nextSteps(inHome, findings(), keyFiles(inHome, findings(), 'ed25519'))
+  expect(steps).toContain("cd ~/'my keys'\n     ssh-copy-id -f -i etcd-deploy.pub ")
+  expect(steps).toContain("CA_KEY --env etcd <~/'my keys/ca-key.pem'")
+  expect(steps).not.toContain('/me/')
+})
+
+it('the next steps after init run a proxy command in the repository', () => {
+  const steps = nextSteps(request, findings({ 'ssh-proxy-command': './tunnel %h' }), [])
+  expect(steps).toContain(`-i ${keysDir}/etcd-deploy.pub`)
+  expect(steps).not.toContain(' cd ')
+})
+
+it.each([
+  ['a/b/node24@v1', 'github.com', 'https://github.com/a/b/blob/v1/docs/workflows.md'],
+  ['https://git.example.org/a/b@v1', 'gitea', 'https://git.example.org/a/b/src/v1/docs/other-ci.md'],
+  ['./tools/etcd', 'github.com', ' tools/etcd/docs/workflows.md'],
+] as const)(
+  'the next steps after init give the full address of the manual of %s',
+  (uses, server, address) => {
+    expect(nextSteps({ ...request, uses, server }, findings(), [])).toContain(address)
+  },
+)
+
+it('the next steps for approval by review include the rule that excludes the last pusher', () => {
+  expect(nextSteps({ ...request, ci: 'github-review' }, findings(), [])).toContain(
+    'Require approval of the most recent reviewable push',
+  )
+})
+
+it('init does not overwrite the steps of an earlier run', () => {
+  const save = () => setupFile(request, findings(), { keys: [], toCommit: [] })
+  writeNewFiles([save()])
+  expect(basename(save().path)).toBe('setup-eu-2.txt')
+})
+
 it('the next steps after init store only secrets, and the CA key in only one environment', () => {
   const steps = nextSteps(request, findings(), [])
   expect(steps.match(/(?<=gh \w+ set )\w+ --env \S+/g)).toEqual([
@@ -54,9 +96,9 @@ it('the next steps after init store only secrets, and the CA key in only one env
   ])
 })
 
-it('the terminal steps after init start with the commands to run, and explain where the CLI reads its keys', () => {
+it('the terminal steps after init end with the commands to run', () => {
   expect(terminalSteps(request, findings(), 1)).toMatch(
-    /^.*\n {2}etcd-deploy deploy\n {2}etcd-deploy status\n[^]*pass them with flags\.$/,
+    /^.*\n {2}etcd-deploy deploy\n {2}etcd-deploy status$/,
   )
   const elsewhere = { ...request, configPath: '/repo/all.yml', given: { 'ssh-proxy-command': 'nc %h %p' } }
   expect(terminalSteps(elsewhere, { ...findings(), isNewCluster: false }, 2)).toBe(
@@ -82,8 +124,8 @@ it("init does not copy given keys, or suggest uploading the user's own SSH key",
   }
   const files = keyFiles(own, running, 'ed25519')
   expect(files.map(({ path }) => basename(path))).toEqual(['ca.pem'])
-  expect(nextSteps(own, running, files)).toContain("CA_KEY --env etcd <'/me/ca key'")
-  expect(nextSteps(own, running, files)).not.toContain('/me/id')
+  expect(nextSteps(own, running, files)).toContain("CA_KEY --env etcd <~/'ca key'")
+  expect(nextSteps(own, running, files)).not.toMatch(/\/id\b/)
 })
 
 it('the next steps after init also install the new key on the jump host', () => {

@@ -29,7 +29,10 @@ const withStep = (example: string, step: string): string => {
 const withAlerts =
   (job: 'health' | 'backup', name: string) =>
   (example: string): string =>
-    withStep(withStep(example, alertStep(`production ${name}`)), heartbeatStep(job))
+    withStep(
+      withStep(example, alertStep(`production ${name}`)),
+      heartbeatStep(`${job.toUpperCase()}_HEARTBEAT_URL`),
+    )
 
 export const EXAMPLE_WORKFLOWS: Readonly<Record<string, (present: string) => string>> = {
   'docs/examples/azure.yml': withAlerts('backup', 'backup to Azure'),

@@ -12,6 +12,7 @@ export interface InitRequest {
   /** The inputs that it gets from `defaults` in the file. */
   readonly inherited: InputTexts
   readonly cwd: string
+  readonly home: string
   /** The root of the repository, or outside of one the current folder. */
   readonly root: string
   /** The branches whose pushes deploy. */
@@ -26,6 +27,7 @@ export interface InitRequest {
   /** The workflow that deploys. The others are named after it. */
   readonly workflowPath: string
   readonly keysDir: string
+  /** On Gitea, which has no environments, this is the prefix of the secrets' names. */
   readonly environment: string
   readonly runsOn: string
   readonly uses: string

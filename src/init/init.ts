@@ -2,7 +2,6 @@
  * `etcd-deploy init`: asks questions, logs in, inspects the hosts, writes the files, and prints the remaining
  * steps.
  */
-import { relative } from 'node:path'
 import type { CommandLine } from '../command-line/arguments.js'
 import { Failure } from '../failure.js'
 import { planLines } from '../report/lines.js'
@@ -17,7 +16,8 @@ import { logInConfirmingHostKeys } from './log-in.js'
 import { clusterNamesIn, describeInRepository } from './repository.js'
 import type { InitRequest } from './decisions.js'
 import { forLogin, parseForSurvey, readInitRequest, type InitEnvironment } from './request.js'
-import { keyFiles, nextSteps, terminalSteps } from './results.js'
+import { keyFiles, keysAdvice, pathsToCommit, terminalSteps } from './results.js'
+import { setupFile } from './setup-steps.js'
 import { type Survey, surveyHosts } from './survey.js'
 import { workflowFiles } from './workflows.js'
 
@@ -81,7 +81,9 @@ const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment
   const { config, files: publicFiles } = describeInRepository(request, survey.inputs)
   const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)]
   const keys = keyFiles(request, survey, keyType)
-  writeNewFiles([...toCommit, ...keys], config)
+  const setup =
+    request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] })
+  writeNewFiles([...toCommit, ...keys, ...(setup ? [setup] : [])], config)
   const hosts = survey.desired.members.map(({ address }) => address)
   writeKeyNote(
     { hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles },
@@ -93,12 +95,10 @@ const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment
     ...firstRunLines(survey),
     '',
     'Files to commit:',
-    ...[config, ...toCommit].map(({ path }) => `  ${relative(request.cwd, path)}`),
-    'Files that stay on this machine:',
-    ...keys.map(({ path }) => `  ${path}`),
+    ...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
+    ...keysAdvice(request, survey, setup),
     '',
     terminalSteps(request, survey, clusterNamesIn(config.path).length),
-    ...(request.ci === 'none' ? [] : ['', 'To set up the workflows:', nextSteps(request, survey, keys)]),
   ].join('\n')
 }
 

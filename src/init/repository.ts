@@ -123,14 +123,29 @@ const PUBLIC_FILES: InputTexts = {
   'client-cert': 'client.pem',
 }
 
+/** Splits a `uses` that is not a local path. `server` is only set for a URL, and ends with a slash. */
+const splitUses = (uses: string) => {
+  const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? []
+  return { server, repository, ref }
+}
+
 /** Returns where editors find the file's schema, for the version of the action in `uses`. */
 const schemaAddress = ({ uses, root, configPath }: InitRequest): string => {
   const schema = 'docs/clusters.schema.json'
   if (uses.startsWith('./')) return relative(dirname(configPath), join(root, uses, schema))
-  const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? []
+  const { server, repository, ref } = splitUses(uses)
   return server
     ? `${server}${repository}/raw/${ref}/${schema}`
     : `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`
+}
+
+/** Returns the address of a page of the manual, which the installed CLI does not include. */
+export const pageAddress = ({ uses }: InitRequest, page: string): string => {
+  if (uses.startsWith('./')) return join(uses, 'docs', page)
+  const { server, repository, ref } = splitUses(uses)
+  return server
+    ? `${server}${repository}/src/${ref}/docs/${page}`
+    : `https://github.com/${repository}/blob/${ref}/docs/${page}`
 }
 
 /**

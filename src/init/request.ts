@@ -46,6 +46,7 @@ import {
   readRemotes,
   usualConfigPath,
 } from './repository.js'
+import { workflowDirectory } from './server.js'
 import { askJobSettings, askWave } from './workflow-questions.js'
 import { workflowPaths } from './workflows.js'
 
@@ -137,13 +138,15 @@ export const readInitRequest = async (
       ? [[name, resolve(cwd, expandTilde(value.slice(1), env))] as const]
       : [],
   )
-  const wave = await askWave(commandLine, existingClusters(place.configPath), dialog)
+  const others = existingClusters(place.configPath)
+  const wave = await askWave(commandLine, others, dialog)
   const remotes = await readRemotes(place.root, dialog.print)
-  const jobs = await askJobSettings(commandLine, { ...place, remotes }, dialog)
+  const jobs = await askJobSettings(commandLine, { ...place, remotes, others }, dialog)
   return {
     given,
     inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
     ...place,
+    home: expandTilde('~', env),
     branches: remotes.branches,
     wave,
     ...jobs,
@@ -372,12 +375,19 @@ const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
  */
 const askPaths = async (
   { flags }: CommandLine,
-  { root, cluster, ci, address }: Pick<InitRequest, 'root' | 'cluster' | 'ci'> & { readonly address: string },
+  {
+    root,
+    cluster,
+    ci,
+    server,
+    address,
+  }: Pick<InitRequest, 'root' | 'cluster' | 'ci' | 'server'> & { readonly address: string },
   around: InitEnvironment,
 ) => {
   const { dialog, cwd, env } = around
-  const usual = join(root, INIT_FLAGS.workflow.default.replace('NAME', cluster))
-  // GitHub runs only YAML files in its own folder, so a bare name means a file there.
+  const directory = workflowDirectory({ root, server })
+  const usual = join(root, directory, `etcd-${cluster}.yml`)
+  // The server runs only YAML files in that directory, so a bare name means a file there.
   const workflowAt = (path: string): string =>
     /^[\w-]+$/.test(path) ? join(dirname(usual), `${path}.yml`) : absolutePath(path, around)
   const inTheWay = (path: string) =>
@@ -397,6 +407,8 @@ const askPaths = async (
     },
   })
   const workflowPath = workflowAt(workflow)
+  if (ci !== 'none' && realPath(dirname(workflowPath)) !== realPath(dirname(usual)))
+    dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`)
   const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around)
   const keys = await askQuestion(dialog, {
     text: 'Directory for keys, outside the repository',

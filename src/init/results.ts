@@ -1,18 +1,15 @@
-/** The results of `init`, as texts: the key files, and the commands to run next. */
-import { basename, dirname, join, relative, resolve } from 'node:path'
+/** The results of `init`, as texts: the key files, and the lines that it ends with. */
+import { dirname, join, parse, relative } from 'node:path'
 import { shell } from '../advised-command.js'
-import type { SshTarget } from '../cluster/member.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
-import { type InputName, variableOf } from '../inputs/table.js'
-import { formatTarget } from '../ssh/known-hosts.js'
+import { variableOf } from '../inputs/table.js'
 import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
 import type { NewFile } from './files.js'
-import type { InitRequest, InputTexts } from './decisions.js'
+import type { InitRequest } from './decisions.js'
 import { KEY_FILE_NAMES } from './key-notes.js'
 import type { Survey } from './survey.js'
-import { readOnlyEnvironment, secretInputs, workflowPaths } from './workflows.js'
 
-type Findings = Omit<Survey, 'plan'>
+export type Findings = Omit<Survey, 'plan'>
 
 /**
  * Returns the files to write to `keys-dir`: known_hosts, the CA and, for a new cluster, an SSH key that is
@@ -35,65 +32,44 @@ export const keyFiles = (
   )
 }
 
-export const nextSteps = (request: InitRequest, findings: Findings, written: readonly NewFile[]): string => {
-  const { environment, branches, uses, ci, server } = request
-  const isReviewed = ci === 'github-review'
-  const store = storeSecretsCommands(request, findings.inputs, written)
-  const step = (text: readonly string[], commands: readonly string[] = []): string =>
-    [text.join('\n   '), ...commands.map((command) => `     ${command}`)].join('\n')
-  const steps = [
-    ...(findings.isNewCluster
-      ? [step(['Authorize the new SSH key on the hosts:'], authorizeKeyCommands(request, findings))]
-      : []),
-    step(
-      [
-        'Store the secrets. This replaces existing secrets with the same names.',
-        ...(store.some((command) => command.includes(PLACEHOLDER))
-          ? [`Replace ${PLACEHOLDER}... with your own files; see docs/secrets.md.`]
-          : []),
-      ],
-      store,
-    ),
-    step([
-      'In Settings > Environments, restrict both to your default branch.',
-      ...(isReviewed
-        ? ['Protect that branch, and require an approving review for pull requests.']
-        : [
-            `Add required reviewers to ${environment}, or deploys need no approval.`,
-            'If your GitHub plan lacks that setting, see docs/workflows.md.',
-          ]),
-    ]),
-    ...(server === 'gitea'
-      ? []
-      : [
-          step([
-            'Install git, gh and jq on the runner, and enable issues for alerts.',
-            'In a public repository, allow pull_request_target in an Actions policy.',
-          ]),
-        ]),
-    ...(uses.startsWith('your-org/')
-      ? [step(['In the files to commit, replace your-org with the owner of this action.'])]
-      : []),
-    step([
-      'Commit the files, including any that .gitignore excludes.',
-      ...(isReviewed
-        ? ['Deploy from this terminal first. Later changes need an approved pull request.']
-        : [`A push to ${branches.join(' or ')} then deploys.`]),
-    ]),
-    step([
-      `When the cluster is up, run ${basename(workflowPaths(request.workflowPath).backup)} once.`,
-      'The health check fails until there is a backup.',
-    ]),
+export const KEYS_EXPOSED = 'Anyone who can push a branch can read the SSH key and the CA key.'
+
+/** Returns a path as a word for a shell, with `~` for the home directory. */
+export const shellPath = (path: string, home: string): string =>
+  path.startsWith(`${home}/`) ? shell`~/${path.slice(home.length + 1)}` : shell`${path}`
+
+/** Returns the paths to commit, in which one line stands for a directory or for the four workflows. */
+export const pathsToCommit = (request: InitRequest, publicFiles: readonly NewFile[]): readonly string[] => {
+  const { cwd, configPath, workflowPath, ci } = request
+  const { dir, name, ext } = parse(workflowPath)
+  return [
+    relative(cwd, configPath),
+    ...new Set(publicFiles.map(({ path }) => `${relative(cwd, dirname(path)) || '.'}/`)),
+    ...(ci === 'none' ? [] : [relative(cwd, join(dir, `${name}*${ext}`))]),
   ]
-  return steps.map((text, index) => `${index + 1}. ${text}`).join('\n')
 }
 
-/**
- * Returns the CLI commands to run next, and the advice on where to keep any newly made keys. `clusters` is
- * the number of clusters in the file.
- */
+/** Returns the lines about the files that stay on this machine. `setup` has the instructions, if any. */
+export const keysAdvice = (
+  { keysDir, home, server }: InitRequest,
+  { isNewCluster }: Findings,
+  setup: NewFile | undefined,
+): readonly string[] => [
+  ...(isNewCluster
+    ? [
+        'The CLI reads the new keys from here. Copy them to your password manager:',
+        `  ${shellPath(keysDir, home)}`,
+      ]
+    : []),
+  ...(setup ? ['To set up the workflows, follow the steps in:', `  ${shellPath(setup.path, home)}`] : []),
+  ...(setup && server === 'gitea'
+    ? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
+    : []),
+]
+
+/** Returns the CLI commands to run next. `clusters` is the number of clusters in the file. */
 export const terminalSteps = (request: InitRequest, findings: Findings, clusters: number): string => {
-  const { cluster, configPath, cwd, keysDir } = request
+  const { cluster, configPath, cwd } = request
   const isFound = configPath.endsWith(CLUSTERS_FILE) && !relative(dirname(configPath), cwd).startsWith('..')
   const commands = RUN_BESIDE_SECRETS.filter((name) => request.given[name])
   const words = [
@@ -114,75 +90,5 @@ export const terminalSteps = (request: InitRequest, findings: Findings, clusters
     command('deploy'),
     command('status'),
     ...forSudo,
-    '',
-    `Copy ${keysDir} to your password manager or vault.`,
-    'The CLI reads its keys from there. If you move them, pass them with flags.',
   ].join('\n')
-}
-
-const PLACEHOLDER = 'PATH/TO/'
-
-const storeSecretsCommands = (
-  { environment, keysDir, inputFiles }: InitRequest,
-  inputs: InputTexts,
-  written: readonly NewFile[],
-): readonly string[] => {
-  const fileNames: InputTexts = KEY_FILE_NAMES
-  const sourceFile = (input: InputName): string =>
-    written.find(({ path }) => path === join(keysDir, fileNames[input] ?? input))?.path ??
-    (input === 'ssh-private-key' ? undefined : inputFiles[input]) ??
-    `${PLACEHOLDER}${input}`
-  const fill = (name: string, secrets: readonly InputName[]): readonly string[] => [
-    shell`gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
-    ...secrets.map(
-      (input) => shell`gh secret set ${variableOf(input, '')} --env ${name} <${sourceFile(input)}`,
-    ),
-  ]
-  return [
-    ...fill(environment, secretInputs(inputs, 'changes')),
-    ...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
-  ]
-}
-
-/** Writes a path as the value of an option of ssh, which expands `%` and splits at blanks outside quotes. */
-const sshOptionPath = (path: string): string => {
-  const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&')
-  return /[\s']/.test(path) ? `"${escaped}"` : escaped
-}
-
-/**
- * Returns the commands that let the new SSH key log in: an `ssh-copy-id` for each jump host and host, which
- * uses the confirmed host keys.
- */
-const authorizeKeyCommands = (
-  { keysDir, inputFiles }: InitRequest,
-  { desired, inputs }: Findings,
-): readonly string[] => {
-  const { jumps } = desired.ssh
-  const ownKey = inputFiles['ssh-private-key']
-  const proxy = inputs['ssh-proxy-command']
-  // ssh-copy-id passes the path of its key through `eval`, where nothing can protect these characters.
-  const isAwkward = /[$`"\\]/.test(keysDir)
-  const keyFile = (name: string): string => (isAwkward ? name : join(keysDir, name))
-  const command = ({ user, host, port }: SshTarget, through: readonly SshTarget[]): string => {
-    const route =
-      through.length > 0
-        ? `ProxyJump=${through.map(formatTarget).join(',')}`
-        : proxy && `ProxyCommand=${proxy}`
-    const options = [
-      `UserKnownHostsFile=${sshOptionPath(keyFile(KEY_FILE_NAMES['ssh-known-hosts']))}`,
-      ownKey && `IdentityFile=${sshOptionPath(resolve(ownKey))}`,
-      port !== 22 && `Port=${port}`,
-      route,
-    ].flatMap((option) => (option ? ['-o', option] : []))
-    const publicKey = keyFile(`${KEY_FILE_NAMES['ssh-private-key']}.pub`)
-    // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
-    const args = ['-f', '-i', publicKey, ...options, `${user}@${host}`]
-    return isAwkward ? shell`(cd ${keysDir} && ssh-copy-id ${args})` : shell`ssh-copy-id ${args}`
-  }
-  return [
-    shell`mkdir -p ~/.ssh`,
-    ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
-    ...desired.members.map(({ ssh }) => command(ssh, jumps)),
-  ]
 }

@@ -5,6 +5,8 @@ import { type DescribedCluster, MAX_WAVE } from '../inputs/clusters-file.js'
 import type { InitRequest } from './decisions.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import type { Remotes } from './repository.js'
+import { detectServer } from './server.js'
+import { secretPrefix } from './workflows.js'
 
 const CI_CHOICES: Readonly<Record<InitRequest['ci'], string>> = {
   github: "an environment's required reviewers approve each deploy",
@@ -27,9 +29,14 @@ const askCi = async (given: string | undefined, dialog: Dialog): Promise<InitReq
   return (await askQuestion(dialog, question)) as InitRequest['ci']
 }
 
+interface Repository extends Pick<InitRequest, 'cluster' | 'root'> {
+  readonly remotes: Remotes
+  readonly others: readonly DescribedCluster[]
+}
+
 export const askJobSettings = async (
   { flags }: CommandLine,
-  { cluster, remotes }: Pick<InitRequest, 'cluster'> & { readonly remotes: Remotes },
+  { cluster, root, remotes, others }: Repository,
   dialog: Dialog,
 ): Promise<Pick<InitRequest, 'ci' | 'server' | 'uses' | 'runsOn' | 'environment'>> => {
   const ci = await askCi(flags.get('ci')?.at(-1), dialog)
@@ -53,30 +60,41 @@ export const askJobSettings = async (
     /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/,
     'OWNER/REPO@REF',
   )
-  // GitHub does not accept a URL in `uses`.
-  const server = uses.includes('://') ? 'gitea' : remotes.host === 'other' ? 'enterprise' : 'github.com'
+  const server = detectServer(root, uses, remotes)
+  if (server === 'enterprise' && ci !== 'none')
+    dialog.print(
+      'Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
+        'these workflows would deploy without approval: give the full URL of this action instead (--uses).',
+    )
   if (server === 'gitea' && ci === 'github-review')
     throw new Failure({
       what: 'approval by pull request review is not available on Gitea or Forgejo',
       next: 'use --ci github',
     })
-  return {
-    ci,
-    server,
-    uses,
-    runsOn: await askFor(
-      'runs-on',
-      'Label of a runner that reaches the hosts',
-      /^\w[\w.-]*(?:, *\w[\w.-]*)*$/,
-      'a label of letters, digits, dots and dashes, or several with commas',
-    ),
-    environment: await askFor(
-      'environment',
-      'GitHub environment for the secrets',
-      /^\w[\w.-]*$/,
-      'one word of letters, digits, dots and dashes',
-    ),
-  }
+  const runsOn = await askFor(
+    'runs-on',
+    'Label of a runner that reaches the hosts',
+    /^\w[\w.-]*(?:, *\w[\w.-]*)*$/,
+    'a label of letters, digits, dots and dashes, or several with commas',
+  )
+  const environment = await askFor(
+    'environment',
+    'GitHub environment for the secrets',
+    /^\w[\w.-]*$/,
+    'one word of letters, digits, dots and dashes',
+  )
+  if (server === 'gitea' && ci !== 'none') checkSecretPrefix(secretPrefix(environment), others)
+  return { ci, server, uses, runsOn, environment }
+}
+
+/** Throws Failure if Gitea would reject the names of the secrets, or if another cluster gets the same. */
+const checkSecretPrefix = (prefix: string, others: readonly DescribedCluster[]): void => {
+  const next = 'choose another prefix for their names (--environment)'
+  if (/^(?:\d|GITEA_|GITHUB_|FORGEJO_)/.test(prefix))
+    throw new Failure({ what: `the names of secrets must not start with ${prefix}`, next })
+  const other = others.find(({ name }) => secretPrefix(`etcd-${name}`) === prefix)
+  if (other)
+    throw new Failure({ what: `this cluster would share its secrets with the cluster ${other.name}`, next })
 }
 
 /** .github/workflows/fleet.yml refuses to deploy a file with more waves. */

@@ -129,12 +129,8 @@ export const alertStep = (name: string): string => `- name: Open, update or clos
       gh api --silent --method PATCH "$url" -f body="$body"
     fi`
 
-type ScheduledJob = 'health' | 'backup'
-
-export const heartbeatSecret = (job: ScheduledJob): string => `${job.toUpperCase()}_HEARTBEAT_URL`
-
 /** Runs only after success, so the monitor also notices a failure that could not open an issue. */
-export const heartbeatStep = (job: ScheduledJob): string => `- name: Send a heartbeat
+export const heartbeatStep = (secret: string): string => `- name: Send a heartbeat
   env:
-    URL: \${{ secrets.${heartbeatSecret(job)} }}
+    URL: \${{ secrets.${secret} }}
   run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"`

@@ -2,13 +2,12 @@
 import { format, join, parse, posix, relative } from 'node:path'
 import { yaml } from '../etcd/settings/yaml.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
-import { BY_WORKFLOW, type InputName } from '../inputs/table.js'
+import type { InputName } from '../inputs/table.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import type { NewFile } from './files.js'
 import {
   alertStep,
   approvedPlanStep,
-  heartbeatSecret,
   heartbeatStep,
   MERGE_STEP,
   planCommentStep,
@@ -27,6 +26,14 @@ const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback m
 
 /** The environment for read-only jobs has no required reviewers. */
 export const readOnlyEnvironment = (environment: string): string => `${environment}-read`
+
+const inCapitals = (name: string): string => name.toUpperCase().replace(/[.-]/g, '_')
+
+export const secretPrefix = (environment: string): string => `${inCapitals(environment)}_`
+
+/** On Gitea, all secrets belong to the repository, so only their names keep two clusters apart. */
+export const secretName = ({ server, environment }: WorkflowSettings, name: string): string =>
+  `${server === 'gitea' ? secretPrefix(environment) : ''}${inCapitals(name)}`
 
 /** Returns the paths of a cluster's workflows. They are beside the one that deploys, and named after it. */
 export const workflowPaths = (deploy: string) => {
@@ -69,6 +76,7 @@ interface JobSpec {
 }
 
 const environmentLines = ({ environment, server }: WorkflowSettings, { id }: JobSpec): readonly string[] => {
+  if (server === 'gitea') return []
   const name = inline(id === 'deploy' ? environment : readOnlyEnvironment(environment))
   // A server that does not know `deployment` rejects the whole workflow.
   return id === 'deploy' || server !== 'github.com'
@@ -88,7 +96,7 @@ const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): 
     ...spec.inputs,
     // Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
     ...Object.fromEntries(RUN_BESIDE_SECRETS.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
-    ...Object.fromEntries(secrets.map((name) => [name, BY_WORKFLOW.example(name)])),
+    ...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
   }
   const inputLines = toYaml(inputs, 'block')
     .trimEnd()
@@ -159,7 +167,9 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
         ]
       : [
           'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
-          "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
+          settings.server === 'gitea'
+            ? 'That job starts without approval.'
+            : "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
         ],
     group: isReviewed ? 'deploy-reviewed' : 'deploy',
     on: ['push:', ...changeFilters(settings), 'workflow_dispatch:'],
@@ -248,6 +258,7 @@ const scheduledWorkflow = (
   inputs: InputTexts,
 ): WorkflowSpec => {
   const { name, about, cron, minutes } = SCHEDULES[id]
+  const heartbeat = secretName(settings, `${id}-heartbeat-url`)
   return {
     about: [
       about,
@@ -255,7 +266,7 @@ const scheduledWorkflow = (
         settings,
         'A failure opens one issue, and the next successful run closes it. Needs gh and jq on the runner.',
       ),
-      `GitHub may delay or drop scheduled runs. To detect that, set the secret ${heartbeatSecret(id)} to a monitor's URL.`,
+      `GitHub may delay or drop scheduled runs. To detect that, set the secret ${heartbeat} to a monitor's URL.`,
     ],
     on: ['schedule:', `  - cron: '${cron}'`, 'workflow_dispatch:'],
     jobs: [
@@ -264,7 +275,7 @@ const scheduledWorkflow = (
         minutes,
         inputs,
         permissions: ifGitHub(settings, 'issues: write # to open, update and close the issue'),
-        after: [...ifGitHub(settings, alertStep(`${settings.cluster} ${name}`)), heartbeatStep(id)],
+        after: [...ifGitHub(settings, alertStep(`${settings.cluster} ${name}`)), heartbeatStep(heartbeat)],
       },
     ],
   }

@@ -49,7 +49,8 @@ beforeAll(async () => {
   lab = await e2eLab()
   await blankHosts(lab, HOSTS)
   addresses = HOSTS.map((host) => lab.hosts[host - 1]!.address)
-  for (const folder of ['repository/.git', 'bin']) mkdirSync(join(home, folder), { recursive: true })
+  for (const folder of ['repository', 'bin']) mkdirSync(join(home, folder), { recursive: true })
+  spawnSync('git', ['init', repository])
   writeFileSync(join(home, 'bin/gh'), textOf('__tests__/docs/stub-gh.sh'), { mode: 0o755 })
 })
 afterAll(async () => {
@@ -169,7 +170,12 @@ const setUpAtTerminal = async (): Promise<void> => {
     expect(statSync(join(keys, name)).mode & 0o777).toBe(0o600)
     expect(log).not.toContain(readFileSync(join(keys, name), 'utf8').split('\n')[4])
   }
-  await promisify(execFile)('sh', ['-ec', log.match(/^ {5}\S.*/gm)!.join('\n')], { cwd: repository, env })
+  const ending = log.slice(log.indexOf('The hosts are ready')).trimEnd().split('\n')
+  expect(ending.length, log).toBeLessThanOrEqual(16)
+  expect(ending).toContain("  ~/'my keys/setup-production.txt'")
+  expect(ending.slice(-2)).toEqual(['  etcd-deploy deploy', '  etcd-deploy status'])
+  const steps = readFileSync(join(keys, 'setup-production.txt'), 'utf8')
+  await promisify(execFile)('sh', ['-ec', steps.match(/^ {5}\S.*/gm)!.join('\n')], { cwd: repository, env })
   const planned = await runJob('etcd-production.yml', 'plan')
   expect(planned.exitCode, shownLog(planned)).toBe(0)
   const approved = { 'needs.plan.outputs.digest': planned.outputs['plan-digest']! }

@@ -93,11 +93,9 @@ beforeAll(async () => {
   )
   await typeInTerminal(place, `${init} >~/steps`, initAnswers(day))
   await paste(create)
-  await paste(
-    readFileSync(join(home, 'steps'), 'utf8')
-      .match(/^ {5}\S.*/gm)!
-      .join('\n'),
-  )
+  const [, saved = ''] = /^ {2}~\/(.+\.txt)$/m.exec(readFileSync(join(home, 'steps'), 'utf8')) ?? []
+  const steps = readFileSync(join(home, saved), 'utf8')
+  await paste(steps.match(/^ {5}\S.*/gm)!.join('\n'))
 })
 beforeEach(({ skip }) => {
   const missing = missingIn(lab, [RECOMMENDED, NEWER])

@@ -1,0 +1,202 @@
+/** The numbered instructions for setting up the workflows, which `init` saves beside the keys. */
+import { basename, join, relative, resolve } from 'node:path'
+import { shell } from '../advised-command.js'
+import type { SshTarget } from '../cluster/member.js'
+import type { InputName } from '../inputs/table.js'
+import { formatTarget } from '../ssh/known-hosts.js'
+import type { InitRequest, InputTexts } from './decisions.js'
+import { firstUnused, isTaken, type NewFile } from './files.js'
+import { KEY_FILE_NAMES } from './key-notes.js'
+import { pageAddress } from './repository.js'
+import { type Findings, KEYS_EXPOSED, shellPath } from './results.js'
+import { readOnlyEnvironment, secretInputs, secretName, workflowPaths } from './workflows.js'
+
+interface Step {
+  readonly text: readonly string[]
+  readonly commands?: readonly string[]
+}
+
+export interface WrittenFiles {
+  readonly keys: readonly NewFile[]
+  readonly toCommit: readonly Pick<NewFile, 'path'>[]
+}
+
+export const setupFile = (request: InitRequest, findings: Findings, files: WrittenFiles): NewFile => {
+  const { cluster, keysDir, root, home, server } = request
+  const steps: readonly Step[] = [
+    ...(findings.isNewCluster
+      ? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, findings) }]
+      : []),
+    ...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, findings, files.keys)),
+    ...lastSteps(request, files),
+  ]
+  const lines = steps.flatMap(({ text, commands = [] }, index) => [
+    '',
+    `${index + 1}. ${text.join('\n   ')}`,
+    ...commands.map((command) => `     ${command}`),
+  ])
+  const name = firstUnused(join(keysDir, `setup-${cluster}`), (path) => isTaken(`${path}.txt`))
+  const heading = [
+    `Set up the workflows of the cluster ${cluster}.`,
+    `Run the commands in ${shellPath(root, home)}`,
+  ]
+  return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true }
+}
+
+interface SecretFiles {
+  readonly inputs: InputTexts
+  /** Returns the file with a secret's value, as a word for a shell. */
+  readonly pathOf: (input: InputName) => string
+  /** Lines about the secrets for which `init` knows no file. */
+  readonly advice: readonly string[]
+}
+
+const secretFiles = (request: InitRequest, { inputs }: Findings, keys: readonly NewFile[]): SecretFiles => {
+  const { keysDir, inputFiles, home } = request
+  const fileNames: InputTexts = KEY_FILE_NAMES
+  const known = (input: InputName): string | undefined =>
+    keys.find(({ path }) => path === join(keysDir, fileNames[input] ?? input))?.path ??
+    (input === 'ssh-private-key' ? undefined : inputFiles[input])
+  return {
+    inputs,
+    pathOf: (input) => shellPath(known(input) ?? `PATH/TO/${input}`, home),
+    advice: secretInputs(inputs, 'changes').every(known)
+      ? []
+      : ['Replace PATH/TO/... with your own files; see', pageAddress(request, 'secrets.md')],
+  }
+}
+
+const gitHubSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFiles): readonly Step[] => {
+  const { environment, ci } = request
+  const fill = (name: string, secrets: readonly InputName[]): readonly string[] => [
+    shell`gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
+    ...secrets.map(
+      (input) => `${shell`gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`,
+    ),
+  ]
+  return [
+    {
+      text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
+      commands: [
+        ...fill(environment, secretInputs(inputs, 'changes')),
+        ...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+      ],
+    },
+    {
+      text: [
+        'In Settings > Environments, restrict both to your default branch.',
+        ...(ci === 'github-review'
+          ? [
+              'Protect that branch, require an approving review for pull requests, and',
+              'enable "Require approval of the most recent reviewable push".',
+            ]
+          : [
+              `Add required reviewers to ${environment}, or deploys need no approval.`,
+              'If your GitHub plan lacks that setting, see',
+              pageAddress(request, 'workflows.md'),
+            ]),
+      ],
+    },
+    {
+      text: [
+        'Install git, gh and jq on the runner, and enable issues for alerts.',
+        'In a public repository, allow pull_request_target in an Actions policy.',
+      ],
+    },
+  ]
+}
+
+const giteaSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFiles): readonly Step[] => [
+  {
+    text: [
+      KEYS_EXPOSED,
+      'The server sends every secret to every job, so use a separate repository',
+      'that only the administrators of the cluster can write to. See',
+      pageAddress(request, 'other-ci.md'),
+    ],
+  },
+  {
+    text: [
+      'In Settings > Actions > Secrets, add the contents of these files:',
+      ...secretInputs(inputs, 'changes').map((input) => `- ${secretName(request, input)}: ${pathOf(input)}`),
+      ...advice,
+    ],
+  },
+  { text: ['A merge deploys without approval. In Settings > Branches, protect your', 'default branch.'] },
+  {
+    text: [
+      'Install git on the runner. Make the repository of this action public,',
+      "because a job's token cannot clone another private repository.",
+    ],
+  },
+]
+
+const lastSteps = (request: InitRequest, { toCommit }: WrittenFiles): readonly Step[] => {
+  const { uses, ci, branches, root, workflowPath } = request
+  return [
+    ...(uses.startsWith('your-org/')
+      ? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
+      : []),
+    {
+      text: [
+        'Commit these files, including any that .gitignore excludes:',
+        ...toCommit.map(({ path }) => `- ${relative(root, path)}`),
+        ci === 'github-review'
+          ? 'Deploy from your terminal first. Later changes need an approved pull request.'
+          : `A push to ${branches.join(' or ')} then deploys.`,
+      ],
+    },
+    {
+      text: [
+        `When the cluster is up, run ${basename(workflowPaths(workflowPath).backup)} once.`,
+        'The health check fails until there is a backup.',
+      ],
+    },
+  ]
+}
+
+/** Writes a path as the value of an option of ssh, which expands `%` and splits at blanks outside quotes. */
+const sshOptionPath = (path: string): string => {
+  const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&')
+  return /[\s']/.test(path) ? `"${escaped}"` : escaped
+}
+
+/**
+ * Returns the commands that let the new SSH key log in: an `ssh-copy-id` for each jump host and host, which
+ * uses the confirmed host keys.
+ */
+const authorizeKey = (
+  { keysDir, inputFiles, home }: InitRequest,
+  { desired, inputs }: Findings,
+): readonly string[] => {
+  const { jumps } = desired.ssh
+  const ownKey = inputFiles['ssh-private-key']
+  const proxy = inputs['ssh-proxy-command']
+  // A proxy command may be a script in the repository. But ssh-copy-id passes the path of its key through
+  // `eval`, where nothing can protect these characters.
+  const staysInRepository = Boolean(proxy) && !/[$`"\\]/.test(keysDir)
+  const keyFile = (name: string): string => (staysInRepository ? join(keysDir, name) : name)
+  const command = ({ user, host, port }: SshTarget, through: readonly SshTarget[]): string => {
+    const route =
+      through.length > 0
+        ? `ProxyJump=${through.map(formatTarget).join(',')}`
+        : proxy && `ProxyCommand=${proxy}`
+    const options = [
+      `UserKnownHostsFile=${sshOptionPath(keyFile(KEY_FILE_NAMES['ssh-known-hosts']))}`,
+      ownKey && `IdentityFile=${sshOptionPath(resolve(ownKey))}`,
+      port !== 22 && `Port=${port}`,
+      route,
+    ].flatMap((option) => (option ? ['-o', option] : []))
+    const publicKey = keyFile(`${KEY_FILE_NAMES['ssh-private-key']}.pub`)
+    // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
+    return shell`ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`
+  }
+  const copies = [
+    ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
+    ...desired.members.map(({ ssh }) => command(ssh, jumps)),
+  ]
+  return [
+    shell`mkdir -p ~/.ssh`,
+    ...(staysInRepository ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
+  ]
+}
