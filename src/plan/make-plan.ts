@@ -52,24 +52,21 @@ export const planRun = (asked: Desired, seen: Observed, options: PlanOptions): P
       (refusalOfUnknownSurvivor(asked) ?? planUnfinishedRestore(asked, observed)))
   if (early) return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] }
   const first = planNextStep(asked, observed, options)
-  const checked = blockNewRisks(withRecoveryOptions(first.plan, asked, observed), asked, observed)
-  const plan = withUnfinishedRestore(withStuckMembers(checked, asked, observed), observed)
-  const withAdvice = (whole: Plan): PlanFor => ({
-    ...first,
-    plan: withRecordedArgs(withHiddenEdits(whole, observed), asked, observed),
-  })
-  if (plan.kind === 'blocked') return withAdvice(plan)
-  const step = {
-    plan: withClientNotes(
-      withWeaknesses(withDroppedFlags(plan, asked, observed), asked, observed),
-      asked,
-      observed,
-    ),
-    target: first.target,
-    observed,
-  }
-  return withAdvice(blockEmptyHosts(planToTheEnd(asked, step, options), asked))
+  const context = { target: first.target, options }
+  return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, asked, observed, context), first.plan) }
 }
+
+type Pass<P extends Plan = Plan> = (
+  plan: P,
+  asked: Desired,
+  observed: Observed,
+  first: { readonly target: Target; readonly options: PlanOptions },
+) => Plan
+
+const ifReady =
+  (pass: Pass<ReadyPlan>): Pass =>
+  (plan, ...rest) =>
+    plan.kind === 'ready' ? pass(plan, ...rest) : plan
 
 const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): ReadyPlan => {
   const { clients = [] } = asked.certificates
@@ -79,6 +76,30 @@ const withClientNotes = (plan: ReadyPlan, asked: Desired, observed: Observed): R
   ]
   return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] }
 }
+
+/** Turns the plan of the first step into the plan of the run. Each pass gets the result of the one before. */
+const PASSES: readonly Pass[] = [
+  // Refusals of the first step. They judge the hosts as they are, so they never see a forecast. The first
+  // refusal provides the summary, and a lost quorum matters more than a flag.
+  withRecoveryOptions,
+  blockNewRisks,
+  // These explain or replace the findings above. A restore is last, because it also explains stuck members.
+  withStuckMembers,
+  (plan, _, observed) => withUnfinishedRestore(plan, observed),
+  // Warnings and notes, in the order in which they are printed. They must be on the first step before it is
+  // copied into `steps`.
+  ifReady(withDroppedFlags),
+  ifReady(withWeaknesses),
+  ifReady(withClientNotes),
+  ifReady((plan, asked, observed, { target, options }) =>
+    planToTheEnd(asked, { plan, target, observed }, options),
+  ),
+  // Any step may create a cluster or remove a member, so this needs all of them.
+  blockEmptyHosts,
+  // Advice for adopted members comes last, because it completes the findings and warnings of every step.
+  (plan, _, observed) => withHiddenEdits(plan, observed),
+  withRecordedArgs,
+]
 
 /** A step, and the observed state in which it begins. */
 interface PlannedStep {
