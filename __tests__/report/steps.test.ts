@@ -1,17 +1,28 @@
 import { describe, expect, it } from 'vitest'
+import { ofMember, withClause } from '../../src/cluster/member-sentence.js'
 import { mergeFileChanges, mergeSentences } from '../../src/report/steps.js'
 
 describe('mergeSentences', () => {
   it('merges members with the same sentence, and keeps the order and all other sentences', () => {
     expect(
       mergeSentences([
-        'etcd-fd00::1: is slow',
+        ofMember('etcd-fd00::1', 'is slow'),
         'all is well: so far',
-        'b: is full',
-        'c: is slow',
+        ofMember('b', 'is full'),
+        ofMember('c', 'is slow'),
         'all is well: so far',
       ]),
     ).toEqual(['etcd-fd00::1, c: is slow', 'all is well: so far', 'b: is full'])
+  })
+
+  it('does not merge sentences that only look as if they began with a member', () => {
+    const sentences = ['overwritten: /a, /b', 'deleted: /a, /b']
+    expect(mergeSentences(sentences)).toEqual(sentences)
+  })
+
+  it('merges sentences about members after a clause was added to them', () => {
+    const sentences = ['a', 'b'].map((name) => withClause(ofMember(name, 'is slow'), 'check its disk'))
+    expect(mergeSentences(sentences)).toEqual(['a, b: is slow; check its disk'])
   })
 })
 

@@ -1,3 +1,4 @@
+import { ofMember } from '../cluster/member-sentence.js'
 import type { Answer } from '../cluster/status/answers.js'
 import { Failure, errorClause } from '../failure.js'
 import { measureSyncTimes } from '../host/data.js'
@@ -47,7 +48,10 @@ export const startDiskCheck = (
     }
     if (measured.ok && measured.value.p99 > SLOW_MS) {
       warn(
-        `${member.name}: ${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`,
+        ofMember(
+          member.name,
+          `${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`,
+        ),
       )
     } else say(`${member.name}: ${clause}`)
   }

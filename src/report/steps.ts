@@ -1,4 +1,5 @@
 import { groupBy } from '../cluster/group-by.js'
+import { ofMember, partsOf } from '../cluster/member-sentence.js'
 import { aspectTitle } from '../plan/blocked.js'
 import { planKind } from '../plan/plan-kind.js'
 import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
@@ -6,18 +7,12 @@ import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark, StageWords } from '../plan/stages/record.js'
 
-/** Merges sentences of the form `NAME: TEXT` that share their text into one, `NAME, NAME: TEXT`. */
+/** Merges the sentences from `ofMember` that share their text into one, and drops repeated sentences. */
 export const mergeSentences = (sentences: readonly string[]): readonly string[] =>
-  groupBy(sentences.map(splitName), ({ text }) => text).map((group) =>
-    [...new Set(group.flatMap(({ name }) => name ?? []))].join(', ').concat(group[0].text),
-  )
-
-/** Splits `NAME: TEXT` before the colon. A prefix with a blank in it is not a name. */
-const splitName = (sentence: string): { readonly name?: string; readonly text: string } => {
-  const end = sentence.indexOf(': ')
-  const name = sentence.slice(0, Math.max(end, 0))
-  return /^\S+$/.test(name) ? { name, text: sentence.slice(end) } : { text: sentence }
-}
+  groupBy(sentences.map(partsOf), ({ member, text }) => `${member === undefined} ${text}`).map((group) => {
+    const [members, { text }] = [new Set(group.flatMap(({ member }) => member ?? [])), group[0]]
+    return members.size === 0 ? text : ofMember([...members].join(', '), text)
+  })
 
 /**
  * Returns the members' names for a message, or "all 3 members" if they are all of several. `noun` replaces

@@ -1,6 +1,7 @@
 /** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
 import { carryOut } from '../apply/carry-out.js'
 import type { MemberToDestroy } from '../cluster/data/destroy.js'
+import { ofMember } from '../cluster/member-sentence.js'
 import { knownMembers } from '../etcd/storage/database.js'
 import { walIdentity } from '../etcd/storage/wal.js'
 import { startSettings } from '../etcd/unit/found-start.js'
@@ -78,7 +79,9 @@ const findMembersToDestroy = async (
   )
   for (const { session, home } of homes)
     if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
-      run.ci.warning(`${session.member}: data-dir is not used, because its service has ${home.dataDir}`)
+      run.ci.warning(
+        ofMember(session.member, `data-dir is not used, because its service has ${home.dataDir}`),
+      )
   return homes
 }
 

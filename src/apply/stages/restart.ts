@@ -1,5 +1,6 @@
 /** The stages of `restart` and `reboot`. */
 import type { Desired } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
 import type { RollResult, RollTask } from '../../engine/port.js'
@@ -118,7 +119,8 @@ const restartHosts = (context: RestartContext, items: readonly Turn[], spared: S
       if (spared.has(member) || context.signal.aborted) return undefined
       const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs)
       const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []))
-      if (ended.length > 0) context.warn(`${member}: no longer running after the reboot: ${listUnits(ended)}`)
+      if (ended.length > 0)
+        context.warn(ofMember(member, `no longer running after the reboot: ${listUnits(ended)}`))
       const down = units.flatMap(({ unit, state }) => (state === 'ended' ? [] : `${unit} is ${state}`))
       const next = adviceOnServicesDown(siteOf(member).layout.serviceName)
       return down.length > 0 ? { why: down.join(', '), next } : undefined

@@ -1,4 +1,5 @@
 import { shell } from '../../advised-command.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { thenRunAgain } from '../../engine/stop.js'
 import { atAddressIn, unitSettings } from '../../etcd/settings/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
@@ -59,7 +60,9 @@ export const startStoppedMembers = async (
   const { serving, others } = await waitUntilServing(context, starting, refused)
   say(`${namesOfHosts(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`)
   for (const { member } of others)
-    context.warn(`${member.name}: etcd was started and does not serve; the cluster has a quorum without it`)
+    context.warn(
+      ofMember(member.name, 'etcd was started and does not serve; the cluster has a quorum without it'),
+    )
 }
 
 interface Outcome {

@@ -1,5 +1,6 @@
 /** The stages that set up users, enable or disable authentication, and verify the logins. */
 import { type Credential, roleOfUser } from '../../cluster/auth/users.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/api/replies.js'
 import { grantWords, revokeWords } from '../../etcd/api/users.js'
 import { errorClause, Failure, retryAfter, retryWithOtherInputs, listOfProblems } from '../../failure.js'
@@ -229,7 +230,7 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     )
   }
   const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ')
-  for (const { where, what } of lending) context.warn(`${where}: ${what}`)
+  for (const { where, what } of lending) context.warn(ofMember(where, what))
   const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : ''
   context.say(`logins and permissions are as declared on ${count(hosts.length, 'member')}: ${who}${but}`)
 }

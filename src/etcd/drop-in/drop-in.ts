@@ -8,6 +8,7 @@
  */
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
 import { FLAG_CATALOGUE } from '../flags/catalogue.js'
 import { whyFlagUnknown } from '../flags/check-flag.js'
 import { isTooNew, translateBack } from '../releases/downgrade-flags.js'
@@ -171,7 +172,7 @@ const droppedSettingFinding = (
   kind: 'setting-dropped',
   problem: `it runs with --${name} (${source}), which etcd ${version} ${isNew ? 'does not have in that form' : 'has dropped'}, and which cannot be translated`,
   next: isBooleanFlag(name)
-    ? `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`
+    ? settingFlags([name], `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`)
     : 'if nothing needs it, remove it there and restart the member',
 })
 

@@ -1,4 +1,5 @@
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
 import type table from './flag-table.json'
 
 /*
@@ -128,7 +129,10 @@ const NAMES_ALLOWED = warned(
 )
 const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
 const SAVES_CONSTANTLY = weakeningRule(
-  'makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args',
+  settingFlags(
+    ['snapshot-count'],
+    'makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args',
+  ),
   (value) => Number(value) > 0 && Number(value) < 100,
 )
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue)

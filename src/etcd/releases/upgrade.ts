@@ -1,5 +1,6 @@
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
 import type { UpgradeFacts, V2Fact } from '../../cluster/observed.js'
 import {
   compareMinors,
@@ -212,7 +213,10 @@ export const judgeV2 = (
 }
 
 /** Only the tools of 3.5.32 and later see a deletion before the next raft snapshot. */
-const DELETE_V2_DATA = `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${BEST_PATCH['3.5']} before you run again`
+const DELETE_V2_DATA = settingFlags(
+  ['enable-v2'],
+  `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${BEST_PATCH['3.5']} before you run again`,
+)
 
 /** The run clears the log by itself, unless a member is on 3.6 already or too few entries were written. */
 const AWAIT_RAFT_SNAPSHOT = `write more than ${SNAPSHOT_COUNT.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${BEST_PATCH['3.5']}`
@@ -235,7 +239,8 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeCheck => {
     return refuseUpgrade('no member reports its version', 'bring up a member that does, then run again')
   }
   const [clause] = unknownFlags(to, flags)
-  if (clause !== undefined) return refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args')
+  if (clause !== undefined)
+    return refuseUpgrade(`etcd ${to} ${clause}`, settingFlags([], 'correct that flag in etcd-args'))
   const downgrading = known.find(
     ({ downgradeTo = '' }) => downgradeTo !== '' && minorOf(downgradeTo) !== minorOf(to),
   )

@@ -3,6 +3,7 @@
  * drop-in brings the release and the settings.
  */
 import { type EtcdFlag, isGiven } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
@@ -171,7 +172,7 @@ export const adoptedChange = (
   if (!isActive && cutOff) parts.delete('process')
   if (!isActive && !cutOff && renewal.renew.length > 0) parts.set('certificate', renewal.renew)
   const tool = snapshotTool(release.version)
-  const about = (text: string): string => `${member.name}: ${text}`
+  const about = (text: string): string => ofMember(member.name, text)
   return {
     member,
     host,

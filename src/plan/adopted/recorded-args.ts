@@ -3,6 +3,8 @@
  * would therefore drop all others, unless it lists them.
  */
 import type { Desired } from '../../cluster/desired.js'
+import { flagsAdvisedIn } from '../../cluster/flag-advice.js'
+import { withClause } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import { readDropIn } from '../../etcd/drop-in/text.js'
 import { redactValue } from '../../etcd/settings/hidden.js'
@@ -10,19 +12,20 @@ import { isOurOverrideFile } from '../../etcd/unit/foreign-start.js'
 import type { Plan, StepPlan } from '../plan.js'
 import { isAdopted, startOf } from '../state/adopted.js'
 
-/** Adds the flags in force to every finding and warning that refers the reader to `etcd-args`. */
+/** Adds the flags in force to every finding and warning that has advice from `settingFlags`. */
 export const withRecordedArgs = (plan: Plan, asked: Desired, { hosts }: Observed): Plan => {
   if (asked.etcd.args.length > 0 || asked.ownLayout) return plan
   const recorded = hosts
     .filter(isAdopted)
     .flatMap((host) => readDropIn(startOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
   const complete = (advice: string): string => {
+    const advised = flagsAdvisedIn(advice)
     const others = recorded
-      .filter(({ name }) => !new RegExp(`--${name}(?![\\w-])`).test(advice))
+      .filter(({ name }) => advised?.includes(name) === false)
       .map(({ name, value }) => `--${name}=${redactValue(`--${name}`, value)}`)
-    return others.length === 0 || !/\b(?:in|to) etcd-args/.test(advice)
-      ? advice
-      : `${advice}; etcd-args replaces the flags of the earlier run, so also list ${[...new Set(others)].join(' and ')}`
+    if (others.length === 0) return advice
+    const list = [...new Set(others)].join(' and ')
+    return withClause(advice, `etcd-args replaces the flags of the earlier run, so also list ${list}`)
   }
   if (plan.kind === 'blocked')
     return {

@@ -8,6 +8,7 @@ import {
   KEPT_INPUTS,
   layoutOf,
 } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
@@ -101,7 +102,10 @@ export const planContainers = (
   const summary = `nothing to change: ${clusterNamed(clusterId)} has ${count(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`
   const warnings = hosts.flatMap(({ member, runBy }) =>
     runBy
-      ? `${member}: etcd runs in ${describeContainerKind(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`
+      ? ofMember(
+          member,
+          `etcd runs in ${describeContainerKind(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`,
+        )
       : [],
   )
   return {

@@ -5,6 +5,7 @@
  * observation shows which step is next.
  */
 import { type Desired, type DesiredCertificates, isGiven, lastFlag } from '../../cluster/desired.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -157,7 +158,7 @@ const describeName = (name: string): string => (name === '' ? 'no common name' :
 export const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
 
 const toAllow = (desired: Desired, value: string, purpose = ''): RunRemedy => ({
-  next: `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`,
+  next: settingFlags([ALLOWED_CN], `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`),
   advice: {
     set: {
       'etcd-args': withAllowed(desired, value)
@@ -213,7 +214,10 @@ const theirPeerNameFindings = (desired: Desired, members: readonly HostObserved[
       kind: 'peer-name-not-allowed',
       about: aboutInput('certificate-subject'),
       problem: `has ${describeName(next)}, which members with --${ALLOWED_CN}=${limit} reject`,
-      next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${NAME_LISTS_SINCE} or later)`,
+      next: settingFlags(
+        [ALLOWED_CN],
+        `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${NAME_LISTS_SINCE} or later)`,
+      ),
     }),
   ]
 }

@@ -1,5 +1,7 @@
 import { shell } from '../../advised-command.js'
 import { desiredFor } from '../../cluster/desired.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -128,9 +130,9 @@ const changeInOurLayout = (
         ({ problem, next }) =>
           `${member.name} would not come back from its next restart: ${problem}; ${next}`,
       ),
-      ...openUnitWarnings(desired, host).map((warning) => `${member.name}: ${warning}`),
+      ...openUnitWarnings(desired, host).map((warning) => ofMember(member.name, warning)),
     ],
-    notes: [...renewal.notes, ...dropInNotes(host)].map((note) => `${member.name}: ${note}`),
+    notes: [...renewal.notes, ...dropInNotes(host)].map((note) => ofMember(member.name, note)),
   }
 }
 
@@ -173,7 +175,10 @@ const dropInFindings = (
     : flags.map((detail) => ({
         kind: 'drop-in-sets-flags',
         problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
-        next: `move what is set there to etcd-args, delete the file and run ${shell`systemctl daemon-reload`}`,
+        next: settingFlags(
+          [],
+          `move what is set there to etcd-args, delete the file and run ${shell`systemctl daemon-reload`}`,
+        ),
       }))
 
 const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>

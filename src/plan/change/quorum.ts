@@ -1,5 +1,6 @@
 import { shell } from '../../advised-command.js'
 import { desiredFor, layoutOf } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { faultTolerance, hasPeerAddress, isPlainUrl, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -226,8 +227,8 @@ export const judgeReadiness = (
             (finding) => `no member can be restarted until this is fixed: ${describeFinding(finding)}`,
           )),
       ...hosts.flatMap(({ change: { member, host }, planned }) => [
-        ...restartNotes(planned).map(
-          (problem) => `${member.name}: ${problem}, which would block a restart of its member`,
+        ...restartNotes(planned).map((problem) =>
+          ofMember(member.name, `${problem}, which would block a restart of its member`),
         ),
         ...storageNotes(host, layoutOf(desired, member)),
       ]),

@@ -1,6 +1,8 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { EnvironmentFact } from '../../cluster/facts/service.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -164,7 +166,10 @@ const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] =>
     {
       kind: 'config-file-variable',
       problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
-      next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
+      next: settingFlags(
+        [],
+        `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
+      ),
     },
   ]
 }
@@ -204,7 +209,10 @@ const dropInCommandFindings = (
   return when(differs, {
     kind: 'drop-in-replaces-command',
     problem: `a drop-in overrides the command in its unit (${replaced.source})`,
-    next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
+    next: settingFlags(
+      [],
+      `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
+    ),
   })
 }
 
@@ -235,7 +243,10 @@ const droppedVariableFindings = (
       {
         kind: 'variable-dropped',
         problem: `${formatVariable(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
-        next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
+        next: settingFlags(
+          [],
+          `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
+        ),
       },
     ]
   })
@@ -328,27 +339,36 @@ export const environmentRemarks = (desired: Desired, observed: Observed): Enviro
         (name) =>
           `the members do not run with the same ${name}: ${members
             .map(({ member, used }) => `${member} ${describeVariable(used, name)}`)
-            .join(', ')}; set it for all members in etcd-args, and remove the variable`,
+            .join(
+              ', ',
+            )}; ${settingFlags([], 'set it for all members in etcd-args')}, and remove the variable`,
       ),
       ...members.flatMap(({ member, next }) =>
-        tlsPolicyWarnings(desired, next).map((warning) => `${member}: ${warning}`),
+        tlsPolicyWarnings(desired, next).map((warning) => ofMember(member, warning)),
       ),
     ],
     notes: members.flatMap(({ member, now, next, used }) => [
       ...used
         .filter(({ name }) => !differing.includes(name))
-        .map(
-          (variable) =>
-            `${member}: ${formatVariable(variable)} comes from ${variableSource(variable, next)}, and is in effect`,
+        .map((variable) =>
+          ofMember(
+            member,
+            `${formatVariable(variable)} comes from ${variableSource(variable, next)}, and is in effect`,
+          ),
         ),
       ...names
         .filter((name) => now !== undefined && normalisedValue(now, name) !== normalisedValue(next, name))
-        .map((name) => `${member}: its next start changes ${name}: ${describeVariable(next, name)}`),
+        .map((name) => ofMember(member, `its next start changes ${name}: ${describeVariable(next, name)}`)),
       ...next.flatMap((variable) => {
         const why = whyVariableIgnored(version, variable.name, variable.value ?? '')
         return why === undefined
           ? []
-          : [`${member}: etcd ${version} ignores ${formatVariable(variable)} in ${variable.source} (${why})`]
+          : [
+              ofMember(
+                member,
+                `etcd ${version} ignores ${formatVariable(variable)} in ${variable.source} (${why})`,
+              ),
+            ]
       }),
     ]),
   }

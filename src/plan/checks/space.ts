@@ -1,6 +1,7 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { spaceForSnapshot } from '../../cluster/sizes.js'
@@ -322,11 +323,17 @@ export const storageNotes = (host: HostObserved, { dataDir, walDir }: Paths): re
     if (mount === undefined) return []
     if (IN_MEMORY.test(mount.type))
       return [
-        `${host.member}: ${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`,
+        ofMember(
+          host.member,
+          `${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`,
+        ),
       ]
     return OVER_NETWORK.test(mount.type)
       ? [
-          `${host.member}: ${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`,
+          ofMember(
+            host.member,
+            `${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`,
+          ),
         ]
       : []
   })

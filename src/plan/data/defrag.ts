@@ -1,4 +1,5 @@
 import { type Desired, layoutOf } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
 import {
@@ -206,7 +207,10 @@ const tightDiskWarnings = (desired: Desired, observed: Observed): readonly strin
   observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) =>
     when(
       free < spaceOfMember(observed, member),
-      `${member}: ${layoutOf(desired, { name: member }).dataDir} has ${inMebibytes(free)} free, and up to ${inMebibytes(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`,
+      ofMember(
+        member,
+        `${layoutOf(desired, { name: member }).dataDir} has ${inMebibytes(free)} free, and up to ${inMebibytes(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`,
+      ),
     ),
   )
 

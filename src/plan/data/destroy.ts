@@ -3,6 +3,7 @@
  */
 import type { MemberHome, MemberToDestroy } from '../../cluster/data/destroy.js'
 import type { Desired } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { urlHostname } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
@@ -145,7 +146,7 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
         destroyNotesForHost(
           found.find(({ member }) => member === name),
           isDeleted,
-        ).map((note) => `${name}: ${note}`),
+        ).map((note) => ofMember(name, note)),
       ),
     ],
   }
@@ -233,9 +234,11 @@ const unlistedMemberFindings = (
 }
 
 const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonly string[] =>
-  wantedBy.map(
-    (unit) =>
-      `${member}: ${visibleLine(unit)} wants ${home.serviceName}.service, and will not be able to start it`,
+  wantedBy.map((unit) =>
+    ofMember(
+      member,
+      `${visibleLine(unit)} wants ${home.serviceName}.service, and will not be able to start it`,
+    ),
   )
 
 const generalDestroyNotes = (clusterId: string, confirm: string): readonly string[] => [

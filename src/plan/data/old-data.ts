@@ -2,6 +2,7 @@
 import type { OldData } from '../../cluster/data/old-data.js'
 import { ageAt } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import { Failure } from '../../failure.js'
@@ -78,9 +79,11 @@ export const planOldDataRemoval = (
   })
   const warnings = expired
     .filter(({ isShared }) => isShared)
-    .map(
-      ({ member, path }) =>
-        `${member}: ${visibleLine(path)} stays, because another service has used that directory too; remove it manually if nobody needs it`,
+    .map(({ member, path }) =>
+      ofMember(
+        member,
+        `${visibleLine(path)} stays, because another service has used that directory too; remove it manually if nobody needs it`,
+      ),
     )
   return { removals, warnings }
 }

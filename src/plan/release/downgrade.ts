@@ -6,6 +6,8 @@
  */
 import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -88,7 +90,10 @@ export const untranslatedFlagFindings = (
         problem: `--${name}=${redactValue(`--${name}`, value)} cannot be translated for etcd ${desired.release.version}`,
         next: desired.etcd.args.some((flag) => flag.name === name)
           ? 'if nothing needs it, take it out of etcd-args'
-          : `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`,
+          : settingFlags(
+              [name],
+              `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`,
+            ),
       })),
   )
 
@@ -103,7 +108,10 @@ export const revivedSettingWarnings = (
         isDropped(version, { name, value }) &&
           !isDropped(release.version, { name, value }) &&
           translateFlag(version, { name, value }) === undefined,
-        `${member.name}: etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`,
+        ofMember(
+          member.name,
+          `etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`,
+        ),
       ),
     ),
   )

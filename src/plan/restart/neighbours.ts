@@ -2,6 +2,7 @@
 import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { STATE_DIR } from '../../cluster/places.js'
@@ -104,7 +105,7 @@ export const neighbourRemarks = (host: HostObserved, { services }: BootFacts) =>
   const others = services.filter(({ unit }) => !isStartedByRun(host, unit))
   const say = (start: RunningService['start'], words: string): readonly string[] => {
     const units = others.flatMap((one) => (one.start === start ? one.unit : []))
-    return when(units.length > 0, `${member}: ${words}: ${listUnits(units)}`)
+    return when(units.length > 0, ofMember(member, `${words}: ${listUnits(units)}`))
   }
   const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) =>
     container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit),
@@ -119,7 +120,10 @@ export const neighbourRemarks = (host: HostObserved, { services }: BootFacts) =>
       ...say('transient', 'these services end with the reboot, and nothing starts them again'),
       ...when(
         etcds.length > 0,
-        `${member}: another etcd stops with the host, without a check of its cluster or a leadership transfer: ${listUnits(etcds)}`,
+        ofMember(
+          member,
+          `another etcd stops with the host, without a check of its cluster or a leadership transfer: ${listUnits(etcds)}`,
+        ),
       ),
     ],
   }

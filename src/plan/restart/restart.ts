@@ -1,5 +1,6 @@
 /** Plans `restart` and `reboot`. */
 import { type Desired, layoutOf } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { NEAR_QUOTA_ADVICE } from '../../cluster/sizes.js'
@@ -196,12 +197,15 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
       ...spared.flatMap((facts) => {
         const [note, { member, need }] = [recentNote(facts), facts]
         if (note?.hadEffect)
-          return `${member}: had its ${operation} ${formatAge(Math.max(0, note.ageMs))} ago, in a run that did not finish`
-        return need?.answer === 'no' ? `${member}: needs no reboot: ${need.reason}` : []
+          return ofMember(
+            member,
+            `had its ${operation} ${formatAge(Math.max(0, note.ageMs))} ago, in a run that did not finish`,
+          )
+        return need?.answer === 'no' ? ofMember(member, `needs no reboot: ${need.reason}`) : []
       }),
       ...inTurn.flatMap((host) => {
         const change = pendingRelease(observed, host)
-        return change ? `${host.member}: runs etcd ${change.from}, and will start as ${change.to}` : []
+        return change ? ofMember(host.member, `runs etcd ${change.from}, and will start as ${change.to}`) : []
       }),
       ...(reboot ? [] : edited),
     ],
@@ -213,7 +217,10 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
         .map(({ member }) => bootFactsOf(observed, member))
         .flatMap(({ member, stillDown }) =>
           stillDown
-            ? `${member}: these services have been down since its reboot, and must be running before the run continues: ${listUnits(stillDown.map(({ unit }) => unit))}`
+            ? ofMember(
+                member,
+                `these services have been down since its reboot, and must be running before the run continues: ${listUnits(stillDown.map(({ unit }) => unit))}`,
+              )
             : [],
         ),
       ...neighbours.flatMap(({ warnings }) => warnings),

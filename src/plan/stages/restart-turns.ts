@@ -1,4 +1,5 @@
 /** Decides which members have a turn in a `restart` or a `reboot`, also after a run that did not finish. */
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -35,10 +36,13 @@ export const hasOpenRestartTurn = ({ boots = [] }: Pick<Observed, 'boots'>, name
   boots.some((facts) => facts.member === name && recentNote(facts)?.hadEffect && facts.note?.isOpen)
 
 export const unknownNeedWarning = ({ member, need }: BootFacts): string =>
-  `${member}: cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`
+  ofMember(
+    member,
+    `cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`,
+  )
 
 export const describeEdits = (member: string, edits: readonly string[]): string =>
-  `${member}: will start with edited settings, which no run can roll back: ${edits.join(', ')}`
+  ofMember(member, `will start with edited settings, which no run can roll back: ${edits.join(', ')}`)
 
 export const pendingRelease = ({ cluster }: Observed, { member, binaries }: HostObserved) => {
   const from = cluster?.statuses?.find((status) => status.member === member)?.version

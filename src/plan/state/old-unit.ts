@@ -1,5 +1,6 @@
 /** Decides what becomes of the unit and the drop-ins that a member leaves. */
 import type { Desired, Layout } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { AdoptedFact, FoundService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
 import { overridePaths, STATE_DIR, unitPath } from '../../cluster/places.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
@@ -102,5 +103,5 @@ export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): 
     adopted.units[0]?.path === unitPath(to)
       ? `do not run the tool that set it up again, which would overwrite ${unitPath(to)}; the old unit is kept in ${STATE_DIR}/${to.serviceName}/replaced`
       : `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,
-  ].map((warning) => `${host.member}: ${warning}`)
+  ].map((warning) => ofMember(host.member, warning))
 }

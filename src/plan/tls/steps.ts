@@ -6,6 +6,7 @@
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { hasPeerAddress, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState, TlsStep } from '../../cluster/target.js'
@@ -106,7 +107,7 @@ export const planTlsStep = (
   const restarted = membersIn(plan.stages, 'roll')
   const clientEffects = hostsToSecure(desired, observed)
     .filter(({ member }) => restarted.includes(member))
-    .flatMap((host) => effectsOnClients(desired, host).map((effect) => `${host.member}: ${effect}`))
+    .flatMap((host) => effectsOnClients(desired, host).map((effect) => ofMember(host.member, effect)))
   const summary = summaryOf(plan.clusterId, `restart ${count(restarted.length, 'member')} ${PURPOSES[step]}`)
   return { desired, plan: { ...plan, ...summary, ...(clientEffects.length > 0 && { clientEffects }) } }
 }

@@ -1,6 +1,7 @@
 /** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
 import { shell } from '../../advised-command.js'
 import type { ServiceFact } from '../../cluster/facts/service.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { visibleLine } from '../../text.js'
 import { when } from '../findings.js'
 import type { Plan, StepPlan } from '../plan.js'
@@ -83,11 +84,11 @@ export const dependentEffects = (
     return [
       ...when(
         fate !== undefined && dependents.length > 0,
-        `${member}: ${listUnits(dependents)} will be ${fate}`,
+        ofMember(member, `${listUnits(dependents)} will be ${fate}`),
       ),
       ...when(
         stopped.length > 0 && startedIn(stages).includes(member),
-        `${member}: ${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`,
+        ofMember(member, `${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`),
       ),
     ]
   })
@@ -104,7 +105,10 @@ export const idleDependentWarnings = (
   hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
     const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit))
     return idle.length > 0 && startedIn(stages).includes(member)
-      ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with ${shell`systemctl start ${idle.toSorted()}`}`
+      ? ofMember(
+          member,
+          `this run does not start enabled units that need etcd and are down; start them afterwards with ${shell`systemctl start ${idle.toSorted()}`}`,
+        )
       : []
   })
 
@@ -112,7 +116,10 @@ export const idleDependentWarnings = (
 const leftDownWarnings = (hosts: readonly HostWithDependents[]): readonly string[] =>
   hosts.flatMap(({ member, service: { downDependents } }) =>
     downDependents
-      ? `${member}: these units have been down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`
+      ? ofMember(
+          member,
+          `these units have been down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`,
+        )
       : [],
   )
 

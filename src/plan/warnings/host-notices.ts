@@ -1,6 +1,7 @@
 /** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { allStages, type Plan, type StepPlan } from '../plan.js'
@@ -20,7 +21,10 @@ export const healthBaselineWarnings = (
   const discarded = membersIn(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open')
   return hosts.flatMap(({ member, service: { healthBaselineFile } }) =>
     healthBaselineFile && !discarded.includes(member)
-      ? `${member}: an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${shell`rm ${healthBaselineFile}`}`
+      ? ofMember(
+          member,
+          `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${shell`rm ${healthBaselineFile}`}`,
+        )
       : [],
   )
 }

@@ -3,6 +3,7 @@
  * users and roles: without them, such a certificate may do everything at the client port too.
  */
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import {
@@ -31,7 +32,10 @@ export const openPeerPortWarnings = (desired: Desired, observed: Observed): read
   // `etcd-args` takes no blanks.
   return when(
     canBeAllowed(name) && !/\s/.test(name),
-    `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
+    settingFlags(
+      [ALLOWED_CN],
+      `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
+    ),
   )
 }
 

@@ -1,5 +1,6 @@
 import type { Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { ProcessFact } from '../../cluster/facts/service.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isNearQuota } from '../../cluster/sizes.js'
@@ -26,18 +27,19 @@ type HostSettings = Pick<HostObserved, 'member' | 'environment' | 'adopted'> & {
  * true if no deploy rewrites the member's unit.
  */
 export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly string[] => [
-  ...flagRisks(desired, host).map(
-    ({ flag, danger, isAsked }) =>
-      `${host.member}: its etcd runs with ${flag}, which ${danger}; ` +
-      (isAsked
-        ? 'it stays until you remove it from etcd-args, which restarts the members'
-        : keepsUnit
-          ? 'remove it where it is set, then run the restart operation'
-          : 'the next deploy that restarts the member removes the flag'),
+  ...flagRisks(desired, host).map(({ flag, danger, isAsked }) =>
+    ofMember(
+      host.member,
+      `its etcd runs with ${flag}, which ${danger}; ` +
+        (isAsked
+          ? 'it stays until you remove it from etcd-args, which restarts the members'
+          : keepsUnit
+            ? 'remove it where it is set, then run the restart operation'
+            : 'the next deploy that restarts the member removes the flag'),
+    ),
   ),
-  ...variableRisks(desired, host).map(
-    ({ variable, danger }) =>
-      `${host.member}: ${variable} ${danger}; unset it there, then run the restart operation`,
+  ...variableRisks(desired, host).map(({ variable, danger }) =>
+    ofMember(host.member, `${variable} ${danger}; unset it there, then run the restart operation`),
   ),
 ]
 
@@ -104,7 +106,7 @@ export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly s
       ...(host.unsearched ?? []).map(
         (what) => `another etcd may be here, because reading its ${what} took too long`,
       ),
-    ].map((note) => `${member.name}: ${note}`)
+    ].map((note) => ofMember(member.name, note))
   })
 
 /**

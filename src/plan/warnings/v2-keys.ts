@@ -3,6 +3,7 @@
  * may disable their API. The last two need `allow-v2-loss` while clients can use such keys.
  */
 import type { Desired } from '../../cluster/desired.js'
+import { settingFlags } from '../../cluster/flag-advice.js'
 import type { V2Keys } from '../../cluster/keys/v2-keys.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -51,7 +52,10 @@ export const v2KeysNotInSnapshot = (observed: Observed): readonly string[] => {
   if (keys === undefined) return []
   const next = observed.v2Keys?.enabledOn.length
     ? `${SAVE}, or move their clients to the v3 API`
-    : `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE}`
+    : settingFlags(
+        [ENABLE_V2],
+        `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE}`,
+      )
   return [`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`]
 }
 
@@ -114,7 +118,10 @@ const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Obse
     kind: 'v2-switched-off' as const,
     about: aboutMembers(...members),
     problem: `would no longer serve ${keys}`,
-    next: `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+    next: settingFlags(
+      [ENABLE_V2],
+      `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+    ),
   }
   return blocked('the v2 API would be disabled while it may be in use', { findings: [finding] })
 }

@@ -3,6 +3,7 @@
  * after the run. So they stay when an input is left out and its value is kept, and go when the weakness does.
  */
 import { type Desired, desiredFor } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -47,8 +48,8 @@ const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member
 export const withWeaknesses = (plan: ReadyPlan, desired: Desired, observed: Observed): ReadyPlan => {
   if (desired.operation !== 'deploy') return plan
   const ofMembers = desired.members.flatMap((member) =>
-    weaknessesOfMember(desiredFor(desired, member), observed, member).map(
-      (text) => `${member.name}: ${text}`,
+    weaknessesOfMember(desiredFor(desired, member), observed, member).map((text) =>
+      ofMember(member.name, text),
     ),
   )
   const warnings = [

@@ -1,5 +1,6 @@
 /** Inspects the members after a change, to check that their settings are in effect. */
 import type { Desired } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
@@ -83,7 +84,7 @@ export const checkSettingsInForce = (
  */
 export const requireSettingsInForce = ({ ci, progress }: Run, effects: readonly MemberEffects[]): void => {
   const sentences = (pick: (one: MemberEffects) => readonly string[]) =>
-    mergeSentences(effects.flatMap((one) => pick(one).map((text) => `${one.member}: ${text}`)))
+    mergeSentences(effects.flatMap((one) => pick(one).map((text) => ofMember(one.member, text))))
   const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`))
   for (const note of notes) ci.info(note)
   if (progress.verdict && notes.length > 0)

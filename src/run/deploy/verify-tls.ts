@@ -3,6 +3,7 @@
  */
 import { isLoopbackAddress, throughDetours } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
+import { ofMember } from '../../cluster/member-sentence.js'
 import { isPlainUrl, type Member, type Socket, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -96,7 +97,7 @@ export const requireTlsAsAsked = async (
     })
   }
   const notes = mergeSentences(
-    seen.flatMap(({ name, unchecked }) => unchecked.map((what) => `${name}: could not check ${what}`)),
+    seen.flatMap(({ name, unchecked }) => unchecked.map((what) => ofMember(name, `could not check ${what}`))),
   )
   for (const note of notes) ci.info(note)
   if (notes.length === 0)
