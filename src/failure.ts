@@ -201,9 +201,13 @@ export const failureFacts = (error: unknown): ReportedFailure => {
   return { what, where, why, state, next, each, kinds, advice, member }
 }
 
+/** Returns "WHERE: WHAT", or only `what` if it has `where` as its subject. */
+export const failureTitle = ({ what, where }: Pick<FailureFacts, 'what' | 'where'>): string =>
+  where && !what.startsWith(`${where} `) ? `${where}: ${what}` : what
+
 /** Returns a failure's sentence without the advice and the full stop. */
 export const failureHead = ({ what, where, why, state }: ReportedFailure): string =>
-  `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`
+  `${failureTitle({ what, where })}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`
 
 export const failureItems = ({ each = [] }: ReportedFailure): readonly string[] =>
   each.map((text) => text.replaceAll('\n', '\n  '))

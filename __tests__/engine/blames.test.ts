@@ -14,5 +14,5 @@ it('attributes a failure to the member that is unhealthy, not to the member that
     why: expect.stringMatching(/^etcd-3: /),
     member: 'etcd-3',
   })
-  expect(failure.facts.what).toMatchInlineSnapshot(`"it was not restarted"`)
+  expect(failure.facts.what).toMatchInlineSnapshot(`"etcd-2 was not restarted"`)
 })

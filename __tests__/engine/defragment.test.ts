@@ -65,7 +65,7 @@ describe('a defragmentation', () => {
     const full = new Failure({ what: 'cannot defragment it', why: '8 MiB are free', next: 'free some space' })
     const { facts } = await failureOf(go({ requireRoomToDefragment: () => Promise.reject(full) }))
     expect(facts).toMatchObject({
-      what: 'it was not defragmented',
+      what: expect.stringMatching(/^etcd-\d was not defragmented$/),
       where: 'etcd-2',
       why: '8 MiB are free',
       next: mentioning('free some space'),

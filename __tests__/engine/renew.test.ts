@@ -128,7 +128,7 @@ describe('a certificate renewal', () => {
     }
     const failure = await failureOf(go({ world: { swap } }))
     expect(failure.facts.where).toBe('etcd-2')
-    expect(failure.facts.what).toMatchInlineSnapshot(`"it did not stay healthy with its new certificate"`)
+    expect(failure.facts.what).toMatchInlineSnapshot(`"etcd-2 did not stay healthy with its new certificate"`)
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
   })
 

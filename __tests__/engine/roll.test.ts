@@ -96,7 +96,7 @@ describe('a rolling change', () => {
       state: mentioning('3.5.16', 'etcd-2', 'etcd-1'),
       next: defaultAdvice(),
     })
-    expect(failure.facts.what).toMatchInlineSnapshot(`"it did not become healthy after its restart"`)
+    expect(failure.facts.what).toMatchInlineSnapshot(`"etcd-3 did not become healthy after its restart"`)
     expect(failure.facts.state?.split('; ')[0]).toMatchInlineSnapshot(
       `"it was rolled back and is healthy with 3.5.16"`,
     )
@@ -271,7 +271,7 @@ describe('a rolling change', () => {
     const { go, calls, cluster } = setUp(['crashes', 'good', 'good'], '3.6.14')
     const failure = await failureOf(go({}, { soakMs: 10_000 }))
     expect(failure.message).toMatch(
-      /^etcd-1: it did not stay healthy: .*it was not rolled back and stays on 3\.6\.14: the cluster moves to 3\.6 once/,
+      /^etcd-1 did not stay healthy: .*it was not rolled back and stays on 3\.6\.14: the cluster moves to 3\.6 once/,
     )
     expect(calls()).not.toContain('revert etcd-1')
     expect(cluster.hosts[0]!.files.id).toBe('new')

@@ -11,7 +11,7 @@ describe('a member that is still starting when health-timeout ends', () => {
     host.staged = { ...host.staged, startMs: SLOW_MS }
     const { message, facts } = await failureOf(go())
     expect(message).toMatchInlineSnapshot(
-      `"etcd-2: it did not become healthy after its restart within 20 s (health-timeout): systemd reports activating/start; it was rolled back and is healthy with 3.5.16; no member was updated; not touched: etcd-1, etcd-3; etcd-2 was still starting and had not exited: if it only needs more time, as with a large database, run again with a larger health-timeout, which does not change the plan digest; otherwise fix this problem and run again: the next run continues from here."`,
+      `"etcd-2 did not become healthy after its restart within 20 s (health-timeout): systemd reports activating/start; it was rolled back and is healthy with 3.5.16; no member was updated; not touched: etcd-1, etcd-3; etcd-2 was still starting and had not exited: if it only needs more time, as with a large database, run again with a larger health-timeout, which does not change the plan digest; otherwise fix this problem and run again: the next run continues from here."`,
     )
     expect(facts.nextRun).toBe(null)
   })

@@ -31,6 +31,12 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await lock.release()
   })
 
+  it('names nobody if it is not known who started the run that holds the lock', async () => {
+    const lock = await holdLock(session(), { serviceName: 'etcd', info: { ...info, actor: '' }, folder })
+    await expect(take()).rejects.toThrow('https://ci/run "7", since 2026-11-23T08:00:00Z;')
+    await lock.release()
+  })
+
   it("can be acquired again after release, which clears the holder's details", async () => {
     await (await take()).release()
     expect(content()).toBe('')

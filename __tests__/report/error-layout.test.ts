@@ -39,6 +39,11 @@ const unreachable = (number: number, why = `refused by 10.0.0.${number}:22`): Fa
   })
 
 describe('the layout of an error', () => {
+  it('names a member once if it is the subject', () => {
+    expect(shown(new Failure({ where: 'n1', what: 'n1 is down' }))).toBe('Error: n1 is down.')
+    expect(shown(new Failure({ where: 'n1', what: 'n10 is down' }))).toBe('Error: n1: n10 is down.')
+  })
+
   it('has a line for each fact, and one for the command', () => {
     const facts = { where: 'n2', what: 'not healthy', why: 'etcd exited', state: 'n2 was rolled back' }
     expect(shown(new Failure({ ...facts, next: 'run the backup operation', nextRun: runOf('backup') })))

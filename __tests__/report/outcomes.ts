@@ -106,7 +106,7 @@ export const reverted = (): Outcome => {
     })),
     failure: {
       where: second,
-      what: 'it did not become healthy after its restart',
+      what: 'etcd-192.168.1.2 did not become healthy after its restart',
       why: 'etcd exited',
       state: 'it was rolled back',
       next,

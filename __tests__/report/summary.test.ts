@@ -61,7 +61,7 @@ describe('a failure in the summary', () => {
   it('has its next step in a separate paragraph', () => {
     const page = pageOf(reverted())
     expect(page).toContain(
-      '**Failed:** etcd-192.168.1.2: it did not become healthy after its restart: etcd exited; it was rolled back.\n\n' +
+      '**Failed:** etcd-192.168.1.2 did not become healthy after its restart: etcd exited; it was rolled back.\n\n' +
         '**Next:** fix this problem and run again: the next run continues from here.\n',
     )
   })

@@ -3,6 +3,7 @@ import type { Failure } from '../../src/failure.js'
 import type { Run } from '../../src/run/run.js'
 import { withLocks } from '../../src/run/sessions.js'
 import type { HostSession } from '../../src/ssh/port.js'
+import { describeAbort } from '../../src/time/abort.js'
 import { makeActivityReporter } from '../../src/time/live.js'
 
 /** A host whose held commands end when `lose` is called, or they are released. */
@@ -66,6 +67,7 @@ describe('the host locks of a run', () => {
       hosts[1]!.lose()
       await settle()
       expect(run.signal.aborted).toBe(true)
+      expect(describeAbort(run.signal)).toBe('the run stopped')
     })
     expect(reasons.map(({ message }) => message)).toEqual([
       expect.stringMatching(

@@ -25,7 +25,7 @@ export const correctAndCheckServing = async (
   await served().catch((error: unknown) => {
     if (error instanceof OpenFailure && error.kind !== 'refused') return
     throw new Failure({
-      what: 'it has accepted no new connections since its file modes and owners were corrected',
+      what: `${member.name} has accepted no new connections since its file modes and owners were corrected`,
       where: member.name,
       why: errorSentence(error),
       state: 'it was not restarted, and no host after it was corrected',

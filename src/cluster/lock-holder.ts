@@ -2,6 +2,7 @@
 export interface LockInfo {
   /** URL of the run, or another name for it. */
   readonly run: string
+  /** Empty if unknown. */
   readonly actor: string
   /** ISO 8601. */
   readonly since: string
@@ -13,6 +14,6 @@ export interface LockInfo {
 export type LockHolder = Partial<LockInfo>
 
 export const describeLockHolder = ({ run, actor, since, operation }: LockHolder): string =>
-  run && actor && since
-    ? `${operation ? `${operation} in ` : ''}${run}, started by ${actor}, since ${since}`
+  run && since
+    ? `${operation ? `${operation} in ` : ''}${run}${actor ? `, started by ${actor}` : ''}, since ${since}`
     : 'its lock does not name the run'

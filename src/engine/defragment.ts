@@ -1,5 +1,6 @@
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { errorClause, errorSentence } from '../failure.js'
+import { describeAbort } from '../time/abort.js'
 import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
@@ -28,7 +29,7 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   const { driver } = work
   await driver.requireRoomToDefragment(member).catch((cause: unknown) => {
     if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
-    throw rollFailure(work, { what: 'it was not defragmented', ...causeFacts(cause), member, cause })
+    throw rollFailure(work, { what: `${member} was not defragmented`, ...causeFacts(cause), member, cause })
   })
   const view = await checkBeforeOutage(work, member, before)
   const dbSize = findMember(view, member)?.status?.dbSize ?? 0
@@ -41,8 +42,8 @@ export const defragmentMember: Act = async (work, { member }, before) => {
   const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(work, member, view)
   if (!verdict.ok) {
     const what = cancelled
-      ? 'the run was cancelled before it was seen to be healthy again'
-      : 'it has not been healthy since it was defragmented'
+      ? `${describeAbort(work.signal)} before it was seen to be healthy again`
+      : `${member} has not been healthy since it was defragmented`
     throw rollFailure(work, { what, ...refusalFacts(verdict), member, inHand: true, cancelled })
   }
   const now = databaseSize(after, member) ?? dbSize
@@ -116,7 +117,7 @@ const explainInterruption = async (
   endPhase(work, waited.verdict.ok)
   return rollFailure(work, {
     what: cancelled
-      ? 'the run was cancelled while it was being defragmented'
+      ? `${describeAbort(work.signal)} while it was being defragmented`
       : 'its defragmentation may not have finished',
     ...(cancelled ? {} : { why: errorClause(cause) }),
     member,

@@ -114,7 +114,7 @@ const requireHealthyBeforeHook = async (work: EngineState, member: string): Prom
   if (verdict.ok) return watchForCrashes(work, { member, sick: [] })
   if (cancelled) throw cancelledBefore(work, `the turn of ${member} was finished`)
   throw rollFailure(work, {
-    what: 'it is not healthy, so the turn that an earlier run began cannot be finished',
+    what: `${member} is not healthy, so the turn that an earlier run began cannot be finished`,
     member,
     why: await whyUnhealthy(work, member, verdict.reason, view),
     shown: true,

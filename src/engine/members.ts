@@ -111,7 +111,7 @@ export const startLearnerAndCatchUp = async (
     if (!runs || again > 0) {
       await retryRequest(work, member, {
         phase: 'start',
-        what: 'it could not be started',
+        what: `${member} could not be started`,
         state: STILL_A_LEARNER,
         ask: () => driver.found(member),
       })
@@ -129,7 +129,7 @@ export const startLearnerAndCatchUp = async (
     const isCopying = waited.verdict.condition === 'caught up'
     const why = await whyUnhealthy(work, member, waited.verdict.reason, waited.view)
     throw rollFailure(work, {
-      what: 'it did not catch up with the others',
+      what: `${member} did not catch up with the others`,
       member,
       why,
       shown: true,
@@ -210,7 +210,7 @@ const joinMember = async (
   const { driver } = work
   const id = await retryRequest(work, member, {
     phase: 'add',
-    what: 'it could not be added to the member list',
+    what: `${member} could not be added to the member list`,
     state: 'the cluster is unchanged',
     ask: async () => driver.addLearner(member, await chooseCoordinator(work, member)),
   })
@@ -220,7 +220,7 @@ const joinMember = async (
   await startLearnerAndCatchUp(work, member, { before, runs })
   await retryRequest(work, member, {
     phase: 'promote',
-    what: 'it could not be promoted to a voter',
+    what: `${member} could not be promoted to a voter`,
     state: STILL_A_LEARNER,
     ask: async () => {
       await beforePromotion?.(member)
@@ -239,7 +239,7 @@ const soakNewVoter = async (work: EngineState, member: string): Promise<void> =>
   if (verdict.ok) return
   if (cancelled) throw cancelledBefore(work, `${member} was seen to stay healthy; it is a voter now`)
   throw rollFailure(work, {
-    what: 'it was promoted to a voter but is not healthy',
+    what: `${member} was promoted to a voter but is not healthy`,
     ...refusalFacts(verdict),
     member,
     state: 'it remains a member, and the others are unchanged',
@@ -264,7 +264,7 @@ export const createMoveEngine = (move: Move) =>
           await move(member, () => chooseCoordinator(work, member))
         } catch (cause) {
           throw rollFailure(work, {
-            what: 'it could not be moved',
+            what: `${member} could not be moved`,
             member,
             ...causeFacts(cause),
             inHand: true,
@@ -294,7 +294,7 @@ const removeMember: Act = async (work, { member, sick }) => {
   const id = task.members.find(({ name }) => name === member)?.leaves ?? ''
   await retryRequest(work, member, {
     phase: 'remove',
-    what: 'it could not be removed from the member list',
+    what: `${member} could not be removed from the member list`,
     state: 'unless the answer was lost, it is still a member',
     ask: async () => {
       // Another member may have gone down since the gate, above all before a retry.

@@ -135,7 +135,7 @@ export const requireNoEarlierRegression = async (
     const isRelevant = unfinished.includes(member) ? dueBeforeHook(work, isOwn) : isOwn
     const regressions = await waitForBaseline(work, watch, isRelevant)
     if (regressions.length > 0) {
-      const what = 'it still has a problem that began when an earlier run restarted it'
+      const what = `${member} still has a problem that began when an earlier run restarted it`
       throw rollFailure(work, { ...regressionFacts(work, watch, regressions), what })
     }
     await acceptOrDefer(work, watch)

@@ -1,4 +1,5 @@
 import { errorClause, NoAnswer, errorChain } from '../failure.js'
+import { describeAbort } from '../time/abort.js'
 import { defineEngine } from './engine.js'
 import { judgeCluster, judgeMember } from './gates.js'
 import {
@@ -78,10 +79,10 @@ const renewMember = async (work: EngineState, turn: Turn, prove: VerifyCertifica
   const pending = await armAndSwap(work, member, view)
   if (work.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
     const call = () => driver.restart(member)
-    await stepOrRevert(work, pending, { phase: 'restart', what: 'it could not be started', call })
+    await stepOrRevert(work, pending, { phase: 'restart', what: `${member} could not be started`, call })
   }
   if (work.cancelledAt !== undefined) {
-    const what = 'the run was cancelled before it was confirmed'
+    const what = `${describeAbort(work.signal)} before it was confirmed`
     throw await revertAndExplain(work, pending, { what, started: false })
   }
   await verifyOrRollBack(work, turn, pending, prove)
@@ -197,8 +198,8 @@ const soakOrRevert = async (
   if (verdict.ok) return
   throw await revertAndExplain(work, pending, {
     what: cancelled
-      ? 'the run was cancelled before it was confirmed'
-      : 'it did not stay healthy with its new certificate',
+      ? `${describeAbort(work.signal)} before it was confirmed`
+      : `${member} did not stay healthy with its new certificate`,
     ...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
     seen: view,
     started: false,

@@ -1,6 +1,7 @@
 /** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
 import { RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
+import { describeAbort } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import { checkBeforeOutage, DEFRAGMENT_RULES } from './defragment.js'
 import { beginTurn, finishTurn } from './end-of-turn.js'
@@ -77,10 +78,12 @@ const restartAsItIs =
   async (work, { member, sick }, before) => {
     const { driver, task, signal } = work
     const { done } = wordsForTask(task)
-    await callOrStop(work, { what: `it was not ${done}`, member, shown: true }, () => hosts.openTurn(member))
+    await callOrStop(work, { what: `${member} was not ${done}`, member, shown: true }, () =>
+      hosts.openTurn(member),
+    )
     const view = await checkBeforeOutage(work, member, before, sick)
     const isReboot = task.act === 'reboot'
-    const what = isReboot ? 'the reboot of its host is not complete' : 'it could not be restarted'
+    const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`
     enterPhase(work, member, isReboot ? 'reboot' : 'restart')
     await callOrStop(work, { what, member, inHand: true, shown: isReboot }, () =>
       isReboot
@@ -112,12 +115,15 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
   const { verdict, view, cancelled } = await soakMember(work, member, { judge })
   const stop = { member, inHand: true, shown: true, cancelled }
   if (cancelled)
-    throw rollFailure(work, { ...stop, what: 'the run was cancelled before it was seen to be healthy again' })
+    throw rollFailure(work, {
+      ...stop,
+      what: `${describeAbort(work.signal)} before it was seen to be healthy again`,
+    })
   if (verdict.ok) return
   const late = verdict.final ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
   throw rollFailure(work, {
     ...stop,
-    what: `it did not become healthy after its ${wordsForTask(task).act}${late}`,
+    what: `${member} did not become healthy after its ${wordsForTask(task).act}${late}`,
     why: await whyUnhealthy(work, member, verdict.reason, view),
     state: 'this run changed none of its files, so it has nothing to roll back',
     next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
@@ -158,7 +164,7 @@ export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
     await oneByOneWithSameData(work, `before the first ${act}`, async (turn) => {
       const { member } = turn
       await beginTurn(work, member)
-      const stop = { what: `it was not ${done} after before-member`, member, shown: true }
+      const stop = { what: `${member} was not ${done} after before-member`, member, shown: true }
       if (await callOrStop(work, stop, () => hosts.isDue(member)))
         await actBetweenGates(work, turn, restartAsItIs(hosts))
       else work.rolled.push(member)

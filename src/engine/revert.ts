@@ -361,7 +361,7 @@ const soakAndConfirm = async (
     return 'reverted'
   }
   if (!verdict.ok) {
-    const what = 'an earlier run left it unconfirmed, and it did not become healthy'
+    const what = `${member} did not become healthy after an earlier run left it unconfirmed`
     throw await revertAndExplain(work, pending, { what, why: verdict.reason, seen: view })
   }
   if (work.task.members.some(({ name, gotPeerTls }) => name === member && gotPeerTls)) {

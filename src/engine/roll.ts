@@ -2,6 +2,7 @@ import { isPlainUrl } from '../cluster/member.js'
 import { ROLLED_ENTRY } from '../cluster/roll/history.js'
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
+import { describeAbort } from '../time/abort.js'
 import { crashStop } from './crash-gate.js'
 import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
 import { type MemberRequirements, whyCannotGoBack } from './gates.js'
@@ -40,7 +41,13 @@ const rollMember: Act = async (work, turn, view) => {
   const why = whyCannotGoBack(view, target)
   if (why !== undefined) {
     const next = 'run again, with allow-downgrade set to true: that prepares the data again'
-    throw rollFailure(work, { what: `it would not start on etcd ${target}`, member, why, shown: true, next })
+    throw rollFailure(work, {
+      what: `${member} would not start on etcd ${target}`,
+      member,
+      why,
+      shown: true,
+      next,
+    })
   }
   const moves = work.task.members.find(({ name }) => name === member)?.moves
   // Changing the member list needs a quorum, which may only return with this restart.
@@ -51,7 +58,7 @@ const rollMember: Act = async (work, turn, view) => {
   await checkBeforeRestart(work, turn, pending)
   await stepOrRevert(work, pending, {
     phase: 'restart',
-    what: 'it could not be restarted',
+    what: `${member} could not be restarted`,
     call: () => work.driver.restart(member),
     started: true,
   })
@@ -128,7 +135,7 @@ const restoreOldAddress = async (
  */
 const checkBeforeRestart = async (work: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
   const { driver, policy, task } = work
-  const what = 'it was not restarted'
+  const what = `${turn.member} was not restarted`
   const latest = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
   const until = Math.min(driver.now() + policy.timeoutMs, latest)
   const wait = { until, closely: [turn.member] }
@@ -141,7 +148,10 @@ const checkBeforeRestart = async (work: EngineState, turn: Turn, pending: Pendin
   const { verdict, view } = waited
   const trouble = { what, started: false }
   if (waited.cancelled)
-    throw await revertAndExplain(work, pending, { ...trouble, what: `the run was cancelled and ${what}` })
+    throw await revertAndExplain(work, pending, {
+      ...trouble,
+      what: `${describeAbort(work.signal)} and ${what}`,
+    })
   if (!verdict.ok)
     throw await revertAndExplain(work, pending, {
       ...trouble,
@@ -193,7 +203,7 @@ const gateAndConfirm = async (
   const steady = isLast ? {} : { steadyMs: policy.soakMs }
   const common = { closely: [member], onCancel: 'finish', onPass } as const
   const waited = await waitFor(work, judge, { ...common, until, ...steady })
-  if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs))
+  if (!waited.verdict.ok) throw await revertAndExplain(work, pending, revertReason(work, member, waited))
   await requirePeersWithTls(work, turn, pending)
   // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
   if (!isLast && !turn.sick.includes(member)) await revertIfRegressed(work, pending)
@@ -211,7 +221,7 @@ const gateAndConfirm = async (
   if (!soaked.verdict.ok) {
     const why = await whyUnhealthy(work, member, soaked.verdict.reason, soaked.view)
     throw rollFailure(work, {
-      what: 'it did not stay healthy',
+      what: `${member} did not stay healthy`,
       member,
       inHand: true,
       why,
@@ -235,12 +245,13 @@ const requirePeersWithTls = async (work: EngineState, turn: Turn, pending: Pendi
   await stepOrRevert(work, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true })
 }
 
-const revertReason = ({ verdict, cancelled, view }: WaitResult, timeoutMs: number) => {
-  if (cancelled) return { what: 'the run was cancelled before it was confirmed', seen: view }
+const revertReason = ({ policy, signal }: EngineState, member: string, waited: WaitResult) => {
+  const { verdict, cancelled, view } = waited
+  if (cancelled) return { what: `${describeAbort(signal)} before it was confirmed`, seen: view }
   const why = verdict.ok ? '' : verdict.reason
   const late =
-    !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s (health-timeout)`
-  return { what: `it did not become healthy after its restart${late}`, why, seen: view }
+    !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`
+  return { what: `${member} did not become healthy after its restart${late}`, why, seen: view }
 }
 
 /**

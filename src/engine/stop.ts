@@ -13,6 +13,7 @@ import {
   joinSteps,
   stepIn,
 } from '../failure.js'
+import { describeAbort } from '../time/abort.js'
 import type { RollTask, RollResult } from './port.js'
 import { remainingMembers, type EngineState } from './work.js'
 
@@ -171,7 +172,7 @@ export interface Stop extends Omit<NextStep, 'next'> {
   readonly cause?: unknown
 }
 
-const FIX_AND_RESUME: NextStep = { next: `fix this problem and ${RUN_AGAIN}`, nextRun: {} }
+const FIX_AND_RESUME: NextStep = { next: `fix this problem and ${RUN_AGAIN}`, nextRun: {}, fixFirst: '' }
 
 /** Builds the failure to throw, which also lists the members that are done, reverted and not touched. */
 export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
@@ -233,7 +234,7 @@ const diagnoseSlowMember = (member: string): NextStep => ({
 })
 
 export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
-  rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true })
+  rollFailure(work, { what: `${describeAbort(work.signal)} before ${what}`, cancelled: true })
 
 /**
  * Returns the advice ending in "run again: the next run continues from here", without saying "run again"

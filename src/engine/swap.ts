@@ -26,7 +26,7 @@ const FILES_WORDS = {
   why: (cause: unknown) => causeFacts(cause).why,
   notSwapped: 'its new files could not be put in place',
   tooLate: 'its host rolled it back before it could be confirmed',
-  notConfirmed: 'it became healthy but could not be confirmed',
+  notConfirmed: (member: string) => `${member} became healthy but could not be confirmed`,
   timerActs: (leftMs: number) =>
     `rolls it back automatically ${leftMs > 0 ? `within ${formatDuration(leftMs)}` : 'now'}`,
 }
@@ -35,7 +35,7 @@ const CERTIFICATE_WORDS: typeof FILES_WORDS = {
   why: errorClause,
   notSwapped: 'its new certificate could not be put in place',
   tooLate: 'its host rolled back its certificate before the new one could be confirmed',
-  notConfirmed: 'its new certificate is served but could not be confirmed',
+  notConfirmed: () => 'its new certificate is served but could not be confirmed',
   timerActs: () => 'rolls back to the old certificate automatically',
 }
 
@@ -118,7 +118,7 @@ export const confirmSwap = async (
     throw rollFailure(work, { what: words.tooLate, member, inHand: true, reverted: true, state })
   }
   throw rollFailure(work, {
-    what: words.notConfirmed,
+    what: words.notConfirmed(member),
     member,
     inHand: true,
     why: 'its host did not answer',

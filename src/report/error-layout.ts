@@ -1,6 +1,6 @@
 /** The layout of an error in the log and the terminal. Outputs and reports use `failureText` instead. */
 import { punctuate } from '../advised-command.js'
-import { FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
+import { failureTitle, FIX_LISTED_PROBLEMS, type Problem } from '../failure.js'
 import { advisedRunOf, type CommandFor } from './next-run.js'
 import { errorParts } from './problems.js'
 
@@ -19,7 +19,7 @@ export const layOutError = (
   const lines =
     items.length === 1 && only?.next
       ? [
-          ...fieldLines('Cause', [...causes, problemTitle(only), only.why]),
+          ...fieldLines('Cause', [...causes, failureTitle(only), only.why]),
           ...fieldLines('State', [only.state, parts.state]),
           ...nextLines(parts.next === FIX_LISTED_PROBLEMS ? [only] : [only, parts], commandFor),
         ]
@@ -29,10 +29,8 @@ export const layOutError = (
           ...fieldLines('State', [parts.state]),
           ...nextLines([parts], commandFor),
         ]
-  return [...hangingLines('', asFullSentence(problemTitle(parts))), ...lines].join('\n  ')
+  return [...hangingLines('', asFullSentence(failureTitle(parts))), ...lines].join('\n  ')
 }
-
-const problemTitle = ({ where, what }: Problem): string => (where ? `${where}: ${what}` : what)
 
 /** The first letter keeps its case, because a clause often starts with a member, an input or a command. */
 const asFullSentence = (clause: string): string => (/[.?:]$/.test(clause) ? clause : punctuate(clause, '.'))
@@ -59,7 +57,7 @@ const nextLines = (
 }
 
 const listItemLines = (item: Problem, commandFor?: CommandFor): readonly string[] => [
-  ...hangingLines('- ', problemTitle(item)),
+  ...hangingLines('- ', failureTitle(item)),
   ...[
     ...fieldLines('Cause', [item.why]),
     ...fieldLines('State', [item.state]),

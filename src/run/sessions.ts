@@ -13,7 +13,7 @@ import { sudoLogWarning } from '../ssh/sudo-log.js'
 import { createSudoLogins } from '../ssh/sudo-password.js'
 import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
-import { untilAborted } from '../time/abort.js'
+import { type OwnReason, untilAborted } from '../time/abort.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
 import { closeSessions, untilAnyHostAnswers, waitingForHosts } from './first-connection.js'
 import type { Logins } from './health/host-routes.js'
@@ -245,7 +245,7 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
   const { session, serviceName } = wanted
   const info = {
     run: run.place.runUrl || 'a run from a command line',
-    actor: run.place.actor || 'someone',
+    actor: run.place.actor,
     since: run.startedAt.toISOString(),
   }
   let held: HeldLock | undefined
@@ -271,8 +271,12 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
   }
 }
 
+class LockLost extends Failure implements OwnReason {
+  readonly isOwnDecision = true
+}
+
 const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLock): Failure =>
-  new Failure({
+  new LockLost({
     what: `the lock of ${serviceName} was lost`,
     where: `${member} (${target})`,
     why: 'the connection or the process that held it ended',

@@ -34,6 +34,15 @@ export interface PatientReason {
 export const mustHurry = ({ aborted, reason }: AbortSignal): boolean =>
   aborted && (reason as Partial<PatientReason> | undefined)?.isPatient !== true
 
+/** The reason of an abort that the run has decided on, and that nobody asked for. */
+export interface OwnReason {
+  readonly isOwnDecision: true
+}
+
+/** Returns the clause with which a message reports that `signal` was aborted. */
+export const describeAbort = ({ reason }: AbortSignal): string =>
+  (reason as Partial<OwnReason> | undefined)?.isOwnDecision ? 'the run stopped' : 'the run was cancelled'
+
 /** Waits for `work` for at most `ms`. Rejects if `work` does, but not on a timeout. */
 export const waitAtMost = async (work: Promise<unknown>, ms: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined

@@ -256,7 +256,7 @@ describe.skipIf(missing.length > 0)('downgrading a single member', { tags: ['lon
     const before = await cluster.starts()
     const cancel = `${labCommand(lab)} exec 1 -- ${etcdctl(lab, 1)} downgrade cancel`
     const { failure } = outputsOf(await cluster.go(V35, { ...ALLOWED, 'before-member': cancel }), 1)
-    expect(failure).toContain(`it would not start on etcd ${V35}`)
+    expect(failure).toContain(` would not start on etcd ${V35}`)
     expect(await cluster.starts()).toEqual(before)
     const next = await cluster.go(V36)
     passed(next)
