@@ -228,6 +228,12 @@ describe('an error from a host health rule', () => {
     expect(facts).toMatchObject({ where: 'etcd-2', kinds: ['data-missing'] })
   })
 
+  it('stops the roll if the host could not be read before the restart', async () => {
+    const unread: HostReading = { signals: { host: { ok: false, reason: 'timeout', isUnexpected: true } } }
+    const { facts } = await failureOf(gated((host) => (isUpdated(host) ? withDatabase(true) : unread)).roll())
+    expect(facts).toMatchObject({ where: 'etcd-2', kinds: ['data-missing'] })
+  })
+
   it('stops the roll before after-member', async () => {
     const { roll } = gated((host) => withDatabase(isUpdated(host)))
     const { facts } = await failureOf(roll({ hook: failingAfter('etcd-2') }, { hasAfterHook: true }))

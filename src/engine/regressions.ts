@@ -54,7 +54,8 @@ const errorKeys = ({ kind, members }: HealthFinding): readonly string[] =>
 export const baselineOf = (sample: HealthSample): HealthBaseline => {
   const verdict = evaluateSample(sample)
   const { clientPort } = sample.signals
-  const unchecked = (verdict.unchecked ?? []).map(({ kind }) => kind)
+  // A failed read is no evidence that an error existed, so it excuses none.
+  const unchecked = (verdict.unchecked ?? []).filter((gap) => !gap.isUnexpected).map(({ kind }) => kind)
   return {
     excused: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
     openAt:

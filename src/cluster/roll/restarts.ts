@@ -63,7 +63,7 @@ export interface BootFacts {
 
 /** A member's health before its restart, which it must have again afterwards. */
 export interface HealthBaseline {
-  /** The errors that existed, as `KIND MEMBER`. A kind alone stands for a rule that was not checked. */
+  /** The errors that existed, as `KIND MEMBER`. A kind alone stands for a rule that could not apply. */
   readonly excused: readonly string[]
   /** The `HOST:PORT` at which another host reached it, then its listeners. Empty if no host reached it. */
   readonly openAt: readonly string[]
