@@ -142,6 +142,14 @@ it('the latencies output uses the timeout for a stopped member in a check withou
   expect(JSON.parse(outputs.endpoints)[2]).toMatchObject({ latencyMethod: 'timeout' })
 })
 
+it('the latencies output uses the timeout for every member if no host answers a health check', () => {
+  const outputs = outputsOf({ verdict: undefined })
+  expect(JSON.parse(outputs.latencies)).toEqual({ [urlOf(0)]: 5000, [urlOf(1)]: 5000, [urlOf(2)]: 5000 })
+  expect(outputs['max-latency-ms']).toBe('5000')
+  expect(outputsOf({ verdict: undefined, operation: 'deploy' }).latencies).toBe('{}')
+  expect(outputsOf({ verdict: undefined, cancelled: true }).latencies).toBe('{}')
+})
+
 it('the log explains why "took" differs from the latency', () => {
   expect(verdictLines(verdictOn({ reads }))).toContain(
     '"took" is one read with its connection setup. The reported latency is the median of several reads on an open connection.',

@@ -1,5 +1,6 @@
 import { ageAt } from '../cluster/data/snapshots.js'
-import { isPlanOnly, judgesHealth } from '../cluster/operations.js'
+import { isHealthCheck, isPlanOnly, judgesHealth, operationAndMode } from '../cluster/operations.js'
+import { COMMAND_TIMEOUT_MS } from '../etcd/api/etcdctl.js'
 import { failureText } from '../failure.js'
 import { findingMessage, type ReportedFinding } from '../health/finding.js'
 import { exportedLatency } from '../health/latency.js'
@@ -64,8 +65,8 @@ export type OutputName = (typeof OUTPUT_NAMES)[number]
 export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, string>> => ({
   // Plans and backups run no health check.
   healthy: judgesHealth(outcome.operation) ? String(outcome.healthy) : '',
-  latencies: JSON.stringify(Object.fromEntries(latencyEntries(outcome.verdict))),
-  'max-latency-ms': maxLatencyText(outcome.verdict),
+  latencies: JSON.stringify(Object.fromEntries(latencyEntries(outcome))),
+  'max-latency-ms': maxLatencyText(outcome),
   'commit-latencies': JSON.stringify(
     Object.fromEntries(
       outcome.commitLatencies.map(({ endpoint, p50, p99, max, isUpperBound }) => [
@@ -136,16 +137,25 @@ const findingEntries = (finding: ReportedFinding) => {
 
 const plannedClusterId = (plan: Outcome['plan']): string => (plan?.kind === 'ready' && plan.clusterId) || ''
 
-const latencyEntries = (verdict: HealthVerdict | undefined): readonly (readonly [string, number])[] =>
-  (verdict?.endpoints ?? []).flatMap((health) => {
+const latencyEntries = ({
+  verdict,
+  targets = [],
+  operation,
+  cancelled,
+}: Outcome): readonly (readonly [string, number])[] => {
+  // A health check without a verdict has reached no member.
+  if (!verdict && !cancelled && isHealthCheck(operationAndMode(operation).operation))
+    return targets.map(({ endpoint }) => [endpoint, COMMAND_TIMEOUT_MS])
+  return (verdict?.endpoints ?? []).flatMap((health) => {
     const ms = exportedLatency(health).latencyMs
     return ms === undefined ? [] : [[health.endpoint, ms]]
   })
+}
 
 const numberText = (value: number | undefined): string => (value === undefined ? '' : String(value))
 
-const maxLatencyText = (verdict: HealthVerdict | undefined): string => {
-  const took = latencyEntries(verdict).map(([, ms]) => ms)
+const maxLatencyText = (outcome: Outcome): string => {
+  const took = latencyEntries(outcome).map(([, ms]) => ms)
   return took.length === 0 ? '' : String(Math.max(...took))
 }
 
