@@ -160,6 +160,18 @@ describe('measureCommitLatency', () => {
     expect(calls.at(-1)?.path).toBe('/v3/lease/revoke')
   })
 
+  it.each(['etcdserver: permission denied', 'permission denied'])(
+    'names the key prefix that the user must write after "%s"',
+    async (message) => {
+      const { endpoint } = await gateway(({ path }) =>
+        path === '/v3/kv/put' ? [403, { message }] : undefined,
+      )
+      await expect(measureCommitLatency(probe(endpoint))).rejects.toThrow(
+        'permission to write keys with the prefix etcd-deploy/probe/',
+      )
+    },
+  )
+
   it("fails with etcdctl's error if both methods fail", async () => {
     const { endpoint } = await gateway(() => [404, {}])
     await expect(measureCommitLatency(probe(endpoint, { fallback: etcdctl(true).fallback }))).rejects.toThrow(

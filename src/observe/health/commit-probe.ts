@@ -97,8 +97,10 @@ export const measureCommitLatency = async (probe: CommitProbe): Promise<CommitLa
 /** The lease must outlast all writes on a slow disk. The keys expire with it if the run dies. */
 const leaseSeconds = ({ count }: CommitProbe): number => 60 + count
 
+const PROBE_PREFIX = 'etcd-deploy/probe/'
+
 const probeKeys = ({ count }: CommitProbe): string[] => {
-  const prefix = `etcd-deploy/probe/${randomBytes(8).toString('hex')}`
+  const prefix = `${PROBE_PREFIX}${randomBytes(8).toString('hex')}`
   return Array.from({ length: count }, (_, index) => `${prefix}/${index}`)
 }
 
@@ -192,7 +194,10 @@ const writeFailure = (probe: CommitProbe, cause: unknown): Failure =>
     where: describeEndpoint(probe),
     why: withoutStop(errorSentence(cause)),
     state: 'the keys written so far expire with their lease',
-    next: 'check the health of the cluster, its alarms and its disks',
+    // The gateway of 3.6 leaves out the prefix "etcdserver:".
+    next: /(?:^|etcdserver: )permission denied/.test(errorSentence(cause))
+      ? `give the user of this check the permission to write keys with the prefix ${PROBE_PREFIX} or leave out commit-probe`
+      : 'check the health of the cluster, its alarms and its disks',
     ...(probe.name === '' ? {} : { member: probe.name }),
     cause,
   })
