@@ -180,3 +180,13 @@ it('diagnose lists an outage and an alarm once, and adds its own causes to the f
     { kind: 'large-prefix', severity: 'warning' },
   ])
 })
+
+it('diagnose does not say that keys fill a database that is far below its quota', () => {
+  expect(diagnosisOn(examined({ database: holding(135, 1) })).findings).toMatchObject([
+    {
+      kind: 'large-prefix',
+      cause: expect.stringMatching(/take most of the database, which uses \d % of its quota$/),
+      next: expect.stringMatching(/^if that size is expected, do nothing; otherwise delete/),
+    },
+  ])
+})

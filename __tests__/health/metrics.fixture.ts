@@ -23,6 +23,7 @@ const QUIET = {
   failedWatches: 0,
   openFiles: 30,
   defragmenting: 0,
+  slowWatchers: 0,
   quota: 2 ** 31,
   commitIndex: 0,
   puts: 0,
@@ -46,6 +47,8 @@ export const metricsText = (figures: Figures = {}): string => {
   const syncs = [...BUCKETS_MS.map((ms) => [ms / 1000, syncsUpTo(ms)]), ['+Inf', syncsUpTo(Infinity)]]
   const range = 'grpc_method="Range",grpc_service="etcdserverpb.KV",grpc_type="unary"'
   return [
+    `etcd_debugging_mvcc_slow_watcher_total ${all.slowWatchers}`,
+    'etcd_debugging_mvcc_watcher_total 400',
     `etcd_disk_defrag_inflight ${all.defragmenting}`,
     ...syncs.map(([le, n]) => `etcd_disk_wal_fsync_duration_seconds_bucket{le="${le}"} ${n}`),
     `etcd_mvcc_put_total ${all.puts}`,

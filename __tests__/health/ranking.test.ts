@@ -1,12 +1,28 @@
 import { describe, expect, it } from 'vitest'
 import { healthAdvice } from '../../src/health/advice.js'
 import { attemptOf, withAttempts } from '../../src/health/attempts.js'
+import { findCauses } from '../../src/health/causes.js'
 import type { HostSignals } from '../../src/health/host-signals.js'
 import type { MemberSignals } from '../../src/health/signals.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { enforceFailOn, unhealthyFailure } from '../../src/run/health/failure.js'
 import { withLostQuorumAdvice } from '../../src/run/health/lost-quorum.js'
-import { failed, good, nameOf, ok, unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
+import {
+  endpoint,
+  expected,
+  failed,
+  good,
+  IDS,
+  member,
+  nameOf,
+  ok,
+  unhealthy,
+  urlOf,
+  withEndpoint,
+  withMembers,
+  withStatus,
+} from '../cluster/answers.fixture.js'
+import { examined } from '../cluster/examination.fixture.js'
 import { healthRun } from '../run/health-run.fixture.js'
 import { metricsAfter } from './metrics.fixture.js'
 import { verdictOn } from './signals.fixture.js'
@@ -59,6 +75,80 @@ describe('a defragmentation', () => {
 
   it('is no finding while the member serves', () => {
     expect(kindsIn(verdictOn({ members: [{}, metricsAfter({ defragmenting: 1 })] }))).toEqual([])
+  })
+})
+
+describe('a learner', () => {
+  const listed = withMembers([member(0), { ...member(1), isLearner: true }, member(2)])
+  const { status } = withStatus(1, { isLearner: true }).endpoints[1]!
+  const endpoints = DOWN.endpoints.with(1, { ...DOWN.endpoints[1]!, status })
+
+  it.each(['hosts', 'endpoints'] as const)('that runs gets the advice to deploy, from %s', (from) => {
+    const verdict = verdictOn({ from }, { ...listed, endpoints })
+    expect(kindsIn(verdict)).toEqual(['members', 'down'])
+    expect(stepsIn(verdict)).toEqual([adviceOn(verdict)])
+    expect(adviceOn(verdict)).toContain('the plan operation')
+  })
+
+  it('that does not answer keeps the advice for a member that is down', () => {
+    expect(adviceOn(verdictOn({}, { ...listed, endpoints: DOWN.endpoints }))).toContain('journalctl')
+  })
+})
+
+it('a member that serves no read gets no error for max-latency', () => {
+  expect(kindsIn(verdictOn({ expected: { ...expected, maxLatencyMs: 500 } }, DOWN))).toEqual(['down'])
+})
+
+describe('behind a load balancer, a missing peer connection', () => {
+  const BALANCER = 'https://balancer:2379'
+  const findingsIf = (answering: number, peers: readonly string[]) =>
+    verdictOn(
+      {
+        from: 'endpoints',
+        expected: { ...expected, members: undefined },
+        links: [
+          { name: BALANCER, memberId: IDS[0]!, peers },
+          ...[1, 2].map((at) => ({ name: nameOf(at), memberId: IDS[at]!, peers: undefined })),
+        ],
+      },
+      { ...good, endpoints: [{ ...endpoint(answering), endpoint: BALANCER, name: '' }] },
+    ).findings
+
+  it('is reported for the member that may be down', () => {
+    expect(findingsIf(0, [IDS[1]!])).toMatchObject([
+      {
+        kind: 'peer-link',
+        members: [urlOf(2)],
+        cause: `${nameOf(2)} (${urlOf(2)}) may be down`,
+        evidence: `${BALANCER} has no outgoing connection to it`,
+      },
+    ])
+  })
+
+  it('is reported for the observer if the other member has answered', () => {
+    expect(findingsIf(2, [IDS[1]!])).toMatchObject([{ kind: 'peer-link', members: [BALANCER] }])
+  })
+})
+
+describe('a diagnosis', () => {
+  const causesOf = (members: readonly MemberSignals[]) => {
+    const examination = examined({})
+    const named = examination.members.map((one, at) => ({ ...one, name: nameOf(at) }))
+    return findCauses({ ...examination, members: named }, verdictOn({ members }, DOWN).findings).findings
+  }
+
+  it('lists a cause before the member that is down, with one next step', () => {
+    const next = `run systemctl start etcd on ${nameOf(1)}`
+    expect(causesOf([{}, STOPPED])).toMatchObject([
+      { kind: 'stopped', next },
+      { kind: 'member-down', next },
+    ])
+  })
+
+  it('names a defragmentation as the cause', () => {
+    expect(causesOf([{}, metricsAfter({ defragmenting: 1 })])).toMatchObject([
+      { kind: 'member-down', cause: expect.stringContaining('is being defragmented') },
+    ])
   })
 })
 

@@ -5,6 +5,7 @@ import { findingMessage } from '../../src/health/finding.js'
 import { verdictWarnings } from '../../src/run/health/check.js'
 import { IDS, member, withAlarms, withMembers, withStatus } from '../cluster/answers.fixture.js'
 import { endpoint, verdict } from '../report/samples.js'
+import { metricsAfter } from './metrics.fixture.js'
 import { verdictOn } from './signals.fixture.js'
 
 const MIB = 2 ** 20
@@ -86,4 +87,14 @@ it('warns about a stale raft snapshot, and about a downgrade that was left enabl
       /downgrade to etcd 3\.5\.0 is enabled, and the cluster accepts no new members .* etcdctl downgrade cancel/,
     ),
   ])
+})
+
+it.each([
+  ['stay behind', [300, 300], true, [expect.stringMatching(/^watchers on .* behind.*300 of 400 watchers/)]],
+  ['catch up', [300, 0], true, []],
+  ['were just created', [0, 300], true, []],
+  ['stay behind, in a scheduled check', [300, 300], false, []],
+] as const)('the warning about watchers that %s', (_, [first, later], reportsPast, expected) => {
+  const members = [metricsAfter({ slowWatchers: first }, { slowWatchers: later })]
+  expect(warnings({ members, reportsPast })).toEqual(expected)
 })

@@ -9,7 +9,8 @@ import { assessHealth, type Collector, type Waited } from '../../src/run/health/
 import { clientCollector } from '../../src/run/health/client-collector.js'
 import { endpoint, good, nameOf, unhealthy, urlOf, withEndpoint } from '../cluster/answers.fixture.js'
 import { verdictOn } from '../health/signals.fixture.js'
-import type { Texts } from '../inputs/setting.js'
+import { ca, type Texts } from '../inputs/setting.js'
+import { makeCa } from '../pki/openssl.js'
 import { healthRun } from './health-run.fixture.js'
 
 const HOSTS = { hosts: '10.0.0.1\n10.0.0.2\n10.0.0.3' }
@@ -135,4 +136,20 @@ describe('a slow member', () => {
     expect(found(verdict)).toEqual([`latency ${nameOf(1)}`])
     expect(healthAdvice(verdict, { askedFrom: 'hosts' })).toContain('diagnose')
   })
+})
+
+it.each([
+  ['warns of a client-cert that expires within renew-before', 5, ['certificates']],
+  ['accepts a client-cert that lasts longer', 60, []],
+  ['accepts a client-cert that was issued for one job', 1, []],
+])('health %s', async (_, days, kinds) => {
+  const extensions = ['basicConstraints=CA:FALSE', 'extendedKeyUsage=clientAuth']
+  const { certPem, keyPem } = makeCa({ subject: '/CN=monitor', issuer: ca, extensions, days })
+  const { verdict } = await check([good], {
+    'ca-cert': ca.certPem,
+    'client-cert': certPem,
+    'client-key': keyPem,
+  })
+  expect(found(verdict)).toEqual(kinds)
+  for (const { cause } of verdict.findings) expect(cause).toMatch(/^client-cert expires in [45] days/)
 })

@@ -15,6 +15,7 @@ import {
   RECOMMENDED_MS,
   SAMPLES_FOR_P99,
 } from '../cluster/status/diagnosis.js'
+import { joinSteps } from '../failure.js'
 import { count } from '../text.js'
 import { formatAge } from '../time/format.js'
 import { CUT_OFF_ADVICE } from './advice.js'
@@ -58,7 +59,11 @@ const asCause = (finding: HealthFinding): Cause => {
 }
 
 /** Merges the health findings about members that do not serve with what their metrics and hosts show. */
-const outageCauses = ({ members, alarms }: Examination, found: readonly Cause[]): readonly Cause[] => {
+const outageCauses = (
+  { members, alarms }: Examination,
+  found: readonly Cause[],
+  isNamed: (member: string) => boolean,
+): readonly Cause[] => {
   const reported = (kind: string, name: string): string | undefined =>
     found.find((one) => one.kind === kind && one.members.includes(name))?.cause
   const isLeaderless = ({ name, role }: MemberExamined): boolean =>
@@ -77,7 +82,7 @@ const outageCauses = ({ members, alarms }: Examination, found: readonly Cause[])
       }),
     ),
     ...findingAmong(
-      members.filter((one) => !isLeaderless(one)),
+      members.filter((one) => !isLeaderless(one) && !isNamed(one.name)),
       (one) => (isSilent(one) ? one.why || 'its service is not active' : reported('member-down', one.name)),
       (names, ill) => ({
         kind: 'member-down',
@@ -99,6 +104,16 @@ const outageCauses = ({ members, alarms }: Examination, found: readonly Cause[])
         ]
       : []),
   ]
+}
+
+/** A merged cause takes the steps of its findings if all of them are symptoms. */
+const withStepOfRootCause = (merged: Cause, health: readonly HealthFinding[]): Cause => {
+  const parts = merged.members.map((name) =>
+    health.find((one) => diagnosisKind(one) === merged.kind && one.members.includes(name) && one.rootCause),
+  )
+  return parts.length > 0 && parts.every((part) => part !== undefined)
+    ? { ...merged, next: joinSteps(parts.map(asCause)).next }
+    : merged
 }
 
 const LARGER_QUOTA = 'raise --quota-backend-bytes (docs/defragmentation.md)'
@@ -208,12 +223,14 @@ const contentCauses = (examination: Examination, naming: Naming): readonly Cause
       (row) =>
         `${describePrefix(row)} has ${shortSize(row.liveBytes)} in ${withCommas(row.keys)} ${row.keys === 1 ? 'key' : 'keys'}, ${percentOf(row.liveBytes, liveBytes)} of the live data`,
     )
+  const keys = standsOut ? `the keys under ${top.prefix}` : 'live keys'
+  const usage = source.quota ? `, which uses ${percentOf(source.dbSize, source.quota)} of its quota` : ''
   const large: Cause = {
     kind: 'large-prefix',
     members: [],
-    cause: `${standsOut ? `the keys under ${top.prefix}` : 'live keys'} fill the database`,
+    cause: isHalfFull ? `${keys} fill the database` : `${keys} take most of the database${usage}`,
     evidence: rows.join('; '),
-    next: `delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
+    next: `${isHalfFull ? '' : 'if that size is expected, do nothing; otherwise '}delete those that are not needed, through the program that writes them; their space comes back with ${examination.alarms.includes('NOSPACE') ? 'the defrag operation with recover-space: true' : 'a compaction and the defrag operation'}. If all are needed, keep the database below 80 % of its quota, or ${LARGER_QUOTA}`,
   }
   return [
     ...((standsOut || isHalfFull) && isWeighty(live, source) ? [large] : []),
@@ -280,22 +297,32 @@ const examinationNotes = (
   ]
 }
 
-/** Combines the findings of the health rules with what `diagnose` has measured. Errors come first. */
+/** Combines the findings of the health rules with what `diagnose` has measured. Root causes come first. */
 export const findCauses = (
   examination: Examination,
   health: readonly HealthFinding[],
   naming: Naming = {},
 ): Diagnosis => {
   const found = health.map(asCause)
-  const merged = [...outageCauses(examination, found), ...fullCauses(examination, found)]
+  const roots = health.filter(({ isRootCause }) => isRootCause).map(asCause)
+  const isNamed = (name: string): boolean =>
+    roots.some(({ kind, members }) => kind === 'member-down' && members.includes(name))
+  const merged = [
+    ...outageCauses(examination, found, isNamed).map((cause) => withStepOfRootCause(cause, health)),
+    ...fullCauses(examination, found),
+  ]
   const isMerged = ({ kind, members }: Cause): boolean =>
     kind === 'member-down' || kind === 'no-leader'
       ? members.length > 0
       : merged.some((one) => one.kind === kind)
   const others = (severity: HealthFinding['severity']): readonly Cause[] =>
-    found.filter((cause, at) => health[at]!.severity === severity && !isMerged(cause))
+    health
+      .filter((one) => one.severity === severity && !one.isRootCause)
+      .map(asCause)
+      .filter((cause) => !isMerged(cause))
   return {
     findings: [
+      ...roots,
       ...merged,
       ...others('error'),
       ...contentCauses(examination, naming),

@@ -1,7 +1,11 @@
 import type { HealthRule } from './rule.js'
 import { ONE_LEADER, ONE_CLUSTER } from './rules/agreement.js'
 import { NO_ALARM } from './rules/alarms.js'
-import { VALID_CERTIFICATES, CERTIFICATE_HAS_ADDRESS } from './rules/certificates.js'
+import {
+  VALID_CERTIFICATES,
+  VALID_CLIENT_CERTIFICATE,
+  CERTIFICATE_HAS_ADDRESS,
+} from './rules/certificates.js'
 import { REACHABLE_CLIENT_PORTS } from './rules/client-port.js'
 import { CLOCKS_IN_SYNC } from './rules/clocks.js'
 import { DATA_FILES_IN_PLACE } from './rules/data-files.js'
@@ -15,7 +19,7 @@ import { STABLE_LEADER } from './rules/leader-changes.js'
 import { NO_MAINTENANCE } from './rules/maintenance.js'
 import { RAFT_MEMBERS, MEMBERSHIP } from './rules/membership.js'
 import { PEER_LINKS } from './rules/peer-links.js'
-import { FAST_REQUESTS, PROPOSALS_SUCCEED, REQUESTS_SUCCEED } from './rules/requests.js'
+import { FAST_REQUESTS, PROPOSALS_SUCCEED, REQUESTS_SUCCEED, WATCHERS_KEEP_UP } from './rules/requests.js'
 import { SAME_DATA } from './rules/same-data.js'
 import { NO_RECENT_RESTARTS, SERVICE_RUNNING, STARTS_AT_BOOT } from './rules/service.js'
 import { SERVING, READABLE } from './rules/serving.js'
@@ -52,10 +56,12 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   PEER_LINKS,
   FAST_LINKS,
   FAST_REQUESTS,
+  WATCHERS_KEEP_UP,
   PROPOSALS_SUCCEED,
   REQUESTS_SUCCEED,
   STABLE_LEADER,
   REACHABLE_CLIENT_PORTS,
+  VALID_CLIENT_CERTIFICATE,
   CLUSTER_VERSION,
   NO_UNFINISHED_RESTORE,
   SAFE_SETTINGS,

@@ -70,7 +70,12 @@ export interface RuleContext {
   readonly from: SignalSource
   readonly expected: Expectations
   /** Absent if no certificates are read. */
-  readonly renewal?: { readonly now: Date; readonly inputs: TargetCertificates }
+  readonly renewal?: {
+    readonly now: Date
+    readonly inputs: TargetCertificates
+    /** The input `client-cert`, as PEM. */
+    readonly clientCertificate?: string
+  }
   /** The members' listeners are known from their settings, which say more than the member list. */
   readonly knowsListeners?: boolean
   /** The run may just have changed the release, which the cluster version follows within seconds. */

@@ -33,6 +33,8 @@ const METRICS = {
   deletes: 'etcd_mvcc_delete_total',
   reads: 'etcd_mvcc_range_total',
   defragmenting: 'etcd_disk_defrag_inflight',
+  watchers: 'etcd_debugging_mvcc_watcher_total',
+  slowWatchers: 'etcd_debugging_mvcc_slow_watcher_total',
   pendingProposals: 'etcd_server_proposals_pending',
   failedProposals: 'etcd_server_proposals_failed_total',
   slowReadIndexes: 'etcd_server_slow_read_indexes_total',
@@ -149,6 +151,8 @@ export interface MetricsRead extends Pick<
   /** Requests reached it in the window, and got no reply. */
   readonly waitsForRaft: boolean
   readonly isDefragmenting: boolean
+  /** `behind` counts those that lagged at both ends of the window, as far as two totals can show that. */
+  readonly watchers: { readonly all: number; readonly behind: number }
   readonly pendingProposals: number
   readonly proposals: Watched<number>
   readonly failedProposals: Watched<number>
@@ -212,6 +216,10 @@ export const parseVitalMetrics = (
     keptLeader: earlier !== last && keptLeader(earlier, last),
     waitsForRaft: waitsForRaft(earlier, last),
     isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),
+    watchers: {
+      all: gaugeIn(last, 'watchers') ?? 0,
+      behind: Math.min(...[earlier, last].map((samples) => gaugeIn(samples, 'slowWatchers') ?? 0)),
+    },
     pendingProposals: gaugeIn(last, 'pendingProposals') ?? 0,
     proposals: entriesAnd('failedProposals'),
     failedProposals: counter((samples) => gaugeIn(samples, 'failedProposals') ?? 0),

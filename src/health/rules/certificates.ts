@@ -1,9 +1,15 @@
 import { bareHost, canonicalAddress, isIpAddress, isPlainUrl, urlHostname } from '../../cluster/member.js'
 import { certificatesIn } from '../../pki/certificate.js'
+import { daysUntil } from '../../pki/expiry.js'
+import { DAY_MS } from '../../pki/issue.js'
+import { count } from '../../text.js'
 import { certificateDaysLeft, expiryProblem } from '../certificate-expiry.js'
 import { OUTAGE } from '../ranking.js'
-import { type HealthRule, memberRule } from '../rule.js'
-import { expectedGap } from '../signal.js'
+import { clusterRule, type HealthRule, memberRule } from '../rule.js'
+import { expectedGap, knownSignal } from '../signal.js'
+
+/** A certificate for a day or less, which CAs backdate a little, is issued anew for each job. */
+const SHORT_LIVED_MS = 1.5 * DAY_MS
 
 export const VALID_CERTIFICATES: HealthRule = memberRule({
   kind: 'certificates',
@@ -34,6 +40,31 @@ export const VALID_CERTIFICATES: HealthRule = memberRule({
     return expired.length > 0
       ? [{ ...finding, severity: 'error', explains: { ...OUTAGE, members: expired } }]
       : [{ ...finding, severity: 'warning' }]
+  },
+})
+
+/** An expired `client-cert` is an input error, which would fail a scheduled check without notice. */
+export const VALID_CLIENT_CERTIFICATE: HealthRule = clusterRule({
+  kind: 'certificates',
+  title: 'client-cert is not due for renewal',
+  subject: 'when client-cert expires',
+  signal: ({ renewal }) => {
+    const [certificate] = certificatesIn(renewal?.clientCertificate ?? '')
+    return renewal && certificate && knownSignal({ ...renewal, certificate })
+  },
+  evaluate: ({ certificate: { notBefore, notAfter }, inputs, now }) => {
+    const days = daysUntil(notAfter, now)
+    const isShortLived = notAfter.getTime() - notBefore.getTime() < SHORT_LIVED_MS
+    if (isShortLived || days * DAY_MS >= inputs.renewBeforeMs) return []
+    return [
+      {
+        kind: 'certificates',
+        severity: 'warning',
+        members: [],
+        cause: `client-cert expires in ${count(days, 'day')}, and this check then fails`,
+        next: 'set client-cert and client-key to a new certificate, such as one from client-certificates',
+      },
+    ]
   },
 })
 

@@ -4,8 +4,7 @@ import { memberRule } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
 import { describeEndpoint, type EndpointHealth } from '../verdict.js'
 
-const describeLatency = ({ took, latencyMs, latencyMethod }: EndpointHealth): string => {
-  if (latencyMethod === 'timeout') return took
+const describeLatency = ({ latencyMs, latencyMethod }: EndpointHealth): string => {
   const overhead = latencyOverhead(latencyMethod)
   return `${latencyMs}ms ${overhead ? `including ${overhead}` : 'for a read (median)'}`
 }
@@ -14,9 +13,11 @@ export const WITHIN_MAX_LATENCY = memberRule({
   kind: 'latency',
   title: 'Reads are within max-latency',
   subject: 'max-latency',
-  signal: ({ health: { latencyMs } }, { expected }) => {
+  signal: ({ health: { latencyMs, latencyMethod } }, { expected }) => {
     if (expected.maxLatencyMs === undefined) return undefined
-    return latencyMs === undefined ? expectedGap('no read was timed') : knownSignal(latencyMs)
+    return latencyMs === undefined || latencyMethod === 'timeout'
+      ? expectedGap('no read was timed')
+      : knownSignal(latencyMs)
   },
   evaluate: (members, { expected: { maxLatencyMs = Infinity } }) =>
     members

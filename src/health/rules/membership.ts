@@ -25,15 +25,21 @@ export const MEMBERSHIP = clusterRule({
     input.answers?.members.ok
       ? knownSignal(input)
       : (gapIfSilent(input) ?? (input.ports ? knownSignal(input) : expectedGap('no member returns it'))),
-  evaluate: ({ answers, ports = [], expected }) =>
-    clusterErrors(
+  evaluate: ({ answers, ports = [], expected, members }) => {
+    // A learner answers its status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
+    const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name)
+    const errors = clusterErrors(
       'members',
       answers ? membershipProblems(answers, expected.members) : reportedMemberProblems(ports),
       {
         next: 'if hosts lists the right members, the plan operation shows how a deploy repairs the member list',
         nextRun: runOf('plan'),
       },
-    ),
+    )
+    return learners.length === 0
+      ? errors
+      : errors.map((error) => ({ ...error, explains: { kinds: ['down'], members: learners } }))
+  },
   gaps: ({ ports }) => (ports ? gapsAtMetricsPorts(ports) : []),
 })
 

@@ -1,22 +1,53 @@
-import { deadLinks, describeDeadLink, DEAD_LINK_ADVICE } from '../../cluster/status/peer-links.js'
-import { clusterRule, memberGaps, ruleGap } from '../rule.js'
+import type { MemberListed } from '../../cluster/status/answers.js'
+import {
+  deadLinks,
+  describeDeadLink,
+  DEAD_LINK_ADVICE,
+  type PeerReport,
+} from '../../cluster/status/peer-links.js'
+import { clusterRule, memberGaps, ruleGap, type RuleInput } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
+import { describeEndpoint } from '../verdict.js'
 
 const LINKS = { kind: 'peer-link', subject: 'peer connections' } as const
+
+/** Returns the members that are not in `endpoints`, and to which no member that is has a connection. */
+const silentMembers = (
+  links: readonly PeerReport[],
+  { state, members }: RuleInput,
+): readonly MemberListed[] => {
+  const connected = links.flatMap(({ peers }) => (peers ? [peers] : []))
+  const isChecked = ({ name, memberId }: PeerReport): boolean =>
+    members.some((one) => one.name === name || one.health.memberId === memberId)
+  const ids = links.filter((link) => !isChecked(link)).map(({ memberId }) => memberId)
+  return connected.length === 0
+    ? []
+    : state.members.filter(({ id }) => ids.includes(id) && !connected.flat().includes(id))
+}
 
 /** Two members that reach each other only through a third lose their quorum with it. */
 export const PEER_LINKS = clusterRule({
   ...LINKS,
   title: 'Every member reaches every other one',
   signal: ({ links }) => links && knownSignal(links),
-  evaluate: (links) =>
-    deadLinks(links).map((link) => ({
-      kind: 'peer-link',
-      severity: 'warning',
-      members: [link.from],
-      cause: describeDeadLink(link),
-      next: DEAD_LINK_ADVICE,
-    })),
+  evaluate: (links, input) => {
+    const silent = silentMembers(links, input)
+    const others = links.filter(({ memberId }) => !silent.some(({ id }) => id === memberId))
+    const observers = others.filter(({ peers }) => peers).map(({ name }) => name)
+    return [
+      ...silent.map(({ name, clientUrls: [endpoint = name] }) => ({
+        members: [endpoint],
+        cause: `${describeEndpoint({ name, endpoint })} may be down`,
+        evidence: `${observers.join(', ')} ${observers.length === 1 ? 'has' : 'have'} no outgoing connection to it`,
+        next: 'check that member and its peer port, and list the client URL of every member in endpoints, because a load balancer hides a member that is down',
+      })),
+      ...deadLinks(others).map((link) => ({
+        members: [link.from],
+        cause: describeDeadLink(link),
+        next: DEAD_LINK_ADVICE,
+      })),
+    ].map((finding) => ({ kind: 'peer-link', severity: 'warning', ...finding }))
+  },
   gaps: (links, { members }) => {
     if (links.length === 1) return []
     const unlisted = links.map(({ name }) => name).filter((name) => !members.some((one) => one.name === name))

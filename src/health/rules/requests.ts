@@ -1,6 +1,6 @@
 import type { Watched } from '../../cluster/status/diagnosis.js'
 import { findingAmong, isFrequent, metricsRule, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
-import type { HealthRule, RuleInput } from '../rule.js'
+import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
 import type { MetricsSignal } from '../signals.js'
 import { withCommas } from '../wording.js'
 import { slowDiskEvidence } from './slow-disk.js'
@@ -79,6 +79,26 @@ export const FAST_REQUESTS: HealthRule = metricsRule({
         severity: 'warning',
         cause: `requests are slow on ${names}, although its disk keeps up`,
         next: 'search its journal for "took too long", which names each request: clients may read large ranges without a limit, the host may lack processor time or memory, or its link to the leader may be slow',
+      }),
+    ),
+})
+
+/** A lagging watcher is usually a problem of its client, so only `diagnose` reports it. */
+export const WATCHERS_KEEP_UP: HealthRule = memberRule({
+  kind: 'slow-requests',
+  title: 'Every watcher keeps up',
+  subject: 'slow watchers',
+  signal: ({ metrics }, { reportsPast }) => (reportsPast ? metrics : undefined),
+  evaluate: (members) =>
+    findingAmong(
+      members,
+      ({ signal: { watchers } }) =>
+        watchers.behind > 0 &&
+        `${withCommas(watchers.behind)} of ${withCommas(Math.max(watchers.all, watchers.behind))} watchers have unsent events`,
+      (names) => ({
+        severity: 'warning',
+        cause: `watchers on ${names} have fallen behind, so their clients act on old data`,
+        next: 'find the client that reads its watch events too slowly, and fix or restart it; etcd cancels a watch once its revision is compacted',
       }),
     ),
 })

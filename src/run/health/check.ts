@@ -180,7 +180,7 @@ const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): 
   (expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId)
 
 const ruleContext = (
-  { inputs: { desired, clusterName }, startedAt }: Run,
+  { inputs: { desired, clusterName, secrets }, startedAt }: Run,
   from: SignalSource,
 ): RuleContext => {
   const { health, members, operation, certificates } = desired
@@ -191,7 +191,7 @@ const ruleContext = (
       maxLatencyMs: health.maxLatencyMs,
       clusterId: health.expectClusterId,
     },
-    renewal: { now: startedAt, inputs: certificates },
+    renewal: { now: startedAt, inputs: certificates, clientCertificate: secrets.clientCert },
     knowsListeners: members.length > 0 && ['deploy', 'health', 'status', 'diagnose'].includes(operation),
     reportsPast: operation === 'diagnose',
     clusterName,
