@@ -38,7 +38,7 @@ export const ADVERTISES_TLS = clusterRule({
         severity: 'warning',
         members: [members.find(({ health }) => health.memberId === id)?.name ?? name],
         cause: `${name} serves clients without TLS at ${urls.join(', ')}: anyone who can reach that address can read and write all data, unless authentication is on`,
-        next: 'move the cluster to TLS (docs/existing-clusters.md)',
+        next: 'move the cluster to TLS (docs/enable-tls.md)',
         ...(urls.every(servesTls) && {
           cause: `${name} advertises ${urls.join(', ')}, although that port serves TLS, so clients that use the member list fail or connect without TLS`,
           next: 'change --advertise-client-urls to https',
