@@ -5,10 +5,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, type TestContext } from 'vitest'
 import type { Discovery } from '../../src/cluster/places.js'
+import { holdLock, lockFilePath } from '../../src/host/lock.js'
 import { inspectMemberHost } from '../../src/observe/health/host-signals.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { failed, ok } from '../cluster/answers.fixture.js'
 import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './private-directory.js'
 import { siteOf } from './site.js'
 
 const SEGMENT = '0000000000000000-0000000000000000.wal'
@@ -57,6 +59,38 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
       (await inspectMemberHost({ ...site, ...(discovery && { discovery: discovery as Discovery }) })).signals
     return { cwd, child, shell, stub, unit, read }
   }
+
+  describe('of other runs', () => {
+    const info = { run: 'https://ci/7', actor: 'octocat', since: '2026-11-23T08:00:00Z', operation: 'reboot' }
+    const setUp = ({ onTestFinished }: TestContext) => {
+      const folder = ownFolder('other-runs-')
+      onTestFinished(() => rmSync(folder, { recursive: true }))
+      const files = { lock: lockFilePath('etcd', folder), turn: join(folder, 'turn') }
+      const site = siteOf(localSession(argv), { serviceName: 'pid:0' })
+      const take = () => holdLock(site, { serviceName: 'etcd', info, folder })
+      return { files, take, read: () => inspectMemberHost(site, files) }
+    }
+
+    it('report the holder of the lock only while it is alive, and do not block the next run', async (context) => {
+      const { files, take, read } = setUp(context)
+      expect((await read()).lockHolder).toBeUndefined()
+      const lock = await take()
+      const text = readFileSync(files.lock)
+      expect((await read()).lockHolder).toEqual(info)
+      await lock.release()
+      // A killed run leaves its name.
+      writeFileSync(files.lock, text)
+      expect((await read()).lockHolder).toBeUndefined()
+      await (await take()).release()
+    })
+
+    it('report the marker file of an unfinished turn', async (context) => {
+      const { files, read } = setUp(context)
+      expect((await read()).turns).toEqual([])
+      writeFileSync(files.turn, '{"act":"reboot","soak":"passed","hooks":"both"}\n')
+      expect((await read()).turns).toMatchObject([{ act: 'reboot', mayBeDrained: true }])
+    })
+  })
 
   it.for<readonly [string, Holder]>([
     ['a data-dir that differs from the inputs', {}],

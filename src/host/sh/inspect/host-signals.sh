@@ -1,15 +1,15 @@
 # Prints what a health check needs from a member's host: certificates, command line, environment, sockets,
 # unit state, recent restarts, disk space and missing files. Read-only.
 # Arguments: service; the paths of its certificate, CA and unit; the action's state directory; how many
-# seconds a restart counts as recent; etcd's PID if known, or 0; `container` or ''; then etcd flags
-# (`--NAME=VALUE`) to assume if the real ones cannot be read.
+# seconds a restart counts as recent; etcd's PID if known, or 0; `container` or ''; the lock file and
+# the turn's marker file, or ''; then etcd flags (`--NAME=VALUE`) to assume if the real ones cannot be read.
 
 running_rows() {
 . lib/running-rows.sh
 }
 running_rows "$@"
-service=$1 recent=$6 found=$7 container=$8
-shift 8
+service=$1 recent=$6 found=$7 container=$8 lock=$9 turn=${10}
+shift 10
 say() { printf '%s\t%s\t%s\n' "$1" "${2-}" "${3-}"; }
 # `detached COMMAND...` runs a command for at most four seconds. A process blocked on a hung disk cannot be
 # killed, so wait only for the reader of its output.
@@ -54,6 +54,7 @@ check_environment_file() {
 each_line "$env_files" check_environment_file
 
 . signals/exits.sh
+. signals/other-runs.sh
 
 # Prefer the discovered etcd process to the service's main process, which may be a wrapper script or a
 # container client.
