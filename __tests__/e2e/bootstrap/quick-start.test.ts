@@ -1,4 +1,5 @@
 /** Follows the README's setup once, and then runs the examples of the README and the guides as written. */
+import { randomUUID } from 'node:crypto'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -18,20 +19,25 @@ import { type JobResult, runJob, secretsOf } from '../support/workflow-job.js'
 const HOSTS = [1, 2, 3]
 const [, RECOMMENDED, NEWER] = LATEST
 
-/** Guides whose first CLI example does not follow the README's setup directly, with the reason. */
+/** Guides whose first CLI example does not follow the README's setup, with the reason. */
 const NOT_RUN: Readonly<Record<string, string>> = {
   'docs/ansible-inventory.md': 'replaces the setup',
-  'docs/authentication.md': 'deletes a user that the reader has declared',
-  'docs/ca-rotation.md': "needs the path of the reader's new CA",
   'docs/existing-clusters.md': 'replaces the setup',
-  'docs/restore-keys.md': 'restores keys that the reader has deleted',
   'docs/secrets.md': 'repeats the setup',
   'docs/tutorial.md': 'replaces the setup',
-  'docs/uninstall.md': 'destroys the cluster',
 }
 
+/** Guides whose example needs preparation or values from the reader. */
+const WITH_OWN_TEST = ['authentication', 'ca-rotation', 'restore-keys', 'uninstall', 'upgrading'].map(
+  (name) => `docs/${name}.md`,
+)
+
 const GUIDES = [...projectPages().keys()].filter(
-  (path) => /^docs\/[\w-]+\.md$/.test(path) && !(path in NOT_RUN) && firstCliExample(path) !== undefined,
+  (path) =>
+    /^docs\/[\w-]+\.md$/.test(path) &&
+    !(path in NOT_RUN) &&
+    !WITH_OWN_TEST.includes(path) &&
+    firstCliExample(path) !== undefined,
 )
 
 const README_JOBS = new Map(workflowsOn('README.md').flatMap(({ jobs }) => Object.entries(jobs)))
@@ -69,6 +75,17 @@ const start = (job: Job, context: Context = {}): Promise<JobResult> =>
       'archive-sha256': place.env.ETCD_DEPLOY_ARCHIVE_SHA256,
     },
   )
+
+const etcdctl = (words: string): Promise<string> => paste(`etcd-deploy etcdctl production -- ${words}`)
+
+const statusOutputs = async (): Promise<Context> => {
+  await paste('etcd-deploy status production --json >~/status.json')
+  return (JSON.parse(readFileSync(join(home, 'status.json'), 'utf8')) as { outputs: Context }).outputs
+}
+
+/** Replaces the cluster ID in a page's commands, as the reader does after reading the plan. */
+const withClusterId = async (commands: string): Promise<string> =>
+  commands.replace('cdf818194e3a8c32', (await statusOutputs())['cluster-id']!)
 
 /** Replaces `gh`, and makes `ssh` use this home directory, which it would otherwise ignore. */
 const installStubs = (): void => {
@@ -133,6 +150,32 @@ test('docs/members.md: the first example replaces a member, after docs/secrets.m
   expect(action!.outputs['latencies']).not.toContain(withLabAddresses('192.168.1.3'))
 })
 
+test('docs/hooks.md: the first example drains and enables each member during a restart', async () => {
+  const calls = join(home, 'load-balancer.log')
+  writeFileSync(join(place.cwd, 'load-balancer.sh'), `#!/bin/sh\necho "$1 $2" >>${calls}\n`, { mode: 0o755 })
+  const hooks = parse(blocksOf('docs/hooks.md', 'yaml')[0]!) as Context
+  const flags = Object.entries(hooks).map(([name, command]) => `--${name} '${command}'`)
+  await paste(`etcd-deploy restart production --soak 0s ${flags.join(' ')}`)
+  expect(readFileSync(calls, 'utf8')).toMatch(/^(?:drain (https:\S+)\nenable \1\n){3}$/)
+})
+
+test('docs/restore-keys.md: the first example restores a deleted key', async () => {
+  const key = '/registry/secrets/shop/password'
+  await etcdctl(`put ${key} before-the-backup`)
+  await paste('etcd-deploy backup production')
+  await etcdctl(`del ${key}`)
+  await paste(firstCliExample('docs/restore-keys.md')!)
+  expect(await etcdctl(`get ${key}`)).toContain('before-the-backup')
+})
+
+test('docs/restore.md: the example discards a write that followed the backup', async () => {
+  await etcdctl('put /greeting before-the-backup')
+  await paste('etcd-deploy backup production')
+  await etcdctl('put /greeting after-the-backup')
+  await paste(await withClusterId(blocksOf('docs/restore.md', 'sh')[1]!))
+  expect(await etcdctl('get /greeting')).toContain('before-the-backup')
+})
+
 test.each(['deploy', 'health'])("README.md: the %s job prints each member's latency", async (id) => {
   const job = await start(README_JOBS.get(id)!)
   passed(job.action!)
@@ -140,6 +183,24 @@ test.each(['deploy', 'health'])("README.md: the %s job prints each member's late
   expect(JSON.parse(job.stdout)).toEqual(
     Object.fromEntries(hosts.map((host) => [`https://${host}:2379`, expect.any(Number) as unknown])),
   )
+})
+
+test('docs/upgrading.md: the first stage upgrades one member, and the old version undoes it', async () => {
+  const before = readFileSync(clusterFile(), 'utf8')
+  const stage = parse(blocksOf('docs/upgrading.md', 'yaml')[0]!) as Context
+  const upgraded = async (): Promise<number> => {
+    const endpoints = JSON.parse((await statusOutputs())['endpoints']!) as readonly { version: string }[]
+    return endpoints.filter(({ version }) => version === NEWER).length
+  }
+  // The lab's mirror may have another patch release than the page.
+  expect(stage['version']!.replace(/\d+$/, '')).toBe(NEWER.replace(/\d+$/, ''))
+  setInClusterFile('version', NEWER)
+  setInClusterFile('stop-after', stage['stop-after'])
+  await paste(firstCliExample('docs/upgrading.md')!)
+  expect(await upgraded()).toBe(1)
+  writeFileSync(clusterFile(), before)
+  await paste(firstCliExample('docs/upgrading.md')!)
+  expect(await upgraded()).toBe(0)
 })
 
 test('README.md: the upgrade job applies only the approved plan', async () => {
@@ -159,4 +220,42 @@ test('README.md: the upgrade job applies only the approved plan', async () => {
 
   const again = await start(README_JOBS.get('deploy')!)
   expect(again.action!.outputs).toMatchObject({ failure: '', changed: 'false', version: NEWER })
+})
+
+// The remaining tests come last, because the README's jobs cannot manage the cluster after them.
+
+test('docs/ca-rotation.md: the examples replace the CA, and the CLI then finds the new key', async () => {
+  const created = join(home, 'new-ca')
+  const createCa = blocksOf('docs/manual-setup.md', 'sh').find((text) => text.includes('openssl req'))!
+  await paste(`mkdir ${created}\ncd ${created}\n${createCa.replace('CN = etcd-ca', 'CN = etcd-ca-2')}`)
+  await paste(`cp ${created}/ca.pem production/ca.pem`)
+  for (const step of blocksOf('docs/ca-rotation.md', 'sh')) await paste(step.replace('/path/to/new', created))
+  await paste(`cp ${created}/ca-key.pem ~/.config/etcd-deploy/192.168.1.1/`)
+  await paste('etcd-deploy deploy production')
+  expect(await lab.on(1, 'cat /etc/etcd/pki/ca.pem')).toContain(
+    readFileSync(join(created, 'ca.pem'), 'utf8').trim(),
+  )
+})
+
+test('docs/authentication.md: the examples enable authentication and delete a user', async () => {
+  const example = parse(blocksOf('docs/authentication.md', 'yaml')[0]!) as Context
+  const secrets = { 'user-passwords': `patroni=${randomUUID()}`, 'etcd-password': randomUUID() }
+  for (const [name, value] of Object.entries(example)) {
+    if (!(name in secrets)) setInClusterFile(name, name === 'users' ? parse(value) : value)
+  }
+  for (const [name, value] of Object.entries(secrets))
+    writeFileSync(join(home, withLabAddresses('.config/etcd-deploy/192.168.1.1'), name), value, {
+      mode: 0o600,
+    })
+  await paste('etcd-deploy deploy production')
+  expect(await etcdctl('auth status')).toContain('Authentication Status: true')
+  expect(await paste(firstCliExample('docs/authentication.md')!)).toContain('User app deleted')
+})
+
+test('docs/uninstall.md: the examples stop etcd and remove its files', async () => {
+  const [destroy = '', removeFiles = ''] = blocksOf('docs/uninstall.md', 'sh')
+  await paste(await withClusterId(destroy))
+  await lab.on(1, removeFiles)
+  const left = 'pgrep -x etcd; ls -d /usr/local/bin/*etcd* /usr/local/bin/.etcd /etc/systemd/system/etcd*'
+  expect(await lab.on(1, `{ ${left}; } 2>/dev/null || :`)).toBe('')
 })
