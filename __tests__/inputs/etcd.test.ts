@@ -259,10 +259,6 @@ describe('invalid release inputs', () => {
       `download-base-url "https://mirror/?a=b" contains a ? or #, after which no path can be added ${BASE}`,
     ],
     [
-      { 'download-base-url': 'https://user:hunter22@mirror' },
-      `download-base-url (secret) contains a user name or password, which logs would show ${BASE}`,
-    ],
-    [
       { archive: `${folder}/none.tar.gz` },
       `archive "${folder}/none.tar.gz" is not on this machine; put it there first ${ARCHIVE}`,
     ],

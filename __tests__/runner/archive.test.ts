@@ -6,6 +6,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   statSync,
   writeFileSync,
 } from 'node:fs'
@@ -189,6 +190,38 @@ describe('a release archive from a mirror', () => {
 })
 
 describe('a local release archive', () => {
+  it.each([
+    ['without archive-sha256', false],
+    ['even with its archive-sha256', true],
+  ])('of another version is refused %s, with the version to set', (_, hasDigest) =>
+    withFolder(async (folder) => {
+      const made = makeArchive(folder, '3.5.30')
+      const archive = join(folder, 'etcd.tgz')
+      renameSync(made.path, archive)
+      const release = { version: '3.6.15', archive, archiveSha256: hasDigest ? digest(made.sha256) : [] }
+      const { error } = await obtain({ cacheDir: folder, release })
+      expect(error).toMatch(
+        /etcd\.tgz contains etcd 3\.5\.30, but this run needs 3\.6\.15.*set version to 3\.5\.30/,
+      )
+      expect(error).not.toContain('archive-sha256')
+    }),
+  )
+
+  it('for another architecture is refused, with advice to use {arch}', () =>
+    withFolder(async (folder) => {
+      const release = { version: '3.6.15', archive: makeArchive(folder, '3.6.15').path }
+      const { error } = await obtain({ cacheDir: folder, release, arch: 'arm64' })
+      expect(error).toMatch(/is for amd64, but this run needs arm64.*\{arch\}/)
+    }))
+
+  it('of another version still supplies etcdctl if archive-sha256 matches', () =>
+    withFolder(async (cacheDir) => {
+      const { path, sha256: sum } = makeArchive(cacheDir, '3.5.30')
+      const release = { ...RELEASE, archive: path, archiveSha256: digest(sum) }
+      const options = { release, arch: 'amd64', cacheDir, warn: () => {}, isForTools: true } as const
+      expect(await obtainArchive(options)).toMatchObject({ path })
+    }))
+
   it('is used in place, with {arch} substituted and without a download', () =>
     withFolder(async (folder) => {
       const made = makeArchive(folder)

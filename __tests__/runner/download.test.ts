@@ -177,7 +177,7 @@ describe('a failing download', () => {
 
   it('is not retried after 403', async () => {
     const { error, requests } = await download((_, response) => response.writeHead(403).end())
-    expect(String(error)).toMatch(/answers 403 Forbidden; check download-base-url/)
+    expect(String(error)).toMatch(/answers 403 Forbidden; if the mirror needs a login/)
     expect(requests).toHaveLength(1)
   })
 

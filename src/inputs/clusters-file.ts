@@ -1,5 +1,6 @@
 import { joinItems } from './list.js'
 import { looksSecret } from './looks-secret.js'
+import { holdsMirrorLogin } from './mirror.js'
 import {
   CLUSTER_NAME,
   didYouMean,
@@ -190,8 +191,9 @@ const readSection = (section: TreeEntry | undefined, inDefaults: boolean, contex
 }
 
 const whyNotInFile = ({ key, value }: TreeEntry, isPullRequest: boolean): string | undefined => {
-  if (HIDDEN_INPUTS.has(key as InputName))
-    return `must not be in this file, which others can read; pass it as an input, or as ${variableOf(key)}`
+  const secret = `must not be in this file, which others can read; pass it as an input, or as ${variableOf(key)}`
+  if (HIDDEN_INPUTS.has(key as InputName)) return secret
+  if (value.kind === 'text' && holdsMirrorLogin(key, value.text)) return `has a login, which ${secret}`
   if (isInputName(key) && specOf(key).file === false)
     return 'applies to a single run and is not allowed in this file; pass it as an input'
   if (isPullRequest && RUN_BESIDE_SECRETS.includes(key as InputName))

@@ -18,22 +18,16 @@ import {
   METRICS_PORT,
 } from '../etcd/flags/flags.js'
 import { isTooNew, translateBack } from '../etcd/releases/downgrade-flags.js'
-import { ARCHITECTURES, RECOMMENDED } from '../etcd/releases/release.js'
+import { ARCHITECTURES, publicUrl, RECOMMENDED } from '../etcd/releases/release.js'
 import { missingFixes, BEST_PATCH } from '../etcd/releases/upgrade-rules.js'
 import { rejectedArgs } from '../etcd/validation/validate.js'
 import { type Form, ifComplete } from './form.js'
 import { saysNone } from './layout.js'
 import { parseList, BETWEEN_FLAGS } from './list.js'
+import { parseBaseUrl } from './mirror.js'
 import type { Ports } from './members.js'
 import { archiveDigestParser, ambiguousReleases, parseVersionInput } from './parse-release.js'
-import {
-  parseBoolean,
-  choiceParser,
-  portParser,
-  parseEtcdFlag,
-  parseClusterToken,
-  parseBaseUrl,
-} from './parse.js'
+import { parseBoolean, choiceParser, portParser, parseEtcdFlag, parseClusterToken } from './parse.js'
 import { bad, good } from './table.js'
 
 const INPUT = 'metrics-urls'
@@ -275,7 +269,8 @@ export const releaseWarning = (text: string): string | undefined => {
  */
 export const readRelease = (form: Form, asked: Asked | undefined): DesiredRelease | undefined => {
   const version = form.askOr('version', parseVersionInput, '')
-  const downloadBaseUrl = form.ask('download-base-url', parseBaseUrl)
+  const mirror = form.ask('download-base-url', parseBaseUrl)
+  const downloadBaseUrl = mirror && publicUrl(mirror)
   const archive = form.askOr('archive', good, '')
   const archiveSha256 = readDigests(form, version ?? '')
   if (archive) checkArchive(form, archive, version ?? '')
@@ -289,6 +284,8 @@ export const readRelease = (form: Form, asked: Asked | undefined): DesiredReleas
         'download from others on the network; a SHA256SUMS from the same mirror does not',
     )
   }
+  if (mirror?.startsWith('http:') && !archive && mirror !== downloadBaseUrl)
+    form.warn('download-base-url sends its login without TLS, so others on the network can read it')
   return ifComplete<DesiredRelease>({ version, downloadBaseUrl, archive, archiveSha256 })
 }
 

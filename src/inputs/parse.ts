@@ -384,24 +384,7 @@ export const parseDefragThreshold = (text: string): Parsed<DefragThreshold> => {
       })
 }
 
-const MIRROR = 'https://mirror.example.com/etcd'
 const ENDPOINT = 'https://192.168.1.1:2379'
-
-/**
- * Parses an http or https URL that paths can be appended to, and removes trailing slashes. Rejects a URL with
- * credentials, which logs would show.
- */
-export const parseBaseUrl = (text: string): Parsed<string> => {
-  const url = parseHttpUrl(text)
-  if (url === undefined) return bad(text, 'is not a URL that begins with https:// or http://', MIRROR)
-  if (url.username !== '' || url.password !== '') {
-    return badSecret(text, 'contains a user name or password, which logs would show', MIRROR)
-  }
-  if (/:\/\/.*:\/\//.test(text))
-    return bad(text, 'contains more than one URL; there can be only one mirror', MIRROR)
-  if (/[?#]/.test(text)) return bad(text, 'contains a ? or #, after which no path can be added', MIRROR)
-  return good(withoutEndingSlashes(url.href))
-}
 
 /** Parses a member's client URL for etcdctl: exactly `http(s)://HOST:PORT`. */
 export const parseEndpoint = (text: string): Parsed<string> => {
@@ -418,7 +401,7 @@ export const parseEndpoint = (text: string): Parsed<string> => {
   return good(`${url.protocol}//${url.hostname}:${Number(port)}`)
 }
 
-const parseHttpUrl = (text: string): URL | undefined => {
+export const parseHttpUrl = (text: string): URL | undefined => {
   if (/\s/.test(text) || !URL.canParse(text)) return undefined
   const url = new URL(text)
   return (url.protocol === 'http:' || url.protocol === 'https:') && url.hostname !== '' ? url : undefined

@@ -1,6 +1,7 @@
 import { inspect } from 'node:util'
 import type { ClientPair } from './client-pair.js'
 import { holdsPrivateKey } from './looks-secret.js'
+import { mirrorSecretsIn, parseBaseUrl } from './mirror.js'
 import { ageIdentitiesIn } from './restore.js'
 import { cleanPem, passwordLinesIn, pemLayers } from './secret-text.js'
 import type { ReadInput } from './source.js'
@@ -27,6 +28,8 @@ export interface Secrets {
   readonly userPasswords: ReadonlyMap<string, string>
   /** The age identities in `snapshot-identity`. */
   readonly snapshotIdentities: readonly string[]
+  /** `download-base-url` with its login. `Desired` has the URL without it. */
+  readonly downloadBaseUrl: string
 }
 
 /** A shorter secret protects nothing, and masking it would garble every line of the log. */
@@ -45,7 +48,13 @@ export const gatherSecrets = (read: (input: InputName) => string, client: Client
       passwordLinesIn(read('user-passwords')).map(({ name, password }) => [name, password]),
     ),
     snapshotIdentities: ageIdentitiesIn(read('snapshot-identity')),
+    downloadBaseUrl: normalBaseUrl(read('download-base-url')),
   })
+
+const normalBaseUrl = (text: string): string => {
+  const parsed = parseBaseUrl(text)
+  return parsed.ok ? parsed.value : ''
+}
 
 /**
  * Returns the texts to mask: each secret input as given, decoded step by step, and as plain PEM, and any
@@ -58,7 +67,10 @@ export const secretTexts = (read: ReadInput): readonly string[] => {
   const strays = INPUT_NAMES.filter((input) => !HIDDEN_INPUTS.has(input))
     .map(read)
     .filter(holdsPrivateKey)
-  const passwords = passwordLinesIn(read('user-passwords')).map(({ password }) => password)
+  const passwords = [
+    ...passwordLinesIn(read('user-passwords')).map(({ password }) => password),
+    ...mirrorSecretsIn(read('download-base-url')),
+  ]
   return [
     ...new Set(
       [...forms, ...passwords, ...ageIdentitiesIn(read('snapshot-identity')), ...strays].map((text) =>

@@ -11,6 +11,7 @@ import {
 } from './chosen-cluster.js'
 import { type ClustersFile, type DescribedCluster, DISCOURAGED_IN_FILE } from './clusters-file.js'
 import { hostsAsList, type HostsPart } from './hosts-text.js'
+import { holdsMirrorLogin } from './mirror.js'
 import { looksLikePath, pathWithoutAt, secretOnCommandLine } from './misplaced-values.js'
 import {
   DEFAULTED_BY_RUNNER,
@@ -227,7 +228,8 @@ const textsOfRun = ({ env, commandLine, plugin }: SourceOptions, noticed: Notice
       return ''
     }
     if (value.trim() === '') blanks.push({ name, warning: `--${name} is given, but empty` })
-    if (HIDDEN_INPUTS.has(name) && value !== '') problems.push(secretOnCommandLine(name))
+    const isSecret = HIDDEN_INPUTS.has(name) ? value !== '' : holdsMirrorLogin(name, value)
+    if (isSecret) problems.push(secretOnCommandLine(name))
     if (name === 'hosts') hostsParts.push({ text: value })
     return value
   }

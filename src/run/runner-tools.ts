@@ -9,7 +9,6 @@ import { snapshotTool } from '../etcd/storage/data.js'
 import { withClientFiles } from '../host/as-member.js'
 import { etcdLoginOf } from '../inputs/etcd-login.js'
 import { type TokenClient, tokenClient } from '../observe/token-client.js'
-import { obtainArchive } from '../runner/archive.js'
 import {
   attachEtcdctlHere,
   etcdctlFromArchive,
@@ -24,6 +23,7 @@ import { endpointTls } from './certificates/client-tls.js'
 import { noteCertificateDays, warnOfClientCertificate } from './certificates/expiry.js'
 import { certificateAtEndpoint } from './certificates/served.js'
 import { PUBLIC_FOLDER } from './ending/clean-up.js'
+import { obtainRelease } from './release-archive.js'
 import type { Run } from './run.js'
 
 export interface RunnerTools {
@@ -101,19 +101,12 @@ const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
       run.ci.info(`using ${found}`)
       return found
     }
-    const asked = run.inputs.desired.release
     // The binaries of any supported release work with any member.
-    const release = { ...asked, version: asked.version || RECOMMENDED }
+    const version = run.inputs.desired.release.version || RECOMMENDED
     const why = found === undefined ? `no ${tool} on PATH` : `${found} cannot be used (${unusable})`
-    run.ci.info(`${why}: using the one from etcd ${release.version}`)
-    const archive = await obtainArchive({
-      release,
-      arch: archOfMachine(MACHINES[process.arch] ?? process.arch, 'this machine'),
-      cacheDir: run.place.cacheDir,
-      onProgress: (line) => run.ci.info(line),
-      warn: (message) => run.ci.warning(message),
-      signal: run.signal,
-    })
+    run.ci.info(`${why}: using the one from etcd ${version}`)
+    const arch = archOfMachine(MACHINES[process.arch] ?? process.arch, 'this machine')
+    const archive = await obtainRelease(run, { version, arch, isForTools: true })
     return etcdctlFromArchive(archive, run.place.cacheDir, tool)
   })
 

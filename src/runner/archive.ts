@@ -2,19 +2,23 @@ import { createHash, randomUUID } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import { open, mkdir, readdir, rename, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { buffer as readAll } from 'node:stream/consumers'
 import { pipeline } from 'node:stream/promises'
+import { constants, gunzipSync } from 'node:zlib'
 import type { DesiredRelease } from '../cluster/desired.js'
 import {
   digestInSums,
   newestPinned,
   givenDigest,
   pinnedDigest,
+  publicUrl,
   releaseArchive,
+  releaseOfFolder,
   type Arch,
 } from '../etcd/releases/release.js'
 import { Failure, errorClause } from '../failure.js'
 import { makeDownloadLogger } from '../time/live.js'
-import { downloadFile, downloadText, MissingDownload, type DownloadLimits, publicUrl } from './download.js'
+import { downloadFile, downloadText, MissingDownload, type DownloadLimits } from './download.js'
 
 /** Computes the SHA-256 of a file, in lower-case hex. */
 export const sha256OfFile = async (path: string, signal?: AbortSignal): Promise<string> => {
@@ -125,6 +129,8 @@ const makeCacheFolder = async (folder: string): Promise<void> => {
 export interface ObtainOptions {
   readonly release: DesiredRelease
   readonly arch: Arch
+  /** True if only etcdctl or etcdutl is needed, which may come from any release. */
+  readonly isForTools?: true
   /** The cache directory on the runner. It is created if it is missing. */
   readonly cacheDir: string
   /** Receives occasional lines about the download. */
@@ -159,11 +165,12 @@ export const obtainArchive = async (options: ObtainOptions): Promise<ObtainedArc
 
 /**
  * Returns the path and digest of the release archive that the input `archive` names. Throws Failure if it is
- * missing, is no archive or has the wrong digest, and only warns if no digest is known.
+ * missing, is another release or has the wrong digest, and only warns if no digest is known.
  */
 const verifyLocalArchive = async ({
   release,
   arch,
+  isForTools,
   warn,
   signal,
 }: ObtainOptions): Promise<ObtainedArchive> => {
@@ -185,6 +192,8 @@ const verifyLocalArchive = async ({
   }
   const expected = knownDigest(release, arch)
   const sha256 = await sha256OfFile(path, signal)
+  if (!isForTools || (expected && sha256 !== expected.sha256))
+    await requireRelease(path, release.version, arch)
   if (!expected) {
     warn(
       `The archive ${path} is used as it is: no checksum is known for etcd ${release.version} on ${arch}, so it is unknown whether ` +
@@ -194,6 +203,34 @@ const verifyLocalArchive = async ({
     throw digestFailure(path, sha256, expected)
   }
   return { path, sha256, origin: 'archive' }
+}
+
+/**
+ * Throws Failure if the archive's directory is named after another release. This comes before the checksum,
+ * whose advice would only move the error to the hosts.
+ */
+const requireRelease = async (path: string, version: string, arch: Arch): Promise<void> => {
+  const found = releaseOfFolder(await firstEntryOf(path))
+  if (found && found.version !== version)
+    throw new Failure({
+      what: `archive: ${path} contains etcd ${found.version}, but this run needs ${version}`,
+      next: `to use that release, set version to ${found.version}; otherwise provide the archive of ${version} ({version} in the path stands for each release)`,
+    })
+  if (found && found.arch !== arch)
+    throw new Failure({
+      what: `archive: ${path} is for ${found.arch}, but this run needs ${arch}`,
+      next: `provide the archive for ${arch} ({arch} in the path stands for each architecture)`,
+    })
+}
+
+/** A tar file begins with the name of its first entry, in 100 bytes. Empty if that cannot be read. */
+const firstEntryOf = async (path: string): Promise<string> => {
+  const start = await readAll(createReadStream(path, { end: 4095 }))
+  try {
+    return gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1', 0, 100)
+  } catch {
+    return ''
+  }
 }
 
 /** Returns the cached archive, or downloads, verifies and caches it. Fetches an unknown digest first. */

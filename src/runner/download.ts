@@ -2,46 +2,67 @@ import { createHash } from 'node:crypto'
 import { createWriteStream } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import type { IncomingMessage } from 'node:http'
+import { unescape } from 'node:querystring'
 import { Transform } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { HttpClient } from '@actions/http-client'
-import { Failure } from '../failure.js'
+import { publicUrl } from '../etcd/releases/release.js'
+import { Failure, type FailureFacts } from '../failure.js'
+import {
+  adviceAfterRetries,
+  adviceOnStatus,
+  explainPermanentError,
+  isTemporaryStatus,
+  type Route,
+} from './download-errors.js'
+import { prepareProxy } from './proxy.js'
 
 const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308]
 const MAX_REDIRECTS = 5
 
-/** Returns a URL without its user and password, for messages. */
-export const publicUrl = (url: string): string => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1')
-
 /**
- * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones; throws for more
- * than five, or one that leaves https. The URL's user and password go only to its own host and port. An abort
- * rejects with the signal's reason, and the client's socket timeout then ends the request.
+ * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones. Records each
+ * request in `route`. The URL's user and password go only to its own host and port. An abort rejects with the
+ * signal's reason, and the client's socket timeout then ends the request.
  */
-export const httpGet = async (
-  client: HttpClient,
+const httpGet = async (
+  newClient: () => HttpClient,
   url: string,
+  route: Route,
   signal: AbortSignal,
 ): Promise<IncomingMessage> => {
   let address = new URL(url)
   const authorization = basicAuthorization(address)
   const { host } = address
   for (let redirects = 0; ; redirects++) {
-    const headers =
-      authorization !== undefined && address.host === host ? { Authorization: authorization } : {}
-    const message = await getOnce(client, publicUrl(address.href), headers, signal)
+    route.host = address.host
+    route.proxy = await prepareProxy(address)
+    route.login = authorization === undefined ? 'none' : address.host === host ? 'sent' : 'withheld'
+    const headers = route.login === 'sent' ? { Authorization: authorization! } : {}
+    // A client keeps the agent of its first request, which fails after a redirect from http to https.
+    const message = await getOnce(newClient(), publicUrl(address.href), headers, signal)
     const { location } = message.headers
     if (!REDIRECTS.includes(message.statusCode ?? 0) || location === undefined) return message
     message.destroy()
-    const next = new URL(location, address)
-    if (redirects >= MAX_REDIRECTS) throw new Error(`more than ${MAX_REDIRECTS} redirects`)
-    if (address.protocol === 'https:' && next.protocol !== 'https:') {
-      throw new Error(`it is redirected from https to ${publicUrl(next.href)}`)
-    }
-    address = next
+    const why =
+      redirects >= MAX_REDIRECTS ? `more than ${MAX_REDIRECTS} redirects` : whyNotFollowed(address, location)
+    if (why !== undefined)
+      throw downloadFailure(url, { why, next: "check download-base-url and the mirror's redirects" })
+    address = new URL(location, address)
   }
 }
+
+/** Names only the server, because the rest of a redirect's URL may grant access. */
+const whyNotFollowed = (from: URL, location: string): string | undefined => {
+  if (!URL.canParse(location, from.href)) return 'it is redirected to an invalid URL'
+  const { protocol, host } = new URL(location, from)
+  if (protocol === 'https:' || protocol === from.protocol) return undefined
+  return `it is redirected ${protocol === 'http:' ? 'from https ' : ''}to ${protocol}//${host}`
+}
+
+const downloadFailure = (url: string, facts: Omit<FailureFacts, 'what'>): Failure =>
+  new Failure({ what: `cannot download ${publicUrl(url)}`, ...facts })
 
 /** Sends one GET without following redirects. Rejects as soon as the signal is aborted. */
 const getOnce = async (
@@ -71,8 +92,7 @@ const getOnce = async (
 
 const basicAuthorization = ({ username, password }: URL): string | undefined => {
   if (username === '' && password === '') return undefined
-  const pair = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`
-  return `Basic ${Buffer.from(pair).toString('base64')}`
+  return `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}`
 }
 
 export interface DownloadLimits {
@@ -122,8 +142,8 @@ export interface Downloaded {
 
 /**
  * Downloads a URL into a file and hashes it, using the environment's proxy (HTTPS_PROXY, NO_PROXY). Network
- * errors, truncation, stalls, 429 and 5xx are retried; other statuses are final. Throws Failure, or the
- * reason of an abort. The caller must remove the file after a failure.
+ * errors, truncation, stalls, 408, 429 and 5xx are retried; other statuses and TLS errors are final. Throws
+ * Failure, or the reason of an abort. The caller must remove the file after a failure.
  */
 export const downloadFile = async (
   url: string,
@@ -132,20 +152,19 @@ export const downloadFile = async (
 ): Promise<Downloaded> => {
   const limits = { ...DOWNLOAD_LIMITS, ...options.limits }
   for (let attempt = 1; ; attempt++) {
+    const route: Route = { host: '', login: 'none' }
     try {
-      return await tryDownload(url, path, limits, options)
+      return await tryDownload(url, path, route, { ...options, limits })
     } catch (error) {
       options.signal?.throwIfAborted()
       if (error instanceof Failure) throw error
       if (isDiskError(error)) throw diskFailure(url, path, error)
+      const permanent = explainPermanentError(error, route)
+      if (permanent) throw downloadFailure(url, { ...permanent, cause: error })
       const why = error instanceof Error ? error.message : String(error)
       if (attempt >= limits.attempts) {
-        throw new Failure({
-          what: `cannot download ${publicUrl(url)}`,
-          why: `${why} (tried ${attempt} times)`,
-          next: 'check that this machine reaches that address (a proxy is taken from HTTPS_PROXY), or set download-base-url or archive',
-          cause: error,
-        })
+        const next = adviceAfterRetries(route)
+        throw downloadFailure(url, { why: `${why} (tried ${attempt} times)`, next, cause: error })
       }
       const waitMs = limits.backoffMs * 2 ** (attempt - 1)
       options.onRetry?.(`Downloading ${publicUrl(url)} failed (${why}); next try in ${waitMs} ms.`)
@@ -168,16 +187,20 @@ export const downloadText = async (url: string, path: string, options: DownloadO
 const tryDownload = async (
   url: string,
   path: string,
-  limits: DownloadLimits,
-  { onProgress, signal }: DownloadOptions,
+  route: Route,
+  { limits, onProgress, signal }: DownloadOptions & { readonly limits: DownloadLimits },
 ): Promise<Downloaded> => {
   const { HttpClient } = await import('@actions/http-client')
-  const client = new HttpClient('etcd-deploy', [], {
-    allowRetries: false,
-    allowRedirects: false,
-    // This only ends requests after an abort. The timer below detects stalls, with a better message.
-    socketTimeout: 2 * limits.stallMs,
-  })
+  let client: HttpClient | undefined
+  const newClient = (): HttpClient => {
+    client?.dispose()
+    return (client = new HttpClient('etcd-deploy', [], {
+      allowRetries: false,
+      allowRedirects: false,
+      // This only ends requests after an abort. The timer below detects stalls, with a better message.
+      socketTimeout: 2 * limits.stallMs,
+    }))
+  }
   const stopper = new AbortController()
   const timer = setTimeout(() => stopper.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs)
   let bytes = 0
@@ -192,10 +215,10 @@ const tryDownload = async (
   signal?.addEventListener('abort', cancel)
   const stop = stopper.signal
   try {
-    const response = await httpGet(client, url, stop)
+    const response = await httpGet(newClient, url, route, stop)
     timer.refresh()
     speedCheck.refresh()
-    checkStatus(response, url)
+    checkStatus(response, url, route)
     const total = contentLength(response)
     if (total !== undefined && total > limits.maxBytes) throw oversizedDownloadFailure(url, total)
     const hash = createHash('sha256')
@@ -224,7 +247,7 @@ const tryDownload = async (
     clearTimeout(timer)
     clearInterval(speedCheck)
     signal?.removeEventListener('abort', cancel)
-    client.dispose()
+    client?.dispose()
   }
 }
 
@@ -232,15 +255,15 @@ const slowDownloadError = (bytes: number, { windowMs, minBytes }: DownloadLimits
   new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`)
 
 /** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
-const checkStatus = (response: IncomingMessage, url: string): void => {
+const checkStatus = (response: IncomingMessage, url: string, route: Route): void => {
   const status = response.statusCode ?? 0
   if (status === 200) return
   response.destroy()
-  if (status === 429 || status >= 500) throw new Error(`the server answers ${status}`)
+  if (isTemporaryStatus(status)) throw new Error(`the server answers ${status}`)
   const what = `cannot download ${publicUrl(url)}`
   const why = `the server answers ${status}${response.statusMessage ? ` ${response.statusMessage}` : ''}`
   if (status === 404 || status === 410) throw new MissingDownload({ what, why })
-  throw new Failure({ what, why, next: 'check download-base-url, and that this machine may read it' })
+  throw new Failure({ what, why, next: adviceOnStatus(status, route) })
 }
 
 const contentLength = ({ headers }: IncomingMessage): number | undefined => {
@@ -265,8 +288,7 @@ const diskFailure = (url: string, path: string, cause: NodeJS.ErrnoException): F
   })
 
 const oversizedDownloadFailure = (url: string, bytes: number): Failure =>
-  new Failure({
-    what: `cannot download ${publicUrl(url)}`,
+  downloadFailure(url, {
     why: `it is too large for an etcd release (${bytes} bytes or more)`,
     next: 'check download-base-url',
   })

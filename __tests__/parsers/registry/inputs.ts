@@ -2,6 +2,7 @@ import { parseProgramArguments } from '../../../src/command-line/arguments.js'
 import { openForm } from '../../../src/inputs/form.js'
 import { itemsWithEmpty, listParser, parseList, listRows } from '../../../src/inputs/list.js'
 import { readMembers } from '../../../src/inputs/members.js'
+import { mirrorSecretsIn, parseBaseUrl } from '../../../src/inputs/mirror.js'
 import {
   parseHostLine,
   parseLoginName,
@@ -13,7 +14,6 @@ import {
   integerParser,
   parseAddress,
   parseAgeRecipient,
-  parseBaseUrl,
   parseBoolean,
   parseClusterId,
   parseClusterToken,
@@ -35,6 +35,7 @@ import { readEndpoints } from '../../../src/inputs/read.js'
 import { whyNoPem } from '../../../src/inputs/secret-text.js'
 import { cleanKnownHosts } from '../../../src/inputs/ssh.js'
 import type { Parser as InputParser } from '../../../src/inputs/table.js'
+import { isInAnyRange } from '../../../src/runner/proxy.js'
 import { differs, type Parser } from '../parser.js'
 
 /** Checks that a parsed value parses to itself again, as when a user copies it from a message. */
@@ -130,6 +131,19 @@ export const INPUTS: readonly Parser[] = [
     invariant: (text) => again(parseEndpoint)(text),
     attacks: [['https://a', '/', '?']],
   }),
+  {
+    name: 'mirrorSecretsIn',
+    read: mirrorSecretsIn,
+    samples: ['https://ci:p%2Fw@mirror.example.com/etcd', 'token@mirror'],
+    attacks: [['https://', 'a@', '/']],
+    share: 0.5,
+  },
+  {
+    name: 'isInAnyRange',
+    read: (text) => [isInAnyRange('10.0.0.1', text), isInAnyRange(text, '10.0.0.0/8')],
+    samples: ['example.com, 10.0.0.0/8,fd00::/64', '[fd00::1]'],
+    share: 0.5,
+  },
   input({ parseVersionInput }, ['3.6.14', 'v3.4.0', '3.6.0-rc.0'], {
     invariant: again(parseVersionInput),
   }),

@@ -54,6 +54,18 @@ export const releaseArchive = (baseUrl: string, version: string, arch: Arch): Re
   }
 }
 
+/** Returns a URL without its user and password. */
+export const publicUrl = (url: string): string => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1')
+
+/** Returns the version and architecture in the name of an archive's directory, if it has etcd's form. */
+export const releaseOfFolder = (
+  name: string,
+): { readonly version: string; readonly arch: Arch } | undefined => {
+  const [, version, given] = /^(?:\.\/)?etcd-v(\d+\.\d+\.\d+)-linux-(\w+)\//.exec(name) ?? []
+  const arch = ARCHITECTURES.find((known) => known === given)
+  return version === undefined || arch === undefined ? undefined : { version, arch }
+}
+
 /** Returns the first SHA-256 in `archive-sha256` that applies to an archive. */
 export const givenDigest = (
   given: readonly ArchiveDigest[],

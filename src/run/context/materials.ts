@@ -10,9 +10,9 @@ import { type CertificateRequest, memberCertificateRequest } from '../../pki/iss
 import { createCa } from '../../pki/new-ca.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
 import { certifiedIn } from '../../plan/stages/planners.js'
-import { obtainArchive } from '../../runner/archive.js'
 import { count } from '../../text.js'
 import { issuePair } from '../certificates/issue.js'
+import { obtainRelease } from '../release-archive.js'
 import type { Run } from '../run.js'
 
 /**
@@ -94,13 +94,6 @@ const certificateFor = (run: Run, member: Member): Promise<CertificatePair> => {
 /** Returns the verified release archive for a `uname -m` architecture, fetching it if needed. */
 const archiveFor = async (run: Run, machine: string, version: string): Promise<ReleaseArchive> => {
   const arch = archOfMachine(machine)
-  const { path, sha256 } = await obtainArchive({
-    release: { ...run.inputs.desired.release, version },
-    arch,
-    cacheDir: run.place.cacheDir,
-    onProgress: (line) => run.ci.info(line),
-    warn: (message) => run.ci.warning(message),
-    signal: run.signal,
-  })
+  const { path, sha256 } = await obtainRelease(run, { version, arch })
   return { path, sha256, arch, size: (await stat(path)).size }
 }

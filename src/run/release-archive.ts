@@ -1,0 +1,16 @@
+import { obtainArchive, type ObtainedArchive, type ObtainOptions } from '../runner/archive.js'
+import type { Run } from './run.js'
+
+/** Provides a release on the runner. Only here is the mirror's login joined to the request. Throws Failure. */
+export const obtainRelease = (
+  { inputs: { desired, secrets }, place, ci, signal }: Run,
+  { version, ...options }: { readonly version: string } & Pick<ObtainOptions, 'arch' | 'isForTools'>,
+): Promise<ObtainedArchive> =>
+  obtainArchive({
+    ...options,
+    release: { ...desired.release, version, downloadBaseUrl: secrets.downloadBaseUrl },
+    cacheDir: place.cacheDir,
+    onProgress: (line) => ci.info(line),
+    warn: (message) => ci.warning(message),
+    signal,
+  })
