@@ -6,6 +6,7 @@ import { convertInventory, isAnsibleInventory } from './inventory/inventory.js'
 import type { GivenInput } from './inventory/member-line.js'
 import { hasTooManyItems, joinItems, MAX_ITEMS } from './list.js'
 import type { InputProblem } from './table.js'
+import { findTerraformMistake } from './terraform-output.js'
 import type { LineFault } from './yaml-tree.js'
 
 /** One flag or file. Each is converted on its own, so that a host cannot end up in another file's group. */
@@ -37,7 +38,10 @@ export const hostsAsList = (
   const rules: string[] = []
   const warnings: string[] = []
   const lists = parts.map(({ text, path }) => {
-    if (!isAnsibleInventory(text)) return text
+    // This comes first, because some of Terraform's forms resemble an inventory.
+    const mistake = findTerraformMistake(text)
+    if (mistake) rules.push(mistake.rule)
+    if (mistake || !isAnsibleInventory(text)) return text
     const converted = convertInventory(text, given, path === undefined ? undefined : { path, readFile })
     const located = ({ line, rule }: LineFault): string =>
       `(${path ?? 'Ansible inventory'}${line > 0 ? `, line ${line}` : ''}) ${rule}`

@@ -1,6 +1,7 @@
 import { isIPv6, isIP } from 'node:net'
 import { withoutEnds } from '../text.js'
 import { type Fault, type Parser, bad, good, type Parsed } from './table.js'
+import { findTerraformMistake } from './terraform-output.js'
 
 /** A comment runs to the end of the line, from a `#` at its start or after a blank or a separator. */
 const COMMENT = /(^|[\s,;，；、])#([^]*)/
@@ -241,6 +242,15 @@ export const parseList = <T>(
   parse: Parser<T>,
   between: RegExp = BETWEEN_ITEMS,
 ): ParsedList<T> => {
+  const list = parseItems(text, parse, between)
+  const mistake = list.faults.length > 0 && between === BETWEEN_ITEMS && findTerraformMistake(text)
+  return mistake ? { values: [], faults: [mistake], count: 0 } : list
+}
+
+/** With this many invalid items, and fewer valid ones, the whole value is probably of the wrong kind. */
+const MANY_INVALID_ITEMS = 6
+
+const parseItems = <T>(text: string, parse: Parser<T>, between: RegExp): ParsedList<T> => {
   const plain = unpackList(text)
   if (!plain.ok) return { values: [], faults: plain.faults, count: 0 }
   const lines = nonEmptyLines(plain.value)
@@ -261,11 +271,14 @@ export const parseList = <T>(
   if (foreign.length > 0) return { values: [], faults: foreign, count: 0 }
   const title = findTitle(rows, parse)
   const parsed = items.slice(title?.length ?? 0).map(parse)
-  return {
-    values: parsed.flatMap((one) => (one.ok ? [one.value] : [])),
-    count: parsed.length,
-    faults: [...hidden, ...(title?.faults ?? []), ...parsed.flatMap((one) => (one.ok ? [] : one.faults))],
-  }
+  const values = parsed.flatMap((one) => (one.ok ? [one.value] : []))
+  const faults = [...hidden, ...(title?.faults ?? []), ...parsed.flatMap((one) => (one.ok ? [] : one.faults))]
+  const invalid = parsed.length - values.length
+  if (invalid < MANY_INVALID_ITEMS || invalid <= values.length)
+    return { values, faults, count: parsed.length }
+  const first = faults[0]!
+  const rule = `${first.rule}; ${invalid} of ${parsed.length} items are invalid, so this may be the wrong value`
+  return { values: [], faults: [{ ...first, rule }], count: 0 }
 }
 
 export const listParser =

@@ -3,6 +3,7 @@ import type { Desired } from '../cluster/desired.js'
 import { type Member, type SshTarget, faultTolerance } from '../cluster/member.js'
 import { type Asked, operationNeeds } from '../cluster/operations.js'
 import type { Form } from './form.js'
+import { INVENTORY_LIMITS } from './inventory/model.js'
 import { parseList, listRows, findNameColumn } from './list.js'
 import { parseHostLine, type HostLine, type PartialTarget } from './parse-host.js'
 import { hostForUrl, parseBoolean } from './parse.js'
@@ -38,6 +39,9 @@ export const readMembers = (
   }
   const { values: lines, faults, count } = parseList(form.text('hosts'), parseHostLine)
   for (const fault of faults) form.fault('hosts', fault)
+  // Only a warning, because released versions accept a list of any length.
+  if (count > INVENTORY_LIMITS.members)
+    form.warn(`hosts has ${count} members, but etcd advises at most 7; check that this is the right list`)
   const hasNoClash = [
     checkClashes(form, lines, ssh),
     checkPeerAddresses(form, lines),

@@ -7,6 +7,7 @@ import {
   certAuthorityLineNumber,
   knownKeyTypes,
   knownHostsName,
+  type KnownHostsProblem,
 } from '../ssh/known-hosts.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
 import { readSshCertificate, whySshCertificateUnusable } from '../ssh/wire.js'
@@ -166,7 +167,7 @@ export const checkKnownHosts = (
     return
   }
   const { entries, authorities, problems } = parseKnownHosts(text)
-  for (const { line, problem } of problems) note('', `has a line ${line} that cannot be read: ${problem}`)
+  for (const rule of describeInvalidLines(text, problems, entries.length + authorities.length)) note('', rule)
   if (problems.length > 0) return
   const unknown = targets.filter(({ host, port }) => knownKeyTypes(entries, host, port).length === 0)
   for (const { host, port } of distinctHosts(unknown)) {
@@ -179,6 +180,23 @@ export const checkKnownHosts = (
         'after comparing the fingerprint on the host',
     )
   }
+}
+
+/** As `ssh-keygen -l` prints them. */
+const FINGERPRINT = /SHA256:[A-Za-z0-9+/]{43}|(?:[0-9a-f]{2}:){15}[0-9a-f]{2}/
+
+/** Returns an error for each invalid line, or only one if the whole text is of another kind. */
+const describeInvalidLines = (
+  text: string,
+  problems: readonly KnownHostsProblem[],
+  valid: number,
+): string[] => {
+  const lines = text.split(/\r\n|\n|\r/)
+  if (problems.length > 0 && problems.every(({ line }) => FINGERPRINT.test(lines[line - 1] ?? '')))
+    return ['contains fingerprints instead of keys; use the lines of known_hosts, as ssh-keyscan prints them']
+  if (valid === 0 && problems.length > 3)
+    return [`has no host key in any of its ${problems.length} lines: ${problems[0]!.problem}`]
+  return problems.map(({ line, problem }) => `has a line ${line} that cannot be read: ${problem}`)
 }
 
 const distinctHosts = (targets: readonly SshTarget[]): readonly SshTarget[] => [

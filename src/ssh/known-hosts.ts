@@ -140,8 +140,9 @@ const parseKnownHostsLine = (
   const [names = '', type = '', base64 = ''] = fields
   if (names !== '' && keyTypeOf(Buffer.from(type, 'base64')) === names)
     return 'there is no host name before the key'
-  if (type === '' || base64 === '') return 'a line has the form "HOST KEY-TYPE BASE64-KEY"'
   const blob = /^[A-Za-z0-9+/]+={0,2}$/.test(base64) ? Buffer.from(base64, 'base64') : Buffer.alloc(0)
+  if (base64 === '' || (keyTypeOf(blob) !== type && !/^(?:ssh|ecdsa|sk)-/.test(type)))
+    return 'a line has the form "HOST KEY-TYPE BASE64-KEY"'
   if (keyTypeOf(blob) !== type || !isCompleteKey(blob))
     return `the key is not a ${type} key in base64 (cut off, or a line was broken?)`
   const matches = names.startsWith('|') ? hashedNameMatcher(names) : patternMatcher(names)

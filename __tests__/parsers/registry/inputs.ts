@@ -35,6 +35,7 @@ import { readEndpoints } from '../../../src/inputs/read.js'
 import { whyNoPem } from '../../../src/inputs/secret-text.js'
 import { cleanKnownHosts } from '../../../src/inputs/ssh.js'
 import type { Parser as InputParser } from '../../../src/inputs/table.js'
+import { findTerraformMistake } from '../../../src/inputs/terraform-output.js'
 import { isInAnyRange } from '../../../src/runner/proxy.js'
 import { differs, type Parser } from '../parser.js'
 
@@ -136,6 +137,17 @@ export const INPUTS: readonly Parser[] = [
     read: mirrorSecretsIn,
     samples: ['https://ci:p%2Fw@mirror.example.com/etcd', 'token@mirror'],
     attacks: [['https://', 'a@', '/']],
+    share: 0.5,
+  },
+  {
+    name: 'findTerraformMistake',
+    read: findTerraformMistake,
+    samples: [
+      'tomap({\n  "a" = "10.0.0.1"\n})',
+      '[\n  [\n    "10.0.0.1",\n  ],\n]',
+      '[command]/bin/terraform',
+    ],
+    attacks: [['[', ' ', '[']],
     share: 0.5,
   },
   {
