@@ -73,6 +73,29 @@ describe('an Ansible inventory', () => {
   )
 
   it.each([
+    ['192.0.2.1 bind_address=10.0.0.1', '192.0.2.1', 'sets bind_address, which is ignored; '],
+    ['a etcd_bind_address="{{ private }}"', 'a', 'sets etcd_bind_address, which is ignored; '],
+    ['a ip=10.0.0.1 etcd_address=10.9.0.1', '10.0.0.1 ssh=a listen=10.9.0.1', 'sets etcd_address, which '],
+    ['a etcd_address=10.9.0.1', 'a listen=10.9.0.1', 'sets etcd_address, which '],
+  ])('warns that the member %s may get another address than in Ansible', (entry, hosts, warning) =>
+    expect(read(`[etcd]\n${entry}`)).toEqual({
+      hosts,
+      problems: [],
+      warnings: [expect.stringContaining(`hosts (Ansible inventory, line 2) ${warning}`)],
+    }),
+  )
+
+  it.each([
+    '10.0.0.1 bind_address=10.0.0.1',
+    '192.0.2.1 bind_address=10.0.0.1 ip=10.0.0.1',
+    'a ip=10.0.0.1 etcd_address=10.0.0.1',
+    'a ip=10.0.0.1 etcd_address=0.0.0.0',
+    'a access_ip=192.0.2.1 etcd_address=10.9.0.1',
+  ])('does not warn about the unambiguous address of %s', (entry) =>
+    expect(read(`[etcd]\n${entry}`).warnings).toEqual([]),
+  )
+
+  it.each([
     `"all":\n "children":\n  "etcd":\n   "hosts":\n    "a":\n     "api_key": "${PASSWORD}"`,
     `'etcd':\n 'hosts':\n  'a':\n   'api_key': '${PASSWORD}'`,
     `etcd :\n hosts :\n  a :\n   api_key : ${PASSWORD}`,

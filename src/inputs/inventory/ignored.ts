@@ -3,6 +3,7 @@ import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { LineFault } from '../yaml-tree.js'
 import {
+  BIND_VARIABLES,
   describeComputedValue,
   findHostVariable,
   type GivenInput,
@@ -105,6 +106,7 @@ export const variableFileWarnings = (
   const settings: readonly Pick<IgnoredSetting, 'variables' | 'when'>[] = [
     ...Object.values<Setting>(SETTINGS).filter(({ input }) => input === undefined || given(input) === ''),
     ...withoutReplacement(given),
+    { variables: BIND_VARIABLES },
   ]
   const files = [
     ...variableFilesOf(

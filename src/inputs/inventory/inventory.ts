@@ -79,6 +79,7 @@ export const convertInventory = (
   const faults = [...inventory.faults, ...members.flatMap((member) => member.faults)]
   const warnings = [
     ...structureWarnings(inventory, hosts, given),
+    ...members.flatMap((member) => member.warnings),
     ...ignoredVariableWarnings(hosts, given),
     ...overriddenInputWarnings(hosts, given),
     ...(file ? variableFileWarnings(hosts, given, file) : []),

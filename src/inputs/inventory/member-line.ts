@@ -97,7 +97,11 @@ const describeInvalidValue = (text: string, expected: string): string =>
 export const inventoryMemberLine = (
   host: EtcdHost,
   given: GivenInput,
-): { readonly text: string; readonly faults: readonly LineFault[] } => {
+): {
+  readonly text: string
+  readonly faults: readonly LineFault[]
+  readonly warnings: readonly LineFault[]
+} => {
   const faults: LineFault[] = []
   const read = ({ variables, expected, normalize, input }: Setting): string | undefined => {
     const variable = findHostVariable(host, variables)
@@ -123,8 +127,8 @@ export const inventoryMemberLine = (
   }
   const isIpv6 = read(SETTINGS.hasIpv4) === 'false'
   // kubeasz advertises the inventory name, which is an IP address, even if SSH connects elsewhere.
-  const address =
-    read(isIpv6 ? SETTINGS.address6 : SETTINGS.address) ?? (ownName && isIP(ownName) ? ownName : sshHost)
+  const advertised = isIpv6 ? SETTINGS.address6 : SETTINGS.address
+  const address = read(advertised) ?? (ownName && isIP(ownName) ? ownName : sshHost)
   const listen = read(isIpv6 ? SETTINGS.listen6 : SETTINGS.listen) ?? address
   const [name, user, port] = [read(SETTINGS.name), read(SETTINGS.user), read(SETTINGS.port)]
   // kubespray's second cluster has the same hosts (roles/etcd/templates/etcd-events.env.j2).
@@ -137,5 +141,37 @@ export const inventoryMemberLine = (
     login !== address && `ssh=${login}`,
     listen !== address && `listen=${listen}`,
   ]
-  return { text: words.filter(Boolean).join(' '), faults }
+  return {
+    text: words.filter(Boolean).join(' '),
+    faults,
+    warnings: addressWarnings(host, advertised, address, listen),
+  }
+}
+
+/** autobase's variables for the member's address. To read them would move the members of existing clusters. */
+export const BIND_VARIABLES: readonly string[] = ['etcd_bind_address', 'bind_address']
+
+/** Warns if autobase or an older kubespray would give the member another address than `address`. */
+const addressWarnings = (
+  host: EtcdHost,
+  advertised: Setting,
+  address: string,
+  listen: string,
+): LineFault[] => {
+  const source = findHostVariable(host, advertised.variables)
+  const bind = findHostVariable(host, BIND_VARIABLES)
+  if (bind && !source && bind.text !== address)
+    return [
+      {
+        line: bind.line,
+        rule: `sets ${bind.name}, which is ignored; to use that address for etcd, also set it as ip`,
+      },
+    ]
+  // Up to 2.27, etcd_address comes between access_ip and ip (roles/kubespray-defaults/defaults/main/main.yml).
+  const listenOnly = findHostVariable(host, ['etcd_address'])
+  if (!listenOnly || source?.name.includes('access') || [address, EVERY_ADDRESS].includes(listen)) return []
+  const rule =
+    'sets etcd_address, which is only the listen address here, although kubespray 2.27 and earlier also advertise it; ' +
+    'set etcd_access_address to the address to advertise'
+  return [{ line: listenOnly.line, rule }]
 }
