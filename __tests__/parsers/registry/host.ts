@@ -1,3 +1,4 @@
+import { publicUrl } from '../../../src/etcd/releases/release.js'
 import {
   flagForVariable,
   nextStartVariables,
@@ -27,7 +28,6 @@ import {
   describeMarker,
   sameMarker,
 } from '../../../src/plan/state/bootstrap-marker.js'
-import { publicUrl } from '../../../src/runner/download.js'
 import type { HostSession } from '../../../src/ssh/port.js'
 import { jsonFields } from '../../../src/text.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
