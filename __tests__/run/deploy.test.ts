@@ -195,6 +195,36 @@ describe('decideNextStep without version and cluster-token', () => {
     decideNextStep(given.run, running('3.5.30', '3.5.30', '3.5.30'))
     expect(given.warnings).toEqual([])
   })
+
+  const warningsFor = (version: string, observed: Observed): readonly string[] => {
+    const { run, warnings } = runOf({ release: { ...w.desired.release, version } })
+    decideNextStep(run, observed)
+    return warnings.filter((warning) => warning.includes('lacks fixes'))
+  }
+
+  it.each(['', '3.6.15'])(
+    'says what the default release lacks when version "%s" creates a cluster',
+    (version) => {
+      expect(warningsFor(version, w.freshWorld)).toEqual([
+        'etcd 3.6.15 lacks fixes for security or data safety: a power failure after a defragmentation can bring the old database back; ' +
+          'a read with an empty range end can show keys that its user may not read. To get them, set version to 3.6.18. ' +
+          'Its checksums are not built in, so also set archive-sha256 from https://github.com/etcd-io/etcd/releases/download/v3.6.18/SHA256SUMS',
+      ])
+    },
+  )
+
+  it('says what the default release lacks in the upgrade to it, but not afterwards', () => {
+    expect(warningsFor(RECOMMENDED, running('3.6.12', '3.6.12', '3.6.12'))).toHaveLength(1)
+    for (const version of ['', RECOMMENDED])
+      expect(warningsFor(version, running(RECOMMENDED, RECOMMENDED, RECOMMENDED))).toEqual([])
+    expect(warningsFor(RECOMMENDED, running(RECOMMENDED, '3.6.12', '3.6.12'))).toEqual([])
+  })
+
+  it('does not repeat a warning of the inputs, and has none for a release with all fixes', () => {
+    expect(warningsFor('3.6.14', w.freshWorld)).toEqual([])
+    expect(warningsFor('3.6.18', w.freshWorld)).toEqual([])
+    expect(warningsFor('3.7.3', w.freshWorld)).toEqual([expect.stringContaining('set version to 3.7.5')])
+  })
 })
 
 const settled = w.convergedWorld

@@ -253,7 +253,7 @@ export const releaseWarning = (text: string): string | undefined => {
     return 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'
   }
   const best = BEST_PATCH[minor]
-  // This action installs these by itself, and has no digest of a better one. The manual lists what they lack.
+  // This action has no digests of better ones, so only the plan that installs them warns (release-advice.ts).
   if (best === undefined || (text === best && compareMinors(text, RECOMMENDED) >= 0)) return undefined
   const lacking = missingFixes(text)
   if (lacking.length === 0) return undefined

@@ -24,7 +24,7 @@ describe('a bootstrap without version', () => {
   const marked = (version: string) => w.but(w.bareHost, { bootstrapMarker: markedWith(version) })
   const begun = (version: string) =>
     `version is not set: using etcd ${version}, which this bootstrap was started with`
-  const recommended = `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`
+  const recommended = `version is not set: using etcd ${RECOMMENDED}, the default for a new cluster`
 
   it.each<[string, Observed, string, string]>([
     ['uses the recommended release on blank hosts', w.freshWorld, RECOMMENDED, recommended],

@@ -223,7 +223,7 @@ const releaseOfBootstrap = (desired: Desired, { hosts }: Observed): ResolvedRele
     ? {
         ok: true,
         release: { ...desired.release, version: RECOMMENDED },
-        logLine: `version is not set: using etcd ${RECOMMENDED}, which this version of the action recommends`,
+        logLine: `version is not set: using etcd ${RECOMMENDED}, the default for a new cluster`,
       }
     : {
         ok: true,

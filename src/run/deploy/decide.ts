@@ -2,7 +2,6 @@
 import { randomBytes } from 'node:crypto'
 import type { Observed } from '../../cluster/observed.js'
 import type { Target } from '../../cluster/target.js'
-import { releaseWarning } from '../../inputs/etcd.js'
 import { blockedFailure, describeStateBeforeStep, unapprovedStepFailure } from '../../plan/blocked.js'
 import { firstStep, planRun } from '../../plan/make-plan.js'
 import { type ReadyPlan, type RunStep, shownPlan, stepsIn } from '../../plan/plan.js'
@@ -19,6 +18,7 @@ import { overviewLines, planDetailLines, planLines } from '../../report/lines.js
 import { mergeSentences, stageLines } from '../../report/steps.js'
 import type { Run } from '../run.js'
 import { approvedPlan, digestOfRun } from './expected-plan.js'
+import { releaseAdvice } from './release-advice.js'
 
 /** The step that is carried out next: the first one of `plan`. */
 export interface Decision {
@@ -101,7 +101,7 @@ export const publishPlan = (run: Run, observed: Observed, planned: PlanFor): str
   const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
   if (plan.kind === 'blocked' && origins?.['version'] && staleVersionAdvice(asked.release.version, running))
     ci.info(`version comes from ${origins['version']}`)
-  const advice = asked.release.version === '' ? releaseWarning(target.release.version) : undefined
+  const advice = releaseAdvice(asked, observed, planned)
   if (advice !== undefined) ci.warning(advice)
   if (plan.kind === 'blocked') {
     for (const warning of unfinishedTurnWarnings(asked, observed)) ci.warning(warning)

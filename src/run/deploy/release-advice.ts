@@ -1,0 +1,44 @@
+/** What a plan says about the fixes that its release lacks. */
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { isDowngrade, minorOf } from '../../cluster/version.js'
+import { missingFixes } from '../../etcd/releases/upgrade-rules.js'
+import { releaseWarning } from '../../inputs/etcd.js'
+import { allStages, type Plan } from '../../plan/plan.js'
+import type { PlanFor } from '../../plan/step.js'
+import { servedVersions } from '../../plan/state/versions.js'
+
+/**
+ * The inputs have already warned about a `version` that is set. `releaseWarning` exempts the releases that
+ * this action chooses by itself, so those get a warning only in the plan that brings them to the cluster.
+ */
+export const releaseAdvice = (
+  asked: Desired,
+  observed: Observed,
+  { plan, target }: PlanFor,
+): string | undefined => {
+  const version = asked.release.version || target.release.version
+  const warning = releaseWarning(version)
+  if (warning !== undefined) return asked.release.version === '' ? warning : undefined
+  const isNew = installs(plan, version) && !servedVersions(observed).includes(version)
+  return isNew ? describeMissingFixes(version) : undefined
+}
+
+const installs = (plan: Plan, version: string): boolean =>
+  plan.kind !== 'blocked' &&
+  allStages(plan).some(
+    (stage) => stage.kind === 'fetch' && stage.items.some((item) => item.version === version),
+  )
+
+const describeMissingFixes = (version: string): string | undefined => {
+  const fixes = missingFixes(version)
+  if (fixes.length === 0) return undefined
+  const fixed = fixes
+    .map((fix) => fix.in[minorOf(version)]!)
+    .reduce((newest, patch) => (isDowngrade([patch], newest) ? patch : newest))
+  return (
+    `etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ fault }) => fault).join('; ')}. ` +
+    `To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
+    `https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`
+  )
+}
