@@ -167,14 +167,14 @@ const readCa = (form: Form, { asked, tlsEndpoints, now }: CertificateNeeds): Ca 
   const because = isAsked ? '' : ', although ca-key is set (omit ca-key if the cluster has no CA)'
   if (cert === '' && key !== '' && !certNeeded) form.warnUnused('ca-key', 'ca-cert is not set')
   if (cert === '' && certNeeded) form.fault('ca-cert', emptySecretFault(form.secrets, 'ca-cert', because))
-  // Another tool's cluster may have no CA, which only the hosts can tell (run/deploy/deploy.ts).
+  // Another tool's cluster may have no CA, which only the hosts can tell (run/deploy/requirements.ts).
   else if (cert === '' && needed) form.doubt('ca-cert', emptySecretFault(form.secrets, 'ca-cert'))
   if (key !== '' && signCommand !== '') {
     const rule = 'is set together with ca-key; set only the one that signs'
     form.fault('ca-sign-command', { value: signCommand, rule, example: '' })
   }
   // Another tool's cluster needs the key only for a new certificate, so the plan decides
-  // (run/deploy/deploy.ts).
+  // (run/deploy/requirements.ts).
   if (key === '' && signCommand === '' && needed && asked?.mode === 'do')
     form.doubt('ca-key', emptySecretFault(form.secrets, 'ca-key'))
   if (cert === '') return { caPem: certNeeded ? undefined : '' }

@@ -1,7 +1,7 @@
 import { bech32 } from '@scure/base'
 import { isIPv4, isIPv6 } from 'node:net'
 import type { EtcdFlag, DefragThreshold } from '../cluster/desired.js'
-import { withoutEndingSlashes } from '../cluster/places.js'
+import { SERVICE_NAME, withoutEndingSlashes } from '../cluster/places.js'
 import { checkSubject } from '../pki/der.js'
 import { parseDuration } from '../time/format.js'
 import type { Choices } from './spec-types.js'
@@ -233,7 +233,7 @@ const OTHER_UNIT = /\.(?:socket|device|mount|automount|swap|target|path|timer|sl
  */
 export const parseServiceName = (text: string): Parsed<string> => {
   const name = text.replace(/\.service$/, '')
-  if (!/^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/.test(name)) {
+  if (!SERVICE_NAME.test(name)) {
     return bad(
       text,
       'is not a service name: letters, digits and . _ -, beginning with a letter or digit',
