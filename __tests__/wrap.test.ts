@@ -14,6 +14,7 @@ it.each([
   [`  ~ ${LONG}`, '  ~ one two three four five\n    six seven eight'],
   [`  ${LONG}`, '  one two three four five\n    six seven eight'],
   [`to fix this, run ${shell`systemctl start etcd`} on n1`, 'to fix this, run\nsystemctl start etcd on n1'],
+  ['committed proposal: took = 2.2ms', 'committed proposal:\ntook = 2.2ms'],
   ['the host printed: systemctl start other', 'the host printed: systemctl\nstart other'],
   [`see /${'e\u0301'.repeat(40)} now`, `see\n/${'e\u0301'.repeat(40)}\nnow`],
   ['集群集群集群集群 集群集群集群集群', '集群集群集群集群\n集群集群集群集群'],

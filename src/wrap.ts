@@ -39,10 +39,19 @@ const LEAD = /^ *(?:(?:Error|Warning|Cause|State|Next|note|[-+~]|\d+\.):? +)?/
 
 const MIN_TEXT_COLUMNS = 20
 
+/** Keeps `took = 2ms` on one line. */
+const joinEquations = (units: readonly string[]): readonly string[] => {
+  const joined: string[] = []
+  for (const [index, unit] of units.entries())
+    if (index > 0 && (unit === '=' || units[index - 1] === '=')) joined[joined.length - 1] += ` ${unit}`
+    else joined.push(unit)
+  return joined
+}
+
 const wrapLine = (line: string, columns: number, breakLines: BreakLines): readonly string[] => {
   if (VERBATIM.some((pattern) => pattern.test(line))) return [line]
   const lead = LEAD.exec(line)![0]
-  const units = unbreakableUnits(line.slice(lead.length))
+  const units = joinEquations(unbreakableUnits(line.slice(lead.length)))
   // The library gets stand-ins, because it would break inside a unit, and normalizes Unicode in paths.
   const standIns = units.map((unit) => unit.replace(/\s/g, '_') || '_').join(' ')
   const rowsAfter = (indent: number): readonly string[] =>

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { readEtcdctlCall } from '../../src/etcd/api/etcdctl-call.js'
 
 it.each([
@@ -20,4 +21,16 @@ it.each([
 ])('readEtcdctlCall rejects %j', (typed, said) => {
   expect(() => readEtcdctlCall(typed)).toThrow(said)
   expect(() => readEtcdctlCall(typed)).not.toThrow('hunter2')
+})
+
+it.each([
+  ['get /shop/price', 'etcd-deploy etcdctl -- get /shop/price'],
+  ['production get /shop/ --prefix', 'etcd-deploy etcdctl production -- get /shop/ --prefix'],
+  ['endpoint status -w table', 'etcd-deploy etcdctl -- endpoint status -w table'],
+  ['put /password hunter2', 'etcd-deploy etcdctl [CLUSTER] -- member list'],
+  ['get a --user root:hunter2', 'etcd-deploy etcdctl [CLUSTER] -- member list'],
+  ['get a --hosts 10.0.0.1', 'etcd-deploy etcdctl [CLUSTER] -- member list'],
+])('etcdctl %s without -- suggests %s', (typed, advice) => {
+  const { passedOn = [], beforeDashes } = parseProgramArguments(['etcdctl', ...typed.split(' ')])
+  expect(() => readEtcdctlCall(passedOn, beforeDashes)).toThrow(advice)
 })

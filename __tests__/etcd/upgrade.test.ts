@@ -142,7 +142,7 @@ describe('judgeUpgrade', () => {
       notes: [
         expect.stringContaining('none can downgrade'),
         expect.stringContaining('3.5.32 or later on all members'),
-        expect.stringMatching(/^m1: no data .* in the store, but only etcdutl of 3\.5\.32 .* the log/),
+        expect.stringMatching(/^m1: the store has no data .* ever .* ran 3\.4\. Only etcdutl of 3\.5\.32/),
         expect.stringMatching(/^m2, m3: could not check .* \(its disk is away; nothing was checked\)/),
       ],
     })

@@ -313,9 +313,9 @@ describe('a run with a cluster file', () => {
       'health',
       'cluster is not set, and etcd-clusters.yml has several clusters; choose one of staging, production',
     ],
-    ['health prod', 'cluster is not a name in etcd-clusters.yml: did you mean production?'],
-    ['health hunter22', 'cluster is not a name in etcd-clusters.yml, which has staging, production'],
-    ['health all', 'cluster is not a name in etcd-clusters.yml: did you mean --all?'],
+    ['health prod', 'the cluster name is not in etcd-clusters.yml: did you mean production?'],
+    ['health hunter22', 'the cluster name is not in etcd-clusters.yml, which has staging, production'],
+    ['health all', 'the cluster name is not in etcd-clusters.yml: did you mean --all?'],
     ['health --config none.yml', 'none.yml does not exist'],
     ['health --config keys', 'keys cannot be read: EISDIR'],
   ])('explains why "%s" selects no cluster', (line, problem) =>

@@ -100,6 +100,8 @@ export interface CommandLine extends GivenFlags {
   readonly resultsDir: string
   /** The words after `--`, which are for etcdctl. Only that command has them. */
   readonly passedOn?: readonly string[]
+  /** The arguments between `etcdctl` and `--`. */
+  readonly beforeDashes?: readonly string[]
 }
 
 /**
@@ -175,7 +177,13 @@ const parseEtcdctlCommand = (words: readonly string[]): CommandLine => {
   const unused = Object.keys(OWN_FLAGS)
     .filter((name) => own.some((word) => word.split('=')[0] === `--${name}`))
     .map((name) => ({ word: `--${name}`, rule: 'does nothing for etcdctl, whose own flags come after --' }))
-  return { ...line, asksFor: 'etcdctl', faults: [...line.faults, ...unused], passedOn: words.slice(end + 1) }
+  return {
+    ...line,
+    asksFor: 'etcdctl',
+    faults: [...line.faults, ...unused],
+    passedOn: words.slice(end + 1),
+    beforeDashes: own,
+  }
 }
 
 /** An address that was given without `--hosts` is not a cluster name. */

@@ -103,8 +103,8 @@ export const clusterOfName = (
   const rule =
     name === ''
       ? `is not set, and ${path} has several clusters; choose one of ${listed}`
-      : `is not a name in ${path}${didYouMean(name, names) || didYouMean(name, ['all'], '--') || `, which has ${listed}`}`
-  return { problem: { input: 'cluster', value: '', rule, example: '' } }
+      : `is not in ${path}${didYouMean(name, names) || didYouMean(name, ['all'], '--') || `, which has ${listed}`}`
+  return { problem: { input: name === '' ? 'cluster' : 'the cluster name', value: '', rule, example: '' } }
 }
 
 /**

@@ -70,7 +70,7 @@ const connectAndRun = async (
   const { env } = process
   const { ci, keepSecret } = around
   const startedAt = new Date()
-  const call = readEtcdctlCall(commandLine.passedOn ?? [])
+  const call = readEtcdctlCall(commandLine.passedOn ?? [], commandLine.beforeDashes)
   const source = collectInputTexts({
     env,
     commandLine,

@@ -26,7 +26,8 @@ export const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse 
   const find = source.cluster ? findKeys : findDefaultKeys
   const finding = find(source, { env: process.env, prompt: promptForKey, keepSecret })
   const { line, caKeyLack, ...found } = await untilAborted(finding, signal)
-  if (line !== '') (ci.aside ?? ci.info)(line)
+  // A mistyped argument has nothing to do with the keys.
+  if (line !== '' && source.problems.length === 0) (ci.aside ?? ci.info)(line)
   const inputs = parse(found.source, found.keyring)
   if (caKeyLack && source.read('operation') === 'plan') {
     const missingKeyWarning = `deploy will fail on this machine without ca-key or ca-sign-command: ${caKeyLack}`

@@ -1,4 +1,5 @@
 /** The words that a user has typed for etcdctl. */
+import { shell } from '../../advised-command.js'
 import { Failure } from '../../failure.js'
 import { splitOnce } from '../../text.js'
 
@@ -13,11 +14,14 @@ export interface EtcdctlCall {
  * Takes `--endpoints` out of the words, because etcdctl would add them to the default, not replace it.
  * Throws Failure if there are no words, or a login is among them.
  */
-export const readEtcdctlCall = (typed: readonly string[]): EtcdctlCall => {
+export const readEtcdctlCall = (
+  typed: readonly string[],
+  beforeDashes: readonly string[] = [],
+): EtcdctlCall => {
   if (typed.length === 0)
     throw new Failure({
       what: 'etcdctl gets only the arguments after --, and there are none',
-      next: 'write it as: etcd-deploy etcdctl [CLUSTER] -- member list',
+      next: `write it as: ${withDashes(beforeDashes) ?? 'etcd-deploy etcdctl [CLUSTER] -- member list'}`,
     })
   const [endpoints, words]: [string[], string[]] = [[], []]
   const rest = [...typed]
@@ -39,4 +43,15 @@ export const readEtcdctlCall = (typed: readonly string[]): EtcdctlCall => {
   if (endpoints.includes(''))
     throw new Failure({ what: '--endpoints has no value', next: 'give it a URL, or leave it out' })
   return { endpoints: endpoints.join(',') || undefined, words: [...words, ...rest] }
+}
+
+/** Other subcommands and flags may have a secret among their arguments, or be flags of this CLI. */
+const SAFE_SUBCOMMAND = /^(?:get|watch|del|member|endpoint|alarm|lease|compaction|defrag)$/
+const SAFE_FLAG = /^(?:-w|--(?:prefix|keys-only|print-value-only|cluster|limit|rev|write-out))(?:=|$)/
+
+/** Returns the user's command with `--` before etcdctl's subcommand, if it is safe to print. */
+const withDashes = (words: readonly string[]): string | undefined => {
+  const at = words.slice(0, 2).findIndex((word) => SAFE_SUBCOMMAND.test(word))
+  if (at < 0 || words.some((word) => word.startsWith('-') && !SAFE_FLAG.test(word))) return undefined
+  return shell`etcd-deploy etcdctl ${[...words.slice(0, at), '--', ...words.slice(at)]}`
 }

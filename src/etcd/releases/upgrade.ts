@@ -201,7 +201,7 @@ export const judgeV2 = (
       ...(unread.length === 0
         ? []
         : [
-            `${memberNames(unread)}: no data of the v2 API in the store, but only etcdutl of 3.5.32 or later can check the log for v2 requests (each /health that 3.4 answered is one); 3.6 does not start with any: if in doubt, ${UPDATE_PATCH_FIRST}`,
+            `${memberNames(unread)}: the store has no data of the v2 API, but the log was not checked for v2 requests, which keep 3.6 from starting. This matters only if the cluster ever used that API or ran 3.4. Only etcdutl of 3.5.32 or later can check the log: if in doubt, ${UPDATE_PATCH_FIRST}`,
           ]),
       ...(unknown.length === 0
         ? []

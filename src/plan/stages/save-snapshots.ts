@@ -64,6 +64,5 @@ const changesList = (membership: PlannedWork['membership']): boolean =>
   membership !== undefined &&
   (membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed))
 
-const AFTER_UPGRADE =
-  'without it, restarts of etcd 3.6 could bring back the members from before an earlier change'
+const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list'
 const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change'
