@@ -193,7 +193,8 @@ inputs:
     description: >-
       Base URL from which the runner downloads etcd releases, through `HTTPS_PROXY` if it is set. A mirror must use the
       upstream layout: `BASE/vX.Y.Z/etcd-vX.Y.Z-linux-ARCH.tar.gz` and `BASE/vX.Y.Z/SHA256SUMS`. The checksums of known
-      releases are built into the action, so a mirror cannot tamper with those releases.
+      releases are built into the action, so a mirror cannot tamper with those releases. If the mirror needs a login,
+      use `https://USER:PASSWORD@HOST/PATH`; the login is masked.
       Default: `https://github.com/etcd-io/etcd/releases/download`.
   archive:
     description: >-

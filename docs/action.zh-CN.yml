@@ -112,7 +112,7 @@ inputs:
     推荐的版本 3.6.15。
   download-base-url: >-
     runner 下载 etcd 二进制包的地址；设置了 `HTTPS_PROXY` 时经由该代理。镜像的目录结构须与上游一致：`BASE/vX.Y.Z/etcd-vX.Y.Z-linux-ARCH.tar.gz` 和
-    `BASE/vX.Y.Z/SHA256SUMS`。已知版本的 SHA-256 内置在 action 中，镜像无法篡改。
+    `BASE/vX.Y.Z/SHA256SUMS`。已知版本的 SHA-256 内置在 action 中，镜像无法篡改。镜像需要登录时，写成 `https://USER:PASSWORD@HOST/PATH`，登录信息会被屏蔽。
   archive: >-
     runner 上的二进制包路径，代替下载，用于离线环境。文件名中的 `{arch}` 会按主机架构替换为 amd64、arm64、ppc64le 或 s390x；`{version}` 会替换为
     X.Y.Z，用于一次经过多个版本的运行。需要同时填写 `version`。
