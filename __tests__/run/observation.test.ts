@@ -14,3 +14,6 @@ it.each([
     last,
   ]),
 )
+
+it('clusterLines reports no failure on hosts where no member runs', () =>
+  expect(clusterLines({ cluster: undefined })).toEqual(['no running cluster was found']))

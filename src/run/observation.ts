@@ -155,7 +155,8 @@ export const clusterLines = ({
   silent = [],
 }: Pick<Observed, 'cluster' | 'silent'>): readonly string[] => {
   const refusing = silent.filter(({ reason }) => authenticationRefusal(reason) !== undefined)
-  const without = refusing.length > 0 ? 'the cluster denies access to this action' : 'no cluster answers'
+  const unanswered = silent.length > 0 ? 'no cluster answers' : 'no running cluster was found'
+  const without = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered
   return [
     ...silent.map(
       (one) =>

@@ -69,7 +69,7 @@ test('plan, deploy and health work when login scripts print output', async () =>
   const again = await go({ operation: 'plan' })
   expect(again.errors).toEqual([])
   expect(again.outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
-  expect(again.log).not.toContain('no cluster answers')
+  expect(again.log).not.toMatch(/no cluster answers|no running cluster was found/)
   const health = await go({ operation: 'health' })
   passed(health)
   expect(reportOf(health).verdict?.endpoints.map(({ healthy }) => healthy)).toEqual([true, true, true])
