@@ -1,6 +1,7 @@
 import { EventEmitter, getEventListeners, getMaxListeners } from 'node:events'
 import { describe, expect, it } from 'vitest'
-import { Failure } from '../../src/failure.js'
+import { RESUME, retryAfter, Failure } from '../../src/failure.js'
+import { layOutError } from '../../src/report/error-layout.js'
 import {
   Cancelled,
   abortedRunFailure,
@@ -165,6 +166,22 @@ describe('a run that aborts itself', () => {
     expect(isCancelled(AbortSignal.abort(new Cancelled()))).toBe(true)
     expect(isCancelled(AbortSignal.abort())).toBe(true)
     expect(isCancelled(new AbortController().signal)).toBe(false)
+  })
+
+  it.each([
+    ['only asks for a run', RESUME, ''],
+    ['needs a fix first', retryAfter('free the port'), 'free the port; '],
+  ])('has one next step if the interrupted work %s', (_, step, fix) => {
+    const work = { where: 'etcd-2', what: 'etcd-2 could not be restarted', state: 'not touched: etcd-3' }
+    const part = { at: 'during "Roll 3 members"', changed: true }
+    const error = abortedRunFailure(AbortSignal.abort(lost), new Failure({ ...work, ...step }), part)
+    expect(layOutError(error, String).split('\n')).toEqual([
+      'etcd-2 (10.0.0.2:22): the lock of etcd was lost.',
+      '  Cause: its connection ended, during "Roll 3 members".',
+      '         etcd-2 could not be restarted.',
+      '  State: not touched: etcd-3.',
+      `  Next:  ${fix}see that no other run works there.`,
+    ])
   })
 })
 

@@ -1,4 +1,5 @@
 import { Failure } from '../failure.js'
+import { describeAbort } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
 import type { HostSession, Command, CommandResult } from './port.js'
 
@@ -19,7 +20,7 @@ export const withCancellation = (
       if (signal.aborted) return reject(signal.reason as Error)
       let timer: NodeJS.Timeout | undefined
       const abort = (): void => {
-        timer = setTimeout(() => reject(cancelledCommandFailure(session, label)), graceMs)
+        timer = setTimeout(() => reject(cancelledCommandFailure(session, label, signal)), graceMs)
       }
       signal.addEventListener('abort', abort, { once: true })
       start()
@@ -38,11 +39,15 @@ export const withCancellation = (
   }
 }
 
-const cancelledCommandFailure = ({ member, target }: HostSession, label: string): Failure =>
+const cancelledCommandFailure = (
+  { member, target }: HostSession,
+  label: string,
+  signal: AbortSignal,
+): Failure =>
   new Failure({
     what: `could not ${label}`,
     where: `${member} (${target})`,
-    why: 'the run was cancelled while the command was running',
+    why: `${describeAbort(signal)} while the command was running`,
     state: 'it is not known whether it took effect',
   })
 

@@ -132,6 +132,7 @@ describe('malicious or mistaken input', () => {
     expect(failure).toContain('lock of etcd was lost')
     expect(failure).toContain(`${named(other)} (root@${lab.hosts[other - 1]!.address}:22)`)
     expect(failure).toContain('no other run')
+    expect(failure).not.toContain('cancelled')
     expect(log.match(/turn of /g)).toHaveLength(1)
     // Only the member whose turn had started may have been restarted.
     const after = await pids()

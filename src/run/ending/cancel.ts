@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events'
-import { Failure, RUN_AGAIN, RESUME, stepIn } from '../../failure.js'
+import { Failure, type FailureFacts, failureHead, RUN_AGAIN, RESUME, stepIn } from '../../failure.js'
 import type { PatientReason } from '../../time/abort.js'
 import type { Progress } from '../run.js'
 
@@ -147,20 +147,33 @@ export const abortedRunFailure = (
   const why = ended.why === undefined ? '' : `${ended.why}, `
   const facts = error instanceof Failure ? error.facts : undefined
   const isOnlyTheAbort = facts?.what === ended.what || (error instanceof Error && error.name === 'AbortError')
+  // Running a restore again is only one of its ways on.
+  const isRestore = facts?.kinds?.includes('restore-unfinished')
+  const untouched = progress?.changed ? undefined : 'nothing was changed on any host'
+  const at = `${why}${progress?.at ?? 'before it began'}`
+  if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
+    return new Failure({ ...asOneProblem({ ...ended, why: at, state: untouched }, facts), cause: error })
   const each = isOnlyTheAbort ? [] : (facts?.each ?? [error instanceof Error ? error.message : String(error)])
   const known = isOnlyTheAbort || facts?.each ? facts?.state : undefined
   return new Failure({
     what: ended.what,
     where: ended.where,
-    why: `${why}${progress?.at ?? 'before it began'}`,
-    state: known ?? (progress?.changed ? undefined : 'nothing was changed on any host'),
-    // Running a restore again is only one of its ways on.
-    ...(stepIn(facts?.kinds?.includes('restore-unfinished') ? facts : ended) ?? RESUME),
+    why: at,
+    state: known ?? untouched,
+    ...(stepIn(facts && isRestore ? facts : ended) ?? RESUME),
     each,
     kinds: facts?.kinds,
     advice: facts?.advice,
     cause: error,
   })
+}
+
+/** Joins the run's reason to abort with the work that it interrupted. Both ask for a run, but one is enough. */
+const asOneProblem = (abort: FailureFacts & { readonly why: string }, work: FailureFacts): FailureFacts => {
+  const causes = [abort.why, failureHead({ ...work, state: undefined })]
+  const { state = abort.state, kinds, advice, fixFirst } = work
+  const next = [fixFirst, abort.next].filter(Boolean).join('; ')
+  return { ...abort, why: causes.join('; '), causes, state, next, fixFirst: undefined, kinds, advice }
 }
 
 /** Checks whether a signal cancelled the run, as opposed to the run aborting itself. */
