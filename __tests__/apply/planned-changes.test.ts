@@ -102,6 +102,7 @@ const READS = [
   'queryFreeSpace',
   'holdProbeListener',
   'tryKeyAndCertificate',
+  'lastCrashJournal',
   'lastStartJournal',
   'readUnconfirmedChange',
   'walDirectoryExists',

@@ -186,3 +186,20 @@ describe('the explanation of a failed bootstrap', () => {
     expect((await explain([STOPPED, RUNS, RUNS], other)).error).toBe(other)
   })
 })
+
+describe('the failure for a member that crashed and runs again', () => {
+  const crashed = new Failure({ what: 'stopped', member: w.names[1], kinds: ['crashed-since-change'] })
+
+  it('shows the journal of the process that crashed', async () => {
+    const { service } = await explain([RUNS, { ...RUNS, journal: 'panic: boom' }, RUNS], crashed)
+    expect(service?.lines.slice(-2)).toEqual([
+      `journalctl -u etcd on ${w.names[1]}, last lines of the process that crashed:`,
+      '  | panic: boom',
+    ])
+  })
+
+  it('shows the end of the journal if the host cannot identify that process', async () => {
+    const { service } = await explain([RUNS, RUNS, RUNS], crashed)
+    expect(service?.lines).toContain(`  | journal of ${w.names[1]}`)
+  })
+})

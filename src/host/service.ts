@@ -96,6 +96,10 @@ export const serviceJournal = async (site: Site, lines: number): Promise<string>
 export const lastStartJournal = async (site: Site): Promise<string> =>
   readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['last-start'], [site.layout.serviceName])
 
+/** Returns the same for the service's last process that failed since the boot; empty if none is known. */
+export const lastCrashJournal = async (site: Site): Promise<string> =>
+  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['last-crash'], [site.layout.serviceName])
+
 /** Returns etcd's log lines of the last minute about connections rejected for their source address. */
 export const rejectedConnections = async (site: Site): Promise<string> =>
   readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh.rejected, [site.layout.serviceName])

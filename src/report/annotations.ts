@@ -48,6 +48,8 @@ export interface ServiceDetails {
   readonly status: string
   /** Output of `journalctl -u`, oldest line first. */
   readonly journal: string
+  /** True if `journal` is that of a process that has crashed, and `status` that of its successor. */
+  readonly isOfCrash?: boolean
 }
 
 const STATUS_LINES = 20
@@ -60,10 +62,11 @@ export const failureDetails = ({
   serviceName,
   status,
   journal,
+  isOfCrash,
 }: ServiceDetails): readonly string[] => [
   `${shell`systemctl status ${serviceName}`} on ${member}:`,
   ...quoteOutput(status, (lines) => lines.slice(0, STATUS_LINES)),
-  `${shell`journalctl -u ${serviceName}`} on ${member}, last lines:`,
+  `${shell`journalctl -u ${serviceName}`} on ${member}, last lines${isOfCrash ? ' of the process that crashed' : ''}:`,
   ...quoteOutput(journal, (lines) => lines.slice(-JOURNAL_LINES)),
 ]
 

@@ -24,7 +24,10 @@ test('a crash blocks a minor upgrade until the restart operation has run, but a 
   // The member is healthy again before the hook ends, so no gate sees it down.
   const crash = `${labCommand(lab)} exec ${first} -- sh -c 'systemctl kill -s KILL etcd; sleep 1; systemctl restart etcd'`
   const hook = `if [ "$ETCD_DEPLOY_MEMBER" = ${cluster.name(second)} ]; then ${crash}; fi`
-  expect(kindsOf(failed(await cluster.go(NEW, { 'after-member': hook })))).toEqual([CRASHED])
+  const stopped = failed(await cluster.go(NEW, { 'after-member': hook }))
+  expect(kindsOf(stopped)).toEqual([CRASHED])
+  const [, journal] = stopped.log.split('last lines of the process that crashed:')
+  expect(journal).toContain('code=killed, status=9/KILL')
   expect(await oldMembers()).toBe(1)
 
   // systemd restarts it after the second crash, which the health check reports too.

@@ -13,6 +13,7 @@ import { describeServiceDown, isStoppedCleanly } from '../../health/service-stat
 import type { HealthVerdict } from '../../health/verdict.js'
 import {
   walDirectoryExists,
+  lastCrashJournal,
   lastStartJournal,
   serviceState,
   serviceJournal,
@@ -128,9 +129,13 @@ export const withFailureExplained = async <T>(
     const { kind, journal } = down.find((one) => one.member === culprit) ?? {}
     // The journal of a clean stop explains nothing, and would push the results off a terminal's screen.
     const isNoise = kind === 'stopped' && run.place.isAtTerminal
+    // systemd has replaced a crashed process, and the lines of the new one fill the end of the journal.
+    const wasRestarted = kind === undefined && error.facts.kinds?.includes('crashed-since-change')
     // A container has no status or journal in systemd.
     if (site && !isNoise && (!site.discovery || site.discovery.serviceName))
-      await run.part(`Status and journal of ${site.member}`, () => showService(run, site, journal))
+      await run.part(`Status and journal of ${site.member}`, () =>
+        wasRestarted ? showCrash(run, site) : showService(run, site, journal),
+      )
     const relevant = error.facts.isDiagnosed ? down.filter((one) => one.member === member) : down
     throw error.withFacts(withCauses(run, error.facts, relevant))
   }
@@ -213,6 +218,12 @@ const showService = async (run: Run, site: Site, lastStart = ''): Promise<void> 
   logService(run, site, [status, lines.join('\n')])
 }
 
+const showCrash = async (run: Run, site: Site): Promise<void> => {
+  const [status, journal] = await Promise.all([serviceStatus(site), lastCrashJournal(site)])
+  if (journal.trim() === '') return showService(run, site)
+  logService(run, site, [status, journal], true)
+}
+
 /**
  * Shows the service status and the journal of the member's last start. Returns whether and why etcd exited.
  */
@@ -226,9 +237,10 @@ const logService = (
   run: Run,
   { member, layout: { serviceName } }: Site,
   [status, journal]: readonly [string, string],
+  isOfCrash = false,
 ): void => {
   // A hand-written unit may pass a password as a flag, which both the status and the journal would show.
-  const lines = failureDetails({ member, serviceName, status, journal }).map(redactWords)
+  const lines = failureDetails({ member, serviceName, status, journal, isOfCrash }).map(redactWords)
   for (const line of lines) run.ci.info(line)
   run.progress.service = { member, lines }
 }
