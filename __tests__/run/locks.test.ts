@@ -28,6 +28,7 @@ const runOf = () => {
   const reasons: Failure[] = []
   const run = {
     place: { runUrl: '', actor: '' },
+    given: { operation: 'reboot' },
     startedAt: new Date(),
     locks: new Set(),
     live: makeActivityReporter(() => {}),

@@ -29,6 +29,9 @@ import { type Run, runFor } from './run.js'
  */
 type Work<T> = (sessions: readonly EtcdSession[], cleanupSessions: readonly EtcdSession[]) => Promise<T>
 
+/** `logins` is given if the operation can do without some hosts. */
+type WorkOnReachable<T> = (...args: [...Parameters<Work<T>>, logins?: Logins]) => Promise<T>
+
 type WorkWithoutRoot<T> = (logins: Logins) => Promise<T>
 
 /**
@@ -78,7 +81,7 @@ const withMoreAdvice = (failure: unknown, advice: readonly (string | false | und
  */
 export const withReachable = async <T>(
   run: Run,
-  work: Work<T>,
+  work: WorkOnReachable<T>,
   withoutRoot?: WorkWithoutRoot<T>,
 ): Promise<T> => {
   const { members, operation } = run.inputs.desired
@@ -102,7 +105,7 @@ export const withReachable = async <T>(
   return useAndClose(run, sessions, (all, forCleanup) =>
     withoutRoot && !all.some(isRootSession)
       ? withoutRoot({ sessions: all, failures, logIn })
-      : work(all.filter(isRootSession), forCleanup.filter(isRootSession)),
+      : work(all.filter(isRootSession), forCleanup.filter(isRootSession), { sessions: all, failures, logIn }),
   )
 }
 
@@ -247,6 +250,7 @@ const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void 
     run: run.place.runUrl || 'a run from a command line',
     actor: run.place.actor,
     since: run.startedAt.toISOString(),
+    operation: run.given.operation,
   }
   let held: HeldLock | undefined
   let isNeeded = false
@@ -285,7 +289,12 @@ const lostLockFailure = ({ session: { member, target }, serviceName }: ServiceLo
   })
 
 /** Work on the hosts. `run` has the members' real names and URLs, and `cleanupSites` survive a cancel. */
-type HostWork = (run: Run, sites: readonly Site[], cleanupSites: readonly Site[]) => Promise<void>
+type HostWork = (
+  run: Run,
+  sites: readonly Site[],
+  cleanupSites: readonly Site[],
+  logins?: Logins,
+) => Promise<void>
 
 /**
  * Connects to the hosts, finds their members, and runs `work` with their sites. Except in a plan, holds any
@@ -299,19 +308,19 @@ export const withLocatedMembers = (
 ): Promise<void> => {
   const { operation, mode } = asked.inputs.desired
   const { hosts, locks } = OPERATIONS[operation]
-  const findAndWork: Work<void> = async (opened, openedForCleanup) => {
+  const findAndWork: WorkOnReachable<void> = async (opened, openedForCleanup, logins) => {
     const located = await findMembers(asked, opened).catch(async (error: unknown) => {
       // Any failure of `health` is explained below.
       throw isHealthCheck(operation) ? error : await explainUnfinishedRestore(asked, opened, error)
     })
     const [run, { sites }] = [runFor(asked, located.desired), located]
-    const doWork = (): Promise<void> => work(run, sites, overSessions(sites, openedForCleanup))
+    const doWork = (): Promise<void> => work(run, sites, overSessions(sites, openedForCleanup), logins)
     if (mode === 'plan') return doWork()
     const explainedWork = (): Promise<void> => withFailureExplained(run, sites, doWork)
     return locks ? withLocks(run, locksOf(located), explainedWork) : explainedWork()
   }
-  const explained: Work<void> = (opened, openedForCleanup) =>
-    findAndWork(opened, openedForCleanup).catch(async (error: unknown) => {
+  const explained: WorkOnReachable<void> = (opened, ...rest) =>
+    findAndWork(opened, ...rest).catch(async (error: unknown) => {
       throw isHealthCheck(operation) ? await explainUnfinishedRestore(asked, opened, error) : error
     })
   return hosts === 'all' ? withSessions(asked, explained) : withReachable(asked, explained, withoutRoot)
