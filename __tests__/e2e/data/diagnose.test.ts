@@ -185,27 +185,31 @@ test('diagnose explains a full database with a member down, without a leader, an
   await expect(fill(cluster.addresses[0]!, cluster.client, 100)).rejects.toThrow('database space exceeded')
   await onHost(3, 'stop')
   const full = await diagnose()
-  expect(lastingCausesIn(full)).toEqual(['member-down', 'database-full', 'stopped', 'large-prefix'])
-  expect(full.findings[0]).toMatchObject({
+  expect(lastingCausesIn(full)).toEqual(['stopped', 'member-down', 'database-full', 'large-prefix'])
+  expect(full.findings[1]).toMatchObject({
     members: [cluster.name(3)],
     evidence: expect.stringContaining('is stopped'),
   })
-  expect(full.findings[1]?.next).toContain('recover-space: true')
+  expect(full.findings[2]?.next).toContain('recover-space: true')
 
   await onHost(2, 'stop')
   const alone = await diagnose()
   expect(lastingCausesIn(alone)).toEqual([
+    'stopped',
+    'stopped',
     'no-leader',
     'member-down',
     'database-full',
-    'stopped',
-    'stopped',
     'large-prefix',
   ])
 
   await onHost(1, 'stop')
   const stopped = await diagnose()
-  expect(causesIn(stopped).slice(0, 2)).toEqual(['member-down', 'database-full'])
+  expect(causesIn(stopped).slice(0, 5)).toEqual([
+    ...Array<string>(3).fill('stopped'),
+    'member-down',
+    'database-full',
+  ])
   expect(stopped.prefixes[0]).toMatchObject({ prefix: 'bench-fill/' })
   for (const text of ['no metrics: the member refuses connections', 'is up to date'])
     expect(stopped.unchecked).toContainEqual(expect.stringContaining(text))
