@@ -4,6 +4,7 @@ import { visibleLine } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import type { Execution } from './execution.js'
 import {
+  countedReader,
   newOutputDelimiter,
   type Mark,
   frameReader,
@@ -15,7 +16,7 @@ import {
 import { type ConnectionPool, type PooledCommand, SessionRefused } from './pool.js'
 import type { Command, CommandResult } from './port.js'
 import { REFUSED_COMMAND, type Ending } from './session-channel.js'
-import { type FrameKind, type LineOptions, commandLine } from './shell.js'
+import { type FrameKind, type LineOptions, commandLine, MAX_COLLECTED_BYTES } from './shell.js'
 import { streamInput } from './stream-input.js'
 import { rejectedPasswordFailure } from './sudo-failure.js'
 import { authenticateToSudo, type SudoLogin } from './sudo-password.js'
@@ -209,17 +210,14 @@ export type Exchange =
  */
 export const tryRemoteCommand = async (context: ExecContext, command: Command): Promise<Exchange> => {
   const { mostBytes = MAX_BYTES, stdout: sink, stderr: errorSink, timeoutMs } = command
-  const execution = await startRemoteCommand(
-    context,
-    command,
-    errorSink ? 'live' : sink ? 'stream' : 'answer',
-  )
+  const kind = frameKindOf(command)
+  const execution = await startRemoteCommand(context, command, kind)
   const texts: Partial<Record<'stdout' | 'stderr', Buffer>> = {}
   // The text of stdout ends with the status, and that of stderr with a dot (see shell.ts).
   const answered = (text: Buffer): void => void (texts.stdout ??= text)
   const stdout = sink
     ? streamReader(execution.mark, writerTo(execution, sink), answered)
-    : frameReader(execution.mark, mostBytes + STATUS_BYTES, answered)
+    : (kind === 'counted' ? countedReader : frameReader)(execution.mark, mostBytes + STATUS_BYTES, answered)
   const stderr = errorSink
     ? streamReader(
         execution.mark,
@@ -252,6 +250,12 @@ export const tryRemoteCommand = async (context: ExecContext, command: Command): 
     said: result ? result.stderr : `${stderr.noise()}\n${stdout.noise()}`,
     began: stdout.state() !== 'before',
   }
+}
+
+const frameKindOf = ({ stdout, stderr, mostBytes = MAX_BYTES }: Command): FrameKind => {
+  if (stderr) return 'live'
+  if (stdout) return 'stream'
+  return mostBytes > MAX_COLLECTED_BYTES ? 'counted' : 'answer'
 }
 
 /**

@@ -127,12 +127,12 @@ export const frameReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer
 /** The maximum length of the colon and exit status that follow a script's output. */
 export const STATUS_BYTES = 4
 
-/** Returns the offset from which bytes may be the start of `:STATUS MARK`; their length if there is none. */
+/** Returns the offset from which bytes may be the start of `:NUMBER MARK`; their length if there is none. */
 const startOfPossibleEnd = (bytes: Buffer, mark: Mark): number => {
-  const from = Math.max(0, bytes.length - mark.text.length - STATUS_BYTES)
+  const from = Math.max(0, bytes.length - mark.text.length - MAX_HEAD_LENGTH)
   const tail = bytes.toString('latin1', from)
   const colon = tail.lastIndexOf(':')
-  // A status is decimal, and a mark hexadecimal.
+  // A status or a length is decimal, and a mark hexadecimal.
   return colon >= 0 && /^[\da-f]*$/.test(tail.slice(colon + 1)) ? from + colon : bytes.length
 }
 
@@ -186,4 +186,24 @@ export const streamReader = (
     state: () => state,
     noise: () => (state === 'before' ? (noise + held.toString('utf8')).slice(0, KEPT_NOISE) : noise),
   }
+}
+
+/**
+ * Creates a reader like `frameReader` for one frame whose length follows its text, so that the host need not
+ * collect it: `MARK * MARK TEXT:LENGTH MARK`.
+ */
+export const countedReader = (mark: Mark, maxBytes: number, onFrame: (text: Buffer) => void): FrameReader => {
+  const chunks: Buffer[] = []
+  let bytes = 0
+  let failure: FrameState | undefined
+  const collect = (text: Buffer): void => {
+    bytes += text.length
+    if (bytes > maxBytes) failure = 'too-much'
+    else chunks.push(text)
+  }
+  const stream = streamReader(mark, collect, (length) => {
+    if (length.toString('latin1') !== `:${bytes}`) failure ??= 'mangled'
+    if (failure === undefined) onFrame(Buffer.concat(chunks))
+  })
+  return { ...stream, state: () => failure ?? stream.state() }
 }

@@ -23,12 +23,19 @@ const UNPACK =
  * if the limit can be lifted for the script, because Go programs reserve more than they use.
  */
 const LIMIT_MEMORY = 'ulimit -S -v unlimited 2>/dev/null && ulimit -S -v 98304; '
+const LIFT_LIMIT = 'ulimit -S -v unlimited 2>/dev/null; '
+
+/**
+ * The most output that a shell is asked to collect. bash needs several copies of it: under the memory limit,
+ * bash 4.4 fails at 8 MiB, and bash 5.2 at 16 MiB.
+ */
+export const MAX_COLLECTED_BYTES = 4 * 1024 * 1024
 
 /** Keeps the shell alive after TERM, because `timeout` sends KILL only while that shell exists. */
 const SURVIVE_TERM = 'trap : TERM; '
 
 /** Runs the script in a shell of its own, so that it may end with `exit`. */
-const SCRIPT = '(ulimit -S -v unlimited 2>/dev/null; eval "$_c")'
+const SCRIPT = `(${LIFT_LIMIT}eval "$_c")`
 
 /** Prints the collected stderr in its frame. */
 const PRINT_STDERR = 'printf "%s %s %s%s%s" $_m ${#_e} $_m "$_e" $_m >&2'
@@ -46,6 +53,15 @@ const ANSWER =
 const STREAM =
   `${SURVIVE_TERM}${UNPACK}${LIMIT_MEMORY}_e=$({ printf "%s * %s" $_m $_m >&3; ${SCRIPT} >&3 3>&-; ` +
   `printf ":%s%s" $? $_m >&3; } 2>&1; printf .); ${PRINT_STDERR}`
+
+/**
+ * Passes on an answer that is too large to collect: MARK * MARK TEXT:STATUS:LENGTH MARK. `tee` makes a copy for
+ * `wc`, so that foreign output is detected as in an ANSWER.
+ */
+const COUNTED =
+  `${SURVIVE_TERM}${UNPACK}${LIMIT_MEMORY}_e=$({ printf "%s * %s" $_m $_m >&3; _n=$(${LIFT_LIMIT}` +
+  `{ ${SCRIPT} 3>&-; printf :%s $?; } | tee /proc/self/fd/4 4>&1 >&3 | wc -c); ` +
+  `printf :%s%s $_n $_m >&3; } 2>&1; printf .); ${PRINT_STDERR}`
 
 /**
  * Frames each line of a held script, from stdout and stderr, as it is printed: MARK LENGTH MARK LINE MARK.
@@ -71,10 +87,11 @@ kill $_w 2>/dev/null
 printf :%s%s $_r $_m; printf :%s%s $_r $_m >&2`
 
 /** The form in which a command's output comes back. */
-export type FrameKind = 'answer' | 'stream' | 'lines' | 'live'
+export type FrameKind = 'answer' | 'counted' | 'stream' | 'lines' | 'live'
 
 export const BOOT: Readonly<Record<FrameKind, string>> = {
   answer: ANSWER,
+  counted: COUNTED,
   stream: STREAM,
   lines: LINES,
   live: `${UNPACK}eval "$_c"`,
