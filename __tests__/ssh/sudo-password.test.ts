@@ -16,8 +16,8 @@ const PASSWORD = `-n pä$s\\n 'w"%s*`
 const CAT = { label: 'copy the input', script: 'exec cat', timeoutMs: 20_000 }
 
 /** A stub sudo that prompts for a password. Like sudo-rs 0.2.5, it treats EOF as an empty password. */
-const asking = (tries = '1 2 3', then = 'exec "$@"'): string => `for _ in ${tries}; do
-  printf "[sudo: $prompt] Password: " >&2
+const asking = (tries = '1 2 3', then = 'exec "$@"', account = 'ops'): string => `for _ in ${tries}; do
+  printf '[sudo: %s] Password: ' "$(echo "$prompt" | sed 's/%p/${account}/; s/%%/%/')" >&2
   IFS= read -r given
   if [ "$given" = "$(cat password)" ]; then ${then}; fi
   echo failure >>failures
@@ -135,6 +135,16 @@ describe('a wrong sudo-password', () => {
       expect(await host.failedAttempts()).toBe(1)
     },
   )
+
+  it.each(['ops', 'root'])('is reported with the account whose password sudo wants: %s', async (account) => {
+    const host = await hostWith(asking('1 2 3', undefined, account))
+    const options = { sudoLogins: createSudoLogins('wrong') }
+    const { next } = (await failureOf(host.logIn(options))).facts
+    expect(next).toMatch(
+      new RegExp(`^set sudo-password to the password of ${account}\\b.*--user ${account}$`),
+    )
+    expect((await failureOf(host.logIn(options))).facts.next).toBe(next)
+  })
 
   it('is tried once by parallel commands and after a reconnect, if it changes during the run', async () => {
     const host = await hostWith(asking())

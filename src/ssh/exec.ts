@@ -66,7 +66,7 @@ export const startRemoteCommand = async (
 ): Promise<Execution> => {
   const { sudo, sudoLogin, where } = context
   if (!sudo || !sudoLogin) return sendCommandLine(context, command, kind, sudo)
-  if (sudoLogin.isRejected) throw rejectedPasswordFailure(sudoLogin.user, where)
+  if (sudoLogin.isRejected) throw rejectedPasswordFailure(sudoLogin.user, where, sudoLogin.account)
   return authenticateToSudo(await sendCommandLine(context, command, kind, 'password'), sudoLogin, where)
 }
 

@@ -126,11 +126,12 @@ const PRINT_STARTED = 'printf %s=%s $1 $2 >&2; '
 /**
  * `-k` neither uses nor leaves cached credentials, so a wrong password fails at the first command and not in
  * the middle of a run. sudo prints `%%` as `%`, so an echo of the command line is not taken for the prompt.
+ * `%p` becomes the account whose password sudo wants.
  * `--stdin` is spelled out, because the `env` of uutils 0.0.30 removes `-S` even from its command.
  */
 const sudoPrefix = (sudo: LineOptions['sudo'], { halves }: Mark): string => {
   if (sudo !== 'password') return sudo ? 'sudo -n -- ' : ''
-  return `sh -c '${START_SUDO_RELAY}' '${SUDO_RELAY}' sudo --stdin -k -p '${halves.join('%%')}' -- `
+  return `sh -c '${START_SUDO_RELAY}' '${SUDO_RELAY}' sudo --stdin -k -p '<%p>${halves.join('%%')}' -- `
 }
 
 /** Longest piece of encoded words, in characters. */

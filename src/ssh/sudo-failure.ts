@@ -10,12 +10,14 @@ export const sudoFailure = (user: string, where: string, facts: SudoFacts): Fail
 
 class PasswordRejected extends Error {}
 
-export const rejectedPasswordFailure = (user: string, where: string): Failure =>
+/** `account` is not the login's user if sudoers has `targetpw` or `rootpw`, as on SLES. */
+export const rejectedPasswordFailure = (user: string, where: string, account = user): Failure =>
   sudoFailure(user, where, {
     why: 'sudo rejected sudo-password, which was tried only once to avoid locking the account',
     next:
-      `set sudo-password to the password of ${user}; if it is correct, check that it has not expired, that sudo ` +
-      `needs no second factor, and that the account is not locked: ${shell`faillock --user ${user}`}`,
+      `set sudo-password to the password of ${account}${account === user ? '' : ', which sudo asks for on this host'}; ` +
+      'if it is correct, check that it has not expired, that sudo needs no second factor, and that the ' +
+      `account is not locked: ${shell`faillock --user ${account}`}`,
     cause: new PasswordRejected(),
   })
 

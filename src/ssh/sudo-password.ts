@@ -13,6 +13,8 @@ import { isDeniedBySudoers, rejectedPasswordFailure, stalledSudoFailure } from '
 /** The password for one login, shared by all its channels and connections. */
 export interface SudoLogin {
   readonly user: string
+  /** The account whose password sudo has asked for. */
+  account?: string | undefined
   /** True once sudo has rejected the password. It is never sent again, because PAM would lock the account. */
   isRejected: boolean
   /** Calls `attempt` after all earlier attempts have ended. `attempt` must not reject. */
@@ -40,6 +42,9 @@ export const createSudoLogins = (password: string): SudoLogins | undefined => {
 
 /** Independent of the command's own limit, which can be shorter than PAM's delay after a wrong password. */
 const AUTHENTICATION_MS = 30_000
+
+/** The text in front of the prompt's mark (see `sudoPrefix` in shell.ts). */
+const ACCOUNT = /<([\w.@$\\-]{1,256})>$/
 
 /**
  * Waits until sudo has started the command or has exited, and sends the password if sudo asks for it. Rejects
@@ -69,7 +74,7 @@ export const authenticateToSudo = async (
     }
     const finishAsRejected = (): void => {
       login.isRejected = true
-      finish(rejectedPasswordFailure(login.user, where))
+      finish(rejectedPasswordFailure(login.user, where, login.account))
     }
     const answer = async (password: string): Promise<void> => {
       if (state !== 'asked') return
@@ -88,6 +93,7 @@ export const authenticateToSudo = async (
       }
       messages = text.split(prompt).at(-1)!.slice(-KEPT_NOISE)
       if (!text.includes(prompt)) return
+      login.account ??= ACCOUNT.exec(text.slice(0, text.indexOf(prompt)))?.[1]
       if (state === 'answered') return finishAsRejected()
       state = 'asked'
       login.inTurn(answer)
