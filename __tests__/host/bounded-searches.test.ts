@@ -19,7 +19,10 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 describe.each(SHELLS)('host searches, sockets and addresses under $name', ({ argv }) => {
   const sessionWith = (programs: Readonly<Record<string, string>>) => {
     mkdirSync(join(folder, 'stub'), { recursive: true })
-    for (const [name, script] of Object.entries({ systemctl: 'echo MainPID=0', ...programs }))
+    for (const [name, script] of Object.entries({
+      systemctl: 'echo LoadState=loaded; echo MainPID=0',
+      ...programs,
+    }))
       writeFileSync(join(folder, 'stub', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
     return localSession(argv, { ...process.env, PATH: `${folder}/stub:${process.env['PATH']}` })
   }

@@ -20,7 +20,7 @@ const runCommands = async (
   mkdirSync(bin)
   writeFileSync(
     join(bin, 'systemctl'),
-    `#!/bin/sh\necho MainPID=0\necho ActiveState=${state}\necho SubState=x\n`,
+    `#!/bin/sh\necho LoadState=loaded\necho MainPID=0\necho ActiveState=${state}\necho SubState=x\n`,
   )
   chmodSync(join(bin, 'systemctl'), 0o755)
   const env = {

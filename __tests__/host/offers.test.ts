@@ -52,7 +52,7 @@ describe.each(SHELLS)('host capabilities under $name', ({ argv }) => {
     ['systemd 258~rc1', 258],
     ['', undefined],
   ])('parses the systemd version from %j', async (line, version) => {
-    standIn('systemctl', `[ "$1" != --version ] || echo '${line}'`)
+    standIn('systemctl', `if [ "$1" = --version ]; then echo '${line}'; else echo LoadState=not-found; fi`)
     expect((await read()).offers?.systemd).toBe(version)
   })
 

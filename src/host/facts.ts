@@ -1,13 +1,13 @@
 import type { RecordedChanges } from '../cluster/facts/loaded.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/places.js'
-import { Failure } from '../failure.js'
 import type { CommandResult } from '../ssh/port.js'
 import { passwordLine } from './as-member.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'
 import { unsearchedFailure } from './find-etcds.js'
 import { extractRecordedChanges, extractWalHead, parseFacts } from './parse-facts.js'
 import { extractRaftSnapshot } from './raft-members.js'
+import { runScript } from './refusal.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -16,6 +16,13 @@ const TIMEOUT_MS = 30_000
 
 /** Limit of the output, which is a few files of at most 256 KiB in base64, and short lines. */
 const MAX_BYTES = 4 * 1024 * 1024
+
+/** Without these rows, a running member would seem to be absent, or its disks to be full. */
+const REQUIRED_ROWS = {
+  'show\tLoadState=': 'the state of the service',
+  'storage\t': 'the free disk space',
+  'end\t': 'its last line',
+}
 
 export interface FactsRequest {
   /** TCP ports whose listeners matter. */
@@ -52,7 +59,7 @@ export const readFacts = async (
   const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout
   const sentMs = now()
   // Never log this output: it contains whole units, in which users may keep secrets.
-  const { code, stdout, stderr } = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'read host facts',
     script: sh.facts,
     args: [
@@ -72,16 +79,13 @@ export const readFacts = async (
     stdin: passwordLine(site),
     timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
     mostBytes: MAX_BYTES,
+    what: 'cannot gather facts from the host',
+    failures: ({ code }) => ({
+      [code]: { next: 'the host needs a POSIX sh and coreutils; log in and try them by hand' },
+    }),
+    requiredRows: REQUIRED_ROWS,
   })
   const trip = { sentMs, gotMs: now() }
-  if (code !== 0) {
-    throw new Failure({
-      what: 'cannot gather facts from the host',
-      where: `${site.member} (${site.target})`,
-      why: stderr.trim() || `exit status ${code}`,
-      next: 'the host needs a POSIX sh and coreutils; log in and try them by hand',
-    })
-  }
   const host = parseFacts({
     member: site.member,
     layout,

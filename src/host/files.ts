@@ -207,7 +207,7 @@ export const filesQuery = (unit: string, paths: readonly string[]): Command => (
  * unit. Changes nothing. Rejects if the host cannot be reached.
  */
 export const missingFiles = async (session: HostSession, query: Command): Promise<MissingFiles> => {
-  const { stdout } = await session.run(query)
+  const { stdout } = await runScript(session, query)
   const rows = stdout.split('\n').map((line) => line.split('\t'))
   return {
     missing: rows.flatMap(([key, path]) => (key === 'missing' && path ? [path] : [])),

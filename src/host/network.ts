@@ -172,7 +172,7 @@ export const decodeSocket = (text: string, machine = ''): Socket | undefined => 
  * certificate and CA. Throws Failure if the host cannot be reached.
  */
 export const readRunningFacts = async (site: Site): Promise<RunningFacts> => {
-  const { stdout } = await site.run(runningCommand(site, sh.running))
+  const { stdout } = await runScript(site, runningCommand(site, sh.running))
   return runningFactsIn(site, stdout)
 }
 
@@ -193,7 +193,8 @@ export const queryHostSignals = async (
   { lock = '', turn = '' }: RunFiles,
 ): Promise<{ readonly facts: RunningFacts; readonly stdout: string }> => {
   const found = site.discovery?.process
-  const { stdout } = await site.run(
+  const { stdout } = await runScript(
+    site,
     runningCommand(site, sh['host-signals'], [
       String(recentSeconds),
       String(found?.pid ?? 0),

@@ -1,3 +1,4 @@
+import { runScript } from './refusal.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -34,7 +35,7 @@ export const readRaftNow = async (site: Site): Promise<RaftNow> => {
  */
 export const readRaftSnapshot = async (site: Site): Promise<Buffer | undefined> => {
   const { dataDir } = site.layout
-  const { stdout } = await site.run({
+  const { stdout } = await runScript(site, {
     label: 'read its newest raft snapshot',
     script: sh['raft-snapshot'],
     args: [dataDir],

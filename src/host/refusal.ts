@@ -43,6 +43,8 @@ const DISK_REASONS: readonly (readonly [RegExp, string, NextStep])[] = [
   [/not found$/im, 'a required command is missing', { next: 'install it there' }],
 ]
 
+const lastLinesOf = (stderr: string): string => stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500)
+
 /**
  * Builds the Failure for a non-zero exit code from stderr. An entry for that code in `known` overrides it,
  * except for the code of an unsafe path (`EXPOSED`), which has fixed advice.
@@ -54,7 +56,7 @@ export const commandFailure = (
   known: FailuresByExitCode = {},
   state?: string,
 ): Failure => {
-  const lastLines = stderr.trim().split('\n').slice(-3).join(' / ').slice(0, 500)
+  const lastLines = lastLinesOf(stderr)
   if (code === EXPOSED) {
     return new Failure({
       what,
@@ -91,15 +93,33 @@ export interface Script extends Command {
   /** The state that a failure leaves, unless `failures` has another. */
   readonly state?: string
   readonly failures?: FailuresByExitCode | ((result: CommandResult) => FailuresByExitCode) | undefined
+  /**
+   * The starts of the lines that a complete output has, each with what it reports. A shell continues after
+   * most failures, so the exit code does not show that a part is missing.
+   */
+  readonly requiredRows?: Readonly<Record<string, string>>
 }
 
-/** Runs a script on a host, and returns its output. Throws Failure unless the exit code is 0. */
-export const runScript = async (
-  session: HostSession,
-  { what, state, failures, ...command }: Script,
-): Promise<CommandResult> => {
+/** Runs a script on a host, and returns its output. Throws Failure if it fails or its output is incomplete. */
+export const runScript = async (session: HostSession, script: Script): Promise<CommandResult> => {
+  const { what = `cannot ${script.label}`, state, failures, requiredRows = {}, ...command } = script
   const result = await session.run(command)
-  if (result.code === 0) return result
-  const known = typeof failures === 'function' ? failures(result) : failures
-  throw commandFailure(session, what ?? `cannot ${command.label}`, result, known, state)
+  if (result.code !== 0) {
+    const known = typeof failures === 'function' ? failures(result) : failures
+    throw commandFailure(session, what, result, known, state)
+  }
+  const missing = Object.entries(requiredRows).flatMap(([start, subject]) =>
+    `\n${result.stdout}`.includes(`\n${start}`) ? [] : subject,
+  )
+  if (missing.length === 0) return result
+  const errors = lastLinesOf(result.stderr)
+  throw new Failure({
+    what,
+    where: describeHost(session),
+    why: `its output is incomplete, and lacks ${missing.join(' and ')}${errors && ` (${errors})`}`,
+    state,
+    ...retryAfter(
+      `check its free memory and disk space, and that systemd responds (${shell`systemctl status`})`,
+    ),
+  })
 }

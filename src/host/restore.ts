@@ -120,7 +120,7 @@ export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
 /** Reads the unfinished restores of all services on a host. Throws Failure if a record is damaged. */
 export const readUnfinishedRestores = async (session: HostSession): Promise<readonly RestoreRecord[]> => {
   const command = { script: sh['restore-records'], args: [STATE_DIR], timeoutMs: 3000 }
-  const { stdout } = await session.run({ label: 'look for an unfinished restore', ...command })
+  const { stdout } = await runScript(session, { label: 'look for an unfinished restore', ...command })
   return linesIn(stdout).map((line) => parseRestoreRecord(session.member, line))
 }
 

@@ -10,7 +10,7 @@ units=$1
 say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
 field() { printf '\t'; head -c 65536 | base64 -w0; }
 . lib/member-permissions.sh
-exec 2>/dev/null
+exec 4>&2 2>/dev/null
 
 pid=1 unit='' service='' data='' wal='' found_no_processes=yes
 . facts/etcds.sh
@@ -31,7 +31,9 @@ for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
     /user.slice/*) continue ;;
     /kubepods* | /kubelet.slice/* | /docker/* | /libpod_parent/* | /machine.slice/libpod-* | /system.slice/docker-*.scope | /system.slice/nerdctl-*.scope)
       container=yes kind=container ;;
-    *.service) [ "$(systemctl show -p MainPID -- "${cgroup##*/}")" = "MainPID=$pid" ] && [ "/proc/$pid/root" -ef / ] || continue ;;
+    *.service)
+      main=$(systemctl show -p MainPID -- "${cgroup##*/}" 2>&4) || exit
+      [ "$main" = "MainPID=$pid" ] && [ "/proc/$pid/root" -ef / ] || continue ;;
     *) continue ;;
   esac
   [ ! "/proc/$pid/ns/net" -ef /proc/1/ns/net ] || network=host

@@ -11,6 +11,7 @@ service=$1 units=$2
 . lib/base64-file.sh
 . lib/each-line.sh
 . lib/unit-files.sh
+shown=$(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups,ExecMainStartTimestamp -- "$service.service") || exit
 exec 2>/dev/null
 
 unit='' loaded_drop_ins='' user='' group='' more='' pid=0
@@ -21,7 +22,6 @@ take_property() {
     User) user=$value ;; Group) group=$value ;; SupplementaryGroups) more=$value ;; ExecMainStartTimestamp) started_at=$value ;;
   esac
 }
-shown=$(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,SupplementaryGroups,ExecMainStartTimestamp -- "$service.service")
 each_line "$shown" take_property
 # Use the unit on disk, even if systemd has not loaded it yet. Skip a transient unit, which disappears when
 # its process ends.

@@ -1,0 +1,66 @@
+import { rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { readFacts } from '../../src/host/facts.js'
+import { filesQuery, missingFiles } from '../../src/host/files.js'
+import { findEtcds, readService } from '../../src/host/find-etcds.js'
+import { queryHostSignals, readRunningFacts } from '../../src/host/network.js'
+import { readRaftSnapshot } from '../../src/host/raft-members.js'
+import { readUnfinishedRestores } from '../../src/host/restore.js'
+import type { Site } from '../../src/host/site.js'
+import { localSession, SHELLS } from './local-session.js'
+import { ownFolder } from './private-directory.js'
+import { siteOf } from './site.js'
+
+let folder: string
+beforeEach(() => (folder = ownFolder('incomplete-')))
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+const facts = (site: Site) => readFacts(site, { ports: [] })
+
+describe.each(SHELLS)('incomplete output of a script under $name', ({ argv }) => {
+  const siteWith = (programs: Readonly<Record<string, string>>): Site => {
+    for (const [name, script] of Object.entries(programs))
+      writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+    const session = localSession(argv, { PATH: `${folder}:${process.env['PATH']}` })
+    const paths = { binDir: folder, caDir: folder, dataDir: folder, walDir: '' }
+    return siteOf(session, { ...paths, serviceName: 'no-such-service-here', serviceUser: 'root' })
+  }
+
+  it('is not taken for a missing service if systemd reports no state', async () => {
+    const site = siteWith({ systemctl: 'echo "Connection timed out" >&2' })
+    await expect(facts(site)).rejects.toMatchObject({
+      facts: {
+        what: 'cannot gather facts from the host',
+        why: 'its output is incomplete, and lacks the state of the service (Connection timed out)',
+        next: expect.stringContaining('systemctl status'),
+      },
+    })
+  })
+
+  it('is not taken for full disks if the free space is not reported', async () => {
+    const site = siteWith({ stat: '[ "$1" = -f ] || exec /usr/bin/stat "$@"' })
+    await expect(facts(site)).rejects.toThrow('lacks the free disk space')
+  })
+
+  it('is not taken for a service of root or for no service if systemd fails', async () => {
+    const site = siteWith({ systemctl: 'echo "Connection timed out" >&2; exit 1' })
+    await expect(readService(site, 'etcd')).rejects.toThrow('Connection timed out')
+  })
+
+  it.each<[string, (site: Site) => Promise<unknown>]>([
+    ['readFacts', facts],
+    ['findEtcds', findEtcds],
+    ['readRunningFacts', readRunningFacts],
+    ['queryHostSignals', (site) => queryHostSignals(site, 60, [], {})],
+    ['readRaftSnapshot', readRaftSnapshot],
+    ['readUnfinishedRestores', readUnfinishedRestores],
+    ['missingFiles', (site) => missingFiles(site, filesQuery('/none', ['/none']))],
+  ])('makes %s fail if the shell gives up', async (_name, read) => {
+    const site = siteWith({})
+    const script = 'echo "sh: Cannot fork" >&2; exit 2'
+    await expect(read({ ...site, run: (command) => site.run({ ...command, script }) })).rejects.toThrow(
+      'Cannot fork',
+    )
+  })
+})
