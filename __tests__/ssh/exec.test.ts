@@ -17,6 +17,14 @@ afterEach(async () => {
 const run = (script: string, more: object = {}) =>
   session.run({ label: 'try something', script, timeoutMs: 20_000, ...more })
 
+it('closes the session of a command that timed out without reading its large input', async () => {
+  const stdin = Buffer.alloc(8 * 1024 * 1024)
+  expect((await failureOf(run('sleep 60', { stdin, timeoutMs: 1000 }))).message).toContain(
+    'did not end within',
+  )
+  await expect.poll(() => server.sessions() - server.idleSessions(), { timeout: 20_000 }).toBe(0)
+})
+
 describe('holding a remote command open', () => {
   const hold = (script: string, more: object = {}) =>
     session.hold({ label: 'take the lock', script, timeoutMs: 20_000, ...more })

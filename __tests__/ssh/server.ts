@@ -1,6 +1,12 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { connect as netConnect, type AddressInfo, type Socket } from 'node:net'
-import ssh2, { type AuthenticationType, type Connection, type ParsedKey, type ServerChannel } from 'ssh2'
+import ssh2, {
+  type AuthenticationType,
+  type CipherAlgorithm,
+  type Connection,
+  type ParsedKey,
+  type ServerChannel,
+} from 'ssh2'
 import { ROOT_PATH } from './as-root.js'
 import { openSshKey, parsed } from './keys.js'
 import { closeSession, passComplaints, refuse, sayAndClose } from './server-messages.js'
@@ -10,6 +16,8 @@ export interface TestServerOptions {
   /** Users and their authorized keys. The default is root with `userKey`. */
   readonly users?: Readonly<Record<string, ParsedKey>>
   readonly port?: number
+  /** The only cipher that the server allows. */
+  readonly cipher?: CipherAlgorithm
   /** Concurrent sessions per connection, like sshd's MaxSessions. */
   readonly maxSessions?: number
   readonly forwarding?: 'allowed' | 'prohibited'
@@ -147,9 +155,13 @@ export const startServer = async (options: TestServerOptions = {}): Promise<Test
       })
     })
   }
-  const { banner } = options
+  const { banner, cipher } = options
   const server = new ssh2.Server(
-    { hostKeys: [...hostKeys], ...(banner === undefined ? {} : { banner }) },
+    {
+      hostKeys: [...hostKeys],
+      ...(banner === undefined ? {} : { banner }),
+      ...(cipher && { algorithms: { cipher: [cipher] } }),
+    },
     onConnection,
   )
   const listener = (server as unknown as { _srv: NodeJS.EventEmitter })._srv
