@@ -10,9 +10,10 @@ import { approvedDeletions } from '../../../src/plan/steps/approval.js'
 import { limitedTo } from '../../../src/plan/steps/deletions.js'
 import { formatDigest, parseDigest } from '../../../src/plan/steps/digest-format.js'
 import { digestOrigin } from '../../../src/plan/steps/digest-origin.js'
+import { observedAfter } from '../../../src/plan/steps/forecast.js'
 import { renderReportJson } from '../../../src/report/json.js'
 import { replay } from '../../../src/report/replay.js'
-import { decideNextStep } from '../../../src/run/deploy/decide.js'
+import { type Decision, decideNextStep } from '../../../src/run/deploy/decide.js'
 import type { Run } from '../../../src/run/run.js'
 import { outcome } from '../../report/samples.js'
 import { readyOf } from '../acts.js'
@@ -22,10 +23,10 @@ import { backup, clusterWith, type Housekeeping, upgrade, withoutCa } from './ho
 
 vi.mock('../../../src/plan/differences/text-diff.js', { spy: true })
 
-const decide = (desired: Desired, observed: Observed, given = desired) => {
+const decide = (desired: Desired, observed: Observed, given = desired, previous?: Decision) => {
   const ci = { info: () => {}, debug: () => {}, warning: () => {} }
   const run = { ci, inputs: { desired }, given, progress: {}, startedAt: w.now } as unknown as Run
-  return { ...decideNextStep(run, observed), progress: run.progress }
+  return { ...decideNextStep(run, observed, previous), progress: run.progress }
 }
 
 const digestOf = (desired: Desired, observed: Observed): string =>
@@ -73,19 +74,52 @@ describe('an approval survives housekeeping, and limits the deletions', () => {
     )
   })
 
-  it('in the first of several steps too', () => {
-    const older = (snapshots: number): Observed => ({
-      ...running('3.5.16', '3.5.16', '3.5.16'),
-      snapshots: clusterWith({ snapshots: [0, snapshots] }).snapshots!,
-    })
-    const { plan } = decide({ ...upgrade, expectPlan: digestOf(upgrade, older(2)) }, older(4))
-    expect(plan.steps!.map(deletedBy)).toEqual([['/snapshots/1.db'], []])
-  })
-
   it('but does not survive another value of remove-old-data', () => {
     const observed = clusterWith({ oldData: [1, 5] })
     const expectPlan = digestOf(backup, observed)
     expect(() => decide({ ...backup, removeOldDataMs: 1, expectPlan }, observed)).toThrow('the inputs differ')
+  })
+})
+
+describe('a run in which several steps take a snapshot', () => {
+  const older = (snapshots: number): Observed => ({
+    ...running('3.5.16', '3.5.16', '3.5.16'),
+    snapshots: clusterWith({ snapshots: [0, snapshots] }).snapshots!,
+  })
+  const deletionsByStep = (desired: Desired, observed: Observed) =>
+    decide(desired, observed).plan.steps!.map(deletedBy)
+
+  it('lists the deletions of every step', () =>
+    expect(deletionsByStep(upgrade, older(3))).toEqual([
+      ['/snapshots/1.db', '/snapshots/2.db'],
+      ['/snapshots/3.db'],
+    ]))
+
+  it('never deletes the snapshot of an earlier step', () => {
+    const keepOne = { ...w.desired, snapshot: { ...w.desired.snapshot, keep: 1 } }
+    expect(deletionsByStep(keepOne, older(1))).toEqual([['/snapshots/1.db'], []])
+  })
+
+  it.each<[string, string, readonly string[]]>([
+    ['without an approval', '', ['/snapshots/1.db']],
+    ['whose first step has used up its approval', digestOf(upgrade, older(2)), []],
+  ])('deletes no more in a later step than was shown for it, in a run %s', (_, expectPlan, deleted) => {
+    const asked = { ...upgrade, expectPlan }
+    const before = older(4)
+    const first = decide(asked, before)
+    const after = observedAfter(
+      { ...before, cluster: before.cluster! },
+      { ...first.plan, target: first.target },
+    )
+    const second = decide(asked, { ...after, snapshots: older(9).snapshots! }, asked, first)
+    expect(second.isPublished).toBeUndefined()
+    expect(deletedBy(second.plan)).toEqual(deleted)
+  })
+
+  it('deletes no more in all steps together than its approved plan', () => {
+    const approved = { ...upgrade, expectPlan: digestOf(upgrade, older(2)) }
+    expect(deletionsByStep(approved, older(2))).toEqual([['/snapshots/1.db'], ['/snapshots/2.db']])
+    expect(deletionsByStep(approved, older(4))).toEqual([['/snapshots/1.db', '/snapshots/2.db'], []])
   })
 })
 

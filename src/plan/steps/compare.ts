@@ -68,12 +68,12 @@ const actionsInStage = (stage: Stage): readonly Action[] => {
 
 /** The result of comparing a step with the plan that was shown. */
 export type Comparison =
-  | { readonly kind: 'as-shown'; readonly remaining: readonly RunStep[] }
+  | { readonly kind: 'as-shown'; readonly match?: RunStep; readonly remaining: readonly RunStep[] }
   | { readonly kind: 'different'; readonly differences: readonly string[] }
 
 /**
- * Finds the first shown step that covers all actions of `step`, and returns the shown steps after it; all of
- * them if `step` has no action. If none covers it, returns the actions that the closest one lacks.
+ * Finds the first shown step that covers all actions of `step`, and returns it with the shown steps after it;
+ * all of them if `step` has no action. If none covers it, returns the actions that the closest one lacks.
  */
 export const compareWithShown = (step: RunStep, shown: readonly RunStep[]): Comparison => {
   const actions = actionsIn(step)
@@ -83,7 +83,7 @@ export const compareWithShown = (step: RunStep, shown: readonly RunStep[]): Comp
     return actions.filter(({ key }) => !approved.has(key))
   })
   const match = surplus.findIndex(({ length }) => length === 0)
-  if (match >= 0) return { kind: 'as-shown', remaining: shown.slice(match + 1) }
+  if (match >= 0) return { kind: 'as-shown', match: shown[match]!, remaining: shown.slice(match + 1) }
   const [closest] = surplus.sort((a, b) => a.length - b.length)
   return { kind: 'different', differences: [...new Set(closest?.map(({ text }) => text) ?? [step.summary])] }
 }

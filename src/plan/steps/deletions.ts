@@ -1,11 +1,10 @@
 /*
  * The snapshots and old data that a plan deletes. Backups, the leader and the time change them while a plan
- * waits for its approval, so they limit an approved run instead of voiding its approval. Only the first step
- * of a run deletes any.
+ * waits for its approval, so they limit an approved run instead of voiding its approval.
  */
 import type { Observed } from '../../cluster/observed.js'
 import { count } from '../../text.js'
-import type { ReadyPlan } from '../plan.js'
+import { allStages, type ReadyPlan, type RunStep, stepsIn } from '../plan.js'
 import type { Stage } from '../stage.js'
 import type { OldDataRemoval } from '../stages/old-data.js'
 import { hashOf } from './canonical-json.js'
@@ -16,7 +15,10 @@ export interface Deletions {
   readonly oldData: readonly OldDataRemoval[]
 }
 
-export const deletionsOf = ({ stages }: Pick<ReadyPlan, 'stages'>): Deletions => ({
+/** Returns the deletions of all steps of a run. */
+export const deletionsOf = (plan: ReadyPlan): Deletions => deletionsIn(allStages(plan))
+
+const deletionsIn = (stages: readonly Stage[]): Deletions => ({
   snapshots: stages.flatMap((stage) =>
     stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : [],
   ).length,
@@ -45,10 +47,37 @@ export const earlierRemovals = (
   return [[], ...[...new Set(found.map(({ time }) => time))].map(until)]
 }
 
-/** Returns the plan without the deletions that go beyond `approved`, and with a note about those. */
+/** Returns the plan without the deletions that go beyond `approved`. Earlier steps take precedence. */
 export const limitedTo = (plan: ReadyPlan, approved: Deletions): ReadyPlan => {
-  const stages = plan.stages.flatMap((stage) => limitedStage(stage, approved))
-  const [before, after] = [deletionsOf(plan), deletionsOf({ stages })]
+  let { snapshots } = approved
+  const stagesOfSteps = stepsIn(plan).map((step) => {
+    const stages = step.stages.flatMap((stage) => limitedStage(stage, { ...approved, snapshots }))
+    snapshots -= deletionsIn(stages).snapshots
+    return stages
+  })
+  return withStages(plan, stagesOfSteps, 'the approved plan')
+}
+
+/** Returns the plan with no more deletions in its first step than were listed for that step in advance. */
+export const limitedToShown = (plan: ReadyPlan, shown: RunStep | undefined): ReadyPlan => {
+  const listed = deletionsIn(shown?.stages ?? [])
+  const first = plan.stages.flatMap((stage) => limitedStage(stage, listed))
+  return withStages(
+    plan,
+    stepsIn(plan)
+      .map(({ stages }) => stages)
+      .with(0, first),
+    'its plan',
+  )
+}
+
+/** Replaces the stages of each step, and adds a note about what they no longer delete. */
+const withStages = (
+  plan: ReadyPlan,
+  stagesOfSteps: readonly (readonly Stage[])[],
+  limit: string,
+): ReadyPlan => {
+  const [before, after] = [deletionsOf(plan), deletionsIn(stagesOfSteps.flat())]
   const snapshots = before.snapshots - after.snapshots
   const folders = countFolders(before) - countFolders(after)
   const kept = [
@@ -56,13 +85,13 @@ export const limitedTo = (plan: ReadyPlan, approved: Deletions): ReadyPlan => {
     ...(folders > 0 ? [`${count(folders, 'folder')} of old data`] : []),
   ]
   if (kept.length === 0) return plan
-  const note = `this run keeps ${kept.join(' and ')} that the approved plan does not delete`
-  const limited = { stages, notes: [...(plan.notes ?? []), note] }
-  return {
-    ...plan,
-    ...limited,
-    ...(plan.steps && { steps: plan.steps.with(0, { ...plan.steps[0]!, ...limited }) }),
-  }
+  const note = `this run keeps ${kept.join(' and ')} that ${limit} does not delete`
+  const first = { stages: stagesOfSteps[0]!, notes: [...(plan.notes ?? []), note] }
+  const steps = plan.steps?.map((step, at) => ({
+    ...step,
+    ...(at === 0 ? first : { stages: stagesOfSteps[at]! }),
+  }))
+  return { ...plan, ...first, ...(steps && { steps }) }
 }
 
 const countFolders = ({ oldData }: Deletions): number => oldData.flatMap(({ paths }) => paths).length

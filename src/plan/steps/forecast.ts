@@ -3,6 +3,7 @@
  * changes are carried over. Facts that cannot be known, such as raft snapshots, are left out, which the
  * planner reads as "no objection". Every step is checked again against the real hosts before it begins.
  */
+import type { SnapshotListing, StoredSnapshot } from '../../cluster/data/snapshots.js'
 import { type Desired, stayingAndLeavingMembers, desiredFor } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
@@ -83,11 +84,35 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
       (refusal) => !switchesOff && !refusal.members.some((name) => certified.includes(name)),
     ),
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
+    ...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
     ...(observed.networks && { networks: observed.networks }),
     ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
     ...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
     ...(usersUnread !== undefined && { usersUnread }),
   }
+}
+
+/** A run never deletes its own snapshots: only the first one has the data from before all its steps. */
+const snapshotsAfter = (
+  { found, ...listing }: SnapshotListing,
+  { clusterId }: ClusterObserved,
+  { stages, target }: StepWork,
+): SnapshotListing => {
+  const taken = stages.flatMap((stage) => (stage.kind === 'snapshot' ? stage.items : []))
+  const isDeleted = ({ member, path }: StoredSnapshot): boolean =>
+    taken.some((item) => item.member === member && item.deletes?.some((deleted) => deleted.path === path))
+  const unknown = { name: '', path: '', revision: '', time: '', size: 0, sha256: '', proven: false }
+  const added = taken.map(({ member, keeps }): StoredSnapshot => ({
+    ...unknown,
+    member,
+    clusterId,
+    release: target.release.version,
+    takenBy: target.operation,
+    complete: true,
+    inUse: true,
+    ...(keeps && { keep: keeps }),
+  }))
+  return { ...listing, found: [...added, ...found.filter((stored) => !isDeleted(stored))] }
 }
 
 /** Stages that end with a new process of the member. */

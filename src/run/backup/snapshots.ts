@@ -21,9 +21,12 @@ export const storedSnapshotsOn = async (
 ): Promise<readonly StoredSnapshot[]> =>
   (await listSnapshots(session, dir)).map((file) => storedSnapshot(session.member, dir, file))
 
-/** Lists the snapshots for a plan that may delete some. A host that cannot be read is only logged. */
+/**
+ * Lists the snapshots for a plan that may delete some. Those that earlier steps of this deploy took count as
+ * in use. A host that cannot be read is only logged.
+ */
 export const snapshotsForPlan = async (
-  { ci, inputs: { desired }, signal }: Run,
+  { ci, inputs: { desired }, signal, startedAt }: Run,
   sessions: readonly HostSession[],
 ): Promise<SnapshotListing> => {
   const answers = await Promise.allSettled(
@@ -32,8 +35,13 @@ export const snapshotsForPlan = async (
   signal.throwIfAborted()
   for (const answer of answers) if (answer.status === 'rejected') ci.info(errorSentence(answer.reason))
   const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
+  // The name of a snapshot has the second in which its run started.
+  const isOwn = ({ takenBy, time }: StoredSnapshot): boolean =>
+    takenBy === 'deploy' && Date.parse(time) === Math.floor(startedAt.getTime() / 1000) * 1000
   return {
-    found: ownSnapshotsNewestFirst(lists.flat()),
+    found: ownSnapshotsNewestFirst(
+      lists.flat().map((stored) => (isOwn(stored) ? { ...stored, inUse: true } : stored)),
+    ),
     hostsRead: lists.length,
     hosts: stayingAndLeavingMembers(desired).length,
   }

@@ -10,6 +10,7 @@ import { staleVersionAdvice } from '../../plan/release/upgrade.js'
 import { stagesBeforeReplan } from '../../plan/stage.js'
 import type { PlanFor } from '../../plan/step.js'
 import { compareWithShown } from '../../plan/steps/compare.js'
+import { limitedToShown } from '../../plan/steps/deletions.js'
 import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import { withHostNotices } from '../../plan/warnings/host-notices.js'
 import { withOrigins } from '../../plan/warnings/origins.js'
@@ -63,13 +64,13 @@ export const decideNextStep = (
     const approved = approvedPlan(run, observed, { plan, target })
     const digest = publishPlan(run, observed, { ...planned, plan: approved ?? plan })
     if (!approved) throw refusedDigestFailure(plan, digest, asked)
-    return { ...decision, plan: approved, isPublished: true }
+    return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true }
   }
-  const step = firstStep(plan, target)
-  const comparison = compareWithShown(step, done.remaining)
+  const comparison = compareWithShown(firstStep(plan, target), done.remaining)
   if (comparison.kind === 'as-shown') {
-    printNextStep(run, step)
-    return { ...decision, remaining: comparison.remaining }
+    const limited = limitedToShown(plan, comparison.match)
+    printNextStep(run, firstStep(limited, target))
+    return { plan: limited, target, remaining: comparison.remaining }
   }
   if (done.plan.openEnd === undefined)
     for (const difference of comparison.differences)

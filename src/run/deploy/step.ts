@@ -34,9 +34,9 @@ export const planStep = async (seen: Observation, previous?: Decision): Promise<
     operation === 'deploy' ? await withHistories(seen.observed, sites, previous?.plan) : seen.observed
   if (mode === 'plan') await showUpgradeEvidence(run, sites, observed)
   const planned = planFrom(run, observed)
-  const takesSnapshot = planned.plan.kind === 'ready' && membersIn(planned.plan.stages, 'snapshot').length > 0
-  // Only the first step deletes older snapshots: the host of a later step's snapshot is not known yet.
-  if (previous || !takesSnapshot) return { observed, planned }
+  const takesSnapshot =
+    planned.plan.kind === 'ready' && membersIn(allStages(planned.plan), 'snapshot').length > 0
+  if (!takesSnapshot) return { observed, planned }
   const withSnapshots = { ...observed, snapshots: await snapshotsForPlan(run, sites) }
   return { observed: withSnapshots, planned: planFrom(run, withSnapshots) }
 }
