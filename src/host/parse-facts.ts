@@ -20,7 +20,10 @@ import { parseTurnMarkers } from './turn-marker.js'
  */
 export const parseAccount = (row: readonly string[] | undefined): AccountFact | undefined => {
   const [uid = '', nameOfUid = '', group = ''] = row ?? []
-  return /^\d+$/.test(uid) ? { uid, nameOfUid, groupExists: group !== 'no' } : undefined
+  if (!/^\d+$/.test(uid)) return undefined
+  return group === 'unfinished'
+    ? { uid, nameOfUid, groupExists: false, isUnfinished: true }
+    : { uid, nameOfUid, groupExists: group !== 'no' }
 }
 
 const KINDS = ['manager', 'passed', 'unit', 'file', 'process'] as const

@@ -120,7 +120,8 @@ export const prepareRestoreHosts: Executor = (items, context) =>
     const { desired, materials } = context
     const { site, member } = host
     const { layout } = site
-    if (!hostOf(context.observed, member).userExists) await ensureUser(site, layout.serviceUser)
+    const { userExists, account } = hostOf(context.observed, member)
+    if (!userExists || account?.isUnfinished) await ensureUser(site, layout.serviceUser)
     await ensureDirectories(site)
     if (desired.maxFsyncMs !== undefined) await startDiskCheck(context, host)()
     const release = isPlannedAfterCommit(context, host, 'install-release')

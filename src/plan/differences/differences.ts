@@ -327,9 +327,12 @@ export const differencesOf = (
 
 const userDifferences = (
   { layout: { serviceUser } }: TargetState,
-  { userExists }: HostObserved,
+  { userExists, account }: HostObserved,
 ): readonly HostDifference[] =>
-  when(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` })
+  when(serviceUser !== 'root' && (!userExists || account?.isUnfinished === true), {
+    aspect: 'user',
+    detail: userExists ? `the user ${serviceUser} has no group yet` : `there is no user ${serviceUser}`,
+  })
 
 const bootDifferences = (
   { layout }: TargetState,

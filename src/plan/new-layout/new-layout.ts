@@ -6,6 +6,7 @@
  */
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
+import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
 import { formatName } from '../../pki/der.js'
@@ -127,6 +128,15 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
   }
 }
 
+/** The stage `new-places` creates a missing user, and completes an unfinished one. */
+const withServiceUser = ({ account, ...host }: HostObserved): HostObserved => ({
+  ...host,
+  userExists: true,
+  ...(account && {
+    account: { ...account, groupExists: account.groupExists || account.isUnfinished === true },
+  }),
+})
+
 /** Returns undefined if the member keeps its layout. */
 const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: Date): Move | undefined => {
   const host = hostOf(observed, member)
@@ -158,7 +168,7 @@ const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: 
     renew: [],
     findings: [
       ...memberObstacles(target, observed, host, destination),
-      ...checkHost({ desired: target, observed, host: { ...destination, userExists: true }, works }),
+      ...checkHost({ desired: target, observed, host: withServiceUser(destination), works }),
       ...environmentFindings(target, member, withoutOldUnit(host, target.layout)),
     ],
     unit,

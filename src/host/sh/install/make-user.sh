@@ -3,19 +3,28 @@
 set -e
 user=$1
 . lib/durable.sh
+. lib/service-account.sh
 
-! id -u -- "$user" >/dev/null 2>&1 || exit 0
+add_group() {
+  if command -v groupadd >/dev/null; then groupadd --system ${1:+--gid "$1"} -- "$user" >&2
+  else addgroup -S ${1:+-g "$1"} "$user" >&2; fi
+  flush /etc/group /etc/gshadow /etc
+}
+
+if id -u -- "$user" >/dev/null 2>&1; then
+  if gid=$(missing_login_group); then add_group "$gid"; fi
+  exit 0
+fi
 shell=/usr/sbin/nologin
 [ -x "$shell" ] || shell=/sbin/nologin
 [ -x "$shell" ] || shell=/bin/false
+# The group must be on disk before the user. `useradd --user-group` writes the user first.
 if command -v useradd >/dev/null; then
-  group=--user-group
-  ! grep -q "^$user:" /etc/group || group="--gid $user"
-  # shellcheck disable=SC2086 # two words, where there is such a group
-  useradd --system --no-create-home --home-dir /nonexistent --shell "$shell" $group -- "$user" >&2
+  has_group || add_group
+  useradd --system --no-create-home --home-dir /nonexistent --shell "$shell" --gid "$user" -- "$user" >&2
 elif command -v addgroup >/dev/null && command -v adduser >/dev/null; then
+  has_group || add_group
   # BusyBox supports only short options.
-  grep -q "^$user:" /etc/group || addgroup -S "$user" >&2
   adduser -S -D -H -h /nonexistent -s "$shell" -G "$user" "$user" >&2
 else
   echo 'the host has neither useradd nor adduser' >&2
