@@ -34,6 +34,15 @@ describe.each(SHELLS)('pruneReleases under $name', ({ argv }) => {
     expect(await prune(argv, '3.5.30')).toEqual([])
   })
 
+  it('leaves a half-deleted release under a temporary name, which a later deploy deletes', async () => {
+    await writeFile(join(folder, 'rm'), '#!/bin/sh\ncase $1 in -rf) exit 1 ;; esac\nexec /bin/rm "$@"\n', {
+      mode: 0o755,
+    })
+    const interrupted = localSession(argv, { PATH: `${folder}:${process.env['PATH']}` })
+    await pruneReleases(siteOf(interrupted, { binDir: bin() }), ['3.5.3', '3.5.30'], states())
+    expect((await left()).filter((name) => name.includes('v3.4.23'))).toEqual(['.upload-v3.4.23-aa'])
+  })
+
   it('keeps a release whose binary is running', async () => {
     const binary = join(bin(), '.etcd/v3.4.23-aa/etcd')
     await copyFile('/bin/sleep', binary)

@@ -18,11 +18,28 @@ const TEMPORARY = [
   'opt/.etcd-deploy-scratch-2/etcd',
   'opt/bin/.etcd/.upload-7/archive',
   'pki/.etcd-key.pem.etcd-deploy-7',
+  'var/state/etcd/.previous/etcd-key.pem',
+  'var/state/etcd/turn.part',
+  'var/state/etcd/.bootstrap.etcd-deploy-7',
+  'var/state/etcd/authentication/timer',
+  'var/state/.etcd.loaded.part',
+  'units/.etcd.service.etcd-deploy-unit',
+  'units/etcd.service.d/etcd-deploy-restore.conf.part',
+  'data/.etcd-deploy-sync',
+  'wal/.etcd-deploy-sync',
+  'snapshots/.in-use.part',
   'snapshots/.etcd-deploy-snapshot-7/snapshot.db',
 ]
 const LASTING = [
   'var/state/unconfirmed/next/unit',
   'var/state/unconfirmed/previous/unit',
+  'var/state/unconfirmed/outcome.part',
+  'var/state/unconfirmed/authentication/cluster',
+  'var/state/etcd/turn',
+  'var/state/.etcd.loaded',
+  'units/etcd.service',
+  'units/etcd.service.d/other.conf.part',
+  'data/member/snap/db',
   'opt/bin/.etcd/v3.5.30-0123456789ab/etcd',
   'pki/etcd-key.pem',
   'snapshots/etcd-1-20261201T030000Z.db',
@@ -41,9 +58,14 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
   afterEach(() => rmSync(root, { recursive: true }))
 
   const leftAfterRemoval = async (): Promise<readonly string[]> => {
-    const places = { binDir: `${root}/opt/bin`, caDir: `${root}/pki`, dataDir: '', walDir: '' }
+    const places = {
+      binDir: `${root}/opt/bin`,
+      caDir: `${root}/pki`,
+      dataDir: `${root}/data`,
+      walDir: `${root}/wal`,
+    }
     await removeTemporary(siteOf(session, places), `${root}/snapshots`, {
-      roots: { stateDir: `${root}/var/state`, unitDir: '' },
+      roots: { stateDir: `${root}/var/state`, unitDir: `${root}/units` },
       locks: `${root}/locks`,
     })
     return [...TEMPORARY, ...LASTING].filter((path) => existsSync(`${root}/${path}`))
@@ -65,7 +87,10 @@ describe.each(SHELLS)('temporary files under $name', ({ argv }) => {
 
   it('are kept in a directory that other users can write to', async () => {
     chmodSync(`${root}/snapshots`, 0o777)
-    expect(await leftAfterRemoval()).toEqual([TEMPORARY.at(-1), ...LASTING])
+    expect(await leftAfterRemoval()).toEqual([
+      ...TEMPORARY.filter((path) => path.startsWith('snapshots/')),
+      ...LASTING,
+    ])
   })
 
   it('are kept while a plan uses them, but an unused empty directory is deleted immediately', async () => {

@@ -153,9 +153,9 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
 }
 
 /**
- * Removes what a dead run has left on the hosts: staged and temporary files, and new data for a restore that
- * never began. These may hold a key or a snapshot. No member uses them, so the removal does not count as a
- * change. Errors are ignored: the next run tries again.
+ * Removes what a dead run has left on the hosts: staged and temporary files, an idle rollback unit, and new
+ * data for a restore that never began. The files may hold a key or a snapshot. No member uses them, so the
+ * removal does not count as a change. Errors are ignored: the next run tries again.
  */
 export const removeAbandonedFiles = async ({
   desired,
@@ -165,11 +165,16 @@ export const removeAbandonedFiles = async ({
   const isRestoring = observed.hosts.some(({ restoring }) => restoring)
   await Promise.allSettled(
     cleanupSites.flatMap((site) => {
-      const { abandoned, hasNewData } = observed.hosts.find(({ member }) => member === site.member) ?? {}
-
+      const host = observed.hosts.find(({ member }) => member === site.member)
+      // A step that moves a member has the new layout, but the leftovers may be in the old one.
+      const layouts = [site.layout, ...(host?.destination && host.adopted ? [host.adopted.layout] : [])]
+      const removeFiles = async (): Promise<void> => {
+        await clearStaged(site).catch(() => {})
+        for (const layout of layouts) await removeTemporary({ ...site, layout }, desired.snapshot.dir)
+      }
       return [
-        ...(abandoned ? [clearStaged(site), removeTemporary(site, desired.snapshot.dir)] : []),
-        ...(hasNewData && !isRestoring ? [discardUnrecordedData(site)] : []),
+        ...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),
+        ...(host?.hasNewData && !isRestoring ? [discardUnrecordedData(site)] : []),
       ]
     }),
   )

@@ -3,6 +3,7 @@ import { toolPath } from '../cluster/places.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { ensureDirectories } from '../host/files.js'
 import { activateRelease, releaseInstalled, releasePath, uploadArchive } from '../host/release.js'
+import { MARKER_DIR } from '../host/temporary.js'
 import { formatByteProgress } from '../time/format.js'
 import type { ApplyContext, HostContext } from './context.js'
 
@@ -53,6 +54,7 @@ export const sendRelease = async (
       arch,
       timeoutMs,
       recordsDigest,
+      markerDir: MARKER_DIR,
       onBytes,
     }).finally(() => live.clear(member.name))
     say(`${member.name}: etcd ${release.version} sent, ${formatByteProgress(size, size)}`)

@@ -40,6 +40,7 @@ import {
   prepareSnapshot,
   type SnapshotToKeep,
 } from '../host/snapshot.js'
+import { MARKER_DIR } from '../host/temporary.js'
 import { NEWEST } from '../observe/ask.js'
 
 /** The revisions of a member around the saving of its snapshot, in decimal. */
@@ -335,7 +336,7 @@ export const takeSnapshot = async (
   now: Date,
 ): Promise<Snapshot> => {
   await mustBeHealthy(site, access)
-  const saved = await prepareSnapshot(site, dir, spaceForSnapshot(status.dbSize, verify))
+  const saved = await prepareSnapshot(site, dir, spaceForSnapshot(status.dbSize, verify), MARKER_DIR)
 
   const valueOrThrow = <T>(what: string, answer: Answer<T>): T => {
     if (answer.ok) return answer.value
@@ -375,7 +376,7 @@ export const takeSnapshot = async (
       proven: proven !== undefined,
       compared: isCompared,
     }
-    const { path, deleted } = await keepSnapshot(site, { dir, saved, name, deletes, record })
+    const { path, deleted } = await keepSnapshot(site, { dir, saved, name, deletes, record }, MARKER_DIR)
     return {
       member: site.member,
       path,
@@ -392,7 +393,7 @@ export const takeSnapshot = async (
       ],
     }
   } catch (error) {
-    const gone = await discardSnapshot(cleanupSite, saved)
+    const gone = await discardSnapshot(cleanupSite, saved, MARKER_DIR)
     throw gone && error instanceof Failure ? error.withState('no partial file was left behind') : error
   }
 }

@@ -6,6 +6,7 @@ import { linesIn } from './etcdctl.js'
 import { explainStderr, runScript, commandFailure } from './refusal.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
+import { MARKER_DIR } from './temporary.js'
 
 export interface ForceRequest {
   /** The member's ID, in hex. */
@@ -183,7 +184,7 @@ const MAX_SECONDS = 2
  * hundred, in two seconds, at the lowest CPU priority. The directory and the service user must exist. Leaves
  * no file. Throws Failure.
  */
-export const measureSyncTimes = async (site: Site): Promise<readonly number[]> => {
+export const measureSyncTimes = async (site: Site, markerDir = MARKER_DIR): Promise<readonly number[]> => {
   const { layout } = site
   const { serviceUser, dataDir, walDir } = layout
   const amount = [String(ENOUGH_WRITES), String(MAX_SECONDS)]
@@ -191,8 +192,8 @@ export const measureSyncTimes = async (site: Site): Promise<readonly number[]> =
     label: 'check how fast its disk is',
     script: sh['sync-times'],
     args: hasForeignDirectories(layout)
-      ? [serviceUser, folderOf(walFolder(layout)) || dataDir, ...amount, 'adopted']
-      : [serviceUser, walDir || dataDir, ...amount],
+      ? [serviceUser, folderOf(walFolder(layout)) || dataDir, ...amount, 'adopted', markerDir]
+      : [serviceUser, walDir || dataDir, ...amount, '', markerDir],
     timeoutMs: 30_000,
   })
   const times = parseSyncTimes(result.stdout)

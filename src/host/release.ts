@@ -34,6 +34,8 @@ export interface ReleaseArchive extends ReleasePlace {
   readonly arch: string
   /** Time limit, which must be enough to send `size` bytes. */
   readonly timeoutMs: number
+  /** Where the host records `binDir` during the upload (sh/lib/marked-directory.sh); by default nowhere. */
+  readonly markerDir?: string
   /**
    * Records the digest of etcd itself. Only an adopted member needs it, because its unit may refer to a
    * binary outside the store. For other members, a running process is compared with the file in `bin-dir` on
@@ -99,6 +101,7 @@ export const uploadArchive = async (session: HostSession, release: ReleaseArchiv
       version,
       release.recordsDigest ? 'yes' : 'no',
       work,
+      release.markerDir ?? '',
     ],
     stdin: Readable.from(mainStream(readPart, others), { objectMode: false }),
     timeoutMs,

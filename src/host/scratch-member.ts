@@ -16,6 +16,7 @@ import { explainStderr, runScript } from './refusal.js'
 import { type ReleaseArchive, releasePath, uploadArchive } from './release.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
+import { MARKER_DIR } from './temporary.js'
 
 const HEARTBEAT_MS = 15_000
 /** The host cleans up after four missed heartbeats. */
@@ -95,11 +96,15 @@ const explainForRestore = ({ why, isRejected, step }: ScratchRefusal, failure: F
 /** The host deletes the temporary directory after `work`, even if the run dies. */
 const withFolder = <T>(
   session: HostSession,
-  { parent, mode }: { readonly parent: string; readonly mode: string },
+  {
+    parent,
+    mode,
+    markerDir = '',
+  }: { readonly parent: string; readonly mode: string; readonly markerDir?: string },
   work: (folder: string) => Promise<T>,
 ): Promise<T> => {
   const folder = newScratchPath(parent)
-  const command = { script: sh['scratch-folder'], args: [folder, mode], timeoutMs: 60_000 }
+  const command = { script: sh['scratch-folder'], args: [folder, mode, markerDir], timeoutMs: 60_000 }
   return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(folder))
 }
 
@@ -117,13 +122,13 @@ export const withScratchFolder = <T>(
  */
 export const withScratchRelease = async <T>(
   session: HostSession,
-  release: ReleaseArchive,
+  { markerDir = MARKER_DIR, ...release }: ReleaseArchive,
   work: (folder: string) => Promise<T>,
 ): Promise<T> => {
   const label = `look for ${release.binDir}`
   const command = { label, script: sh['nearest-directory'], args: [release.binDir], timeoutMs: 15_000 }
   const [parent = ''] = linesIn((await runScript(session, command)).stdout)
-  return withFolder(session, { parent, mode: '0711' }, async (binDir) => {
+  return withFolder(session, { parent, mode: '0711', markerDir }, async (binDir) => {
     await uploadArchive(session, { ...release, binDir })
     return work(releasePath({ ...release, binDir }))
   })

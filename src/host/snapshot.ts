@@ -24,11 +24,16 @@ const LONG_MS = 900_000
  * snapshot at. A missing `dir` is created with mode 0700 and owner root. Removes leftovers of failed
  * attempts. Throws Failure, also if there is not enough space.
  */
-export const prepareSnapshot = async (session: HostSession, dir: string, need: number): Promise<string> => {
+export const prepareSnapshot = async (
+  session: HostSession,
+  dir: string,
+  need: number,
+  markerDir = '',
+): Promise<string> => {
   const { stdout } = await runScript(session, {
     label: 'prepare a snapshot',
     script: sh['prepare-snapshot'],
-    args: [dir, String(need)],
+    args: [dir, String(need), markerDir],
     timeoutMs: 30_000,
     what: 'cannot take a snapshot',
     state: 'no member was touched',
@@ -118,6 +123,7 @@ const recordLine = ({
 export const keepSnapshot = async (
   session: HostSession,
   { dir, saved, name, deletes, record }: SnapshotToKeep,
+  markerDir = '',
 ): Promise<{ readonly path: string; readonly deleted: readonly string[] }> => {
   const { stdout } = await runScript(session, {
     label: 'keep the snapshot',
@@ -127,6 +133,7 @@ export const keepSnapshot = async (
       folderOf(saved),
       candidateSnapshotNames(name).join(' '),
       recordLine(record),
+      markerDir,
       ...deletes.map((path) => path.slice(path.lastIndexOf('/') + 1)),
     ],
     timeoutMs: LONG_MS,
@@ -140,8 +147,12 @@ export const keepSnapshot = async (
  * Deletes the directory that `prepareSnapshot` created. Returns false if the directory may still exist. Never
  * rejects, because it runs after another failure.
  */
-export const discardSnapshot = async (session: HostSession, saved: string): Promise<boolean> => {
-  const command = { script: sh['discard-snapshot'], args: [folderOf(saved)], timeoutMs: 15_000 }
+export const discardSnapshot = async (
+  session: HostSession,
+  saved: string,
+  markerDir = '',
+): Promise<boolean> => {
+  const command = { script: sh['discard-snapshot'], args: [folderOf(saved), markerDir], timeoutMs: 15_000 }
   const removal = session.run({ label: 'remove an unfinished snapshot', ...command })
   return removal.then(
     ({ code }) => code === 0,

@@ -1,8 +1,11 @@
-/** Deletes the temporary files and directories that a power loss or a dead run has left. */
+/** Deletes the temporary files, directories and units that a power loss or a dead run has left. */
 import { runScript } from './refusal.js'
 import { rollStateDir, ROOTS } from './roll.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
+
+/** The parent of the state directories, which has the markers of sh/lib/marked-directory.sh. */
+export const MARKER_DIR = '/var/lib'
 
 /**
  * Keeps the files and directories that are in use (sh/lib/temporary.sh lists them). The caller must hold the
@@ -15,6 +18,16 @@ export const removeTemporary = async (
 ): Promise<void> => {
   const { layout } = site
   const label = 'delete the temporary files of an earlier run'
-  const args = [rollStateDir(layout, roots), layout.binDir, layout.caDir, snapshotDir, locks]
+  const { binDir, caDir, dataDir, walDir } = layout
+  const args = [
+    rollStateDir(layout, roots),
+    binDir,
+    caDir,
+    snapshotDir,
+    locks,
+    roots.unitDir,
+    dataDir,
+    walDir,
+  ]
   await runScript(site, { label, script: sh['remove-temporary'], args, timeoutMs: 90_000 })
 }

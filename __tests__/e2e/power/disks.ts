@@ -80,3 +80,15 @@ export const cutPower = async (lab: Lab, hosts: readonly number[]) => {
 
 export const expectDurable = async (lab: Lab, hosts: readonly number[]): Promise<void> =>
   expect.soft(await cutPower(lab, hosts)).toEqual({ lost: [], returned: [] })
+
+const LIST_LEFTOVERS = `
+systemctl list-units --all --plain --no-legend 'etcd-deploy-*'
+find /etc /opt /srv /var -path /var/lib/lab-shared -prune -o -path /var/lib/etcd-deploy -o \\
+  \\( -name '*etcd-deploy*' -o -name '.upload-*' -o -name '.link-*' -o -name '*.part' -o -name '*.part-*' \\) -prune -print
+cd /var/lib/etcd-deploy || exit
+for name in next previous .previous .done authentication restore bootstrap 'turn*'; do ls -d */$name; done 2>/dev/null
+true`
+
+/** Lists the temporary files, the units and the markers of unfinished work that runs have left on a host. */
+export const leftoversOn = async (lab: Lab, host: number): Promise<readonly string[]> =>
+  (await lab.on(host, LIST_LEFTOVERS)).split('\n').filter(Boolean)

@@ -1,6 +1,7 @@
 /**
  * A member loses power at each sync of an operation. One run yields all these states: a stand-in for `sync`
- * waits while the lab saves the disks. Each state is then booted, and the run is repeated.
+ * waits while the lab saves the disks. Each state is then booted, and the run is repeated, which must also
+ * remove all leftovers.
  * @module-tag long
  */
 import { chmod } from 'node:fs/promises'
@@ -12,7 +13,7 @@ import { standIn } from '../hosts/stand-ins.js'
 import type { Texts } from '../smoke/runs.js'
 import { VERSION } from '../support/lab.js'
 import { AUTHENTICATION, type PowerCluster, powerCluster } from './cluster.js'
-import { addDisks, FILE_SYSTEMS, usePowerLab } from './disks.js'
+import { addDisks, FILE_SYSTEMS, leftoversOn, usePowerLab } from './disks.js'
 
 /**
  * Any process may commit the journal of ext4 or XFS, which puts new names on disk without their content. So
@@ -55,7 +56,8 @@ interface Operation {
 }
 
 const OPERATIONS: Readonly<Record<string, Operation>> = {
-  'an upgrade': { prepare: () => ({ version: VERSION }) },
+  // The hook makes the host record the member's turn.
+  'an upgrade': { prepare: () => ({ version: VERSION, 'after-member': 'true' }) },
   'a move to another disk': { prepare: () => ({ 'data-dir': '/srv/etcd', 'move-data': 'true' }) },
   'enabling authentication': { prepare: () => AUTHENTICATION },
   'a restore': {
@@ -92,6 +94,8 @@ describe.each(FILE_SYSTEMS)('a power loss at every sync on host %i (%s)', (host,
           if (!mayStayStopped) await cluster.expectServing()
           await cluster.go('deploy', inputs)
           await cluster.expectServing()
+          // Some scripts clean up after their run has ended.
+          await expect.poll(() => leftoversOn(lab(), host), { timeout: 30_000 }).toEqual([])
         } catch (cause) {
           throw new Error(`after a power loss at ${state} of ${states.length}`, { cause })
         }

@@ -2,16 +2,14 @@ import { expect, test } from 'vitest'
 import { standIn } from '../hosts/stand-ins.js'
 import { VERSION } from '../support/lab.js'
 import { powerCluster } from './cluster.js'
-import { usePowerLab } from './disks.js'
+import { leftoversOn, usePowerLab } from './disks.js'
 
 const lab = usePowerLab()
 
 /** Leaves the disk as a power loss does between the confirmation of a change and the removal of its unit. */
 const KEEP_ROLLBACK_UNIT = standIn('rm', '[[ $* == *etcd-deploy-revert-* ]] || exec /usr/bin/rm "$@"')
 
-test('the rollback unit of a confirmed change does nothing at boot, and the next change removes it', async () => {
-  const unitFiles = async () =>
-    (await lab().on(1, 'find /etc/systemd/system -name "etcd-deploy-*"')).split('\n').filter(Boolean)
+test('the rollback unit of a confirmed change does nothing at boot, and any deploy removes it', async () => {
   const cluster = await powerCluster(lab(), [1])
   await cluster.go('deploy')
   await lab().on(1, KEEP_ROLLBACK_UNIT)
@@ -19,11 +17,14 @@ test('the rollback unit of a confirmed change does nothing at boot, and the next
   cluster.edit({ version: VERSION })
   await cluster.survive('deploy')
   await lab().on(1, 'rm /usr/local/bin/rm')
-  expect(await unitFiles()).toContain(
+  expect(await leftoversOn(lab(), 1)).toContain(
     '/etc/systemd/system/multi-user.target.wants/etcd-deploy-revert-etcd.service',
   )
-  expect((await cluster.go('deploy')).outputs['changed']).toBe('false')
+  const process = () => lab().on(1, 'systemctl show -p InvocationID etcd')
+  const digest = async () => (await cluster.go('plan')).outputs['plan-digest']!
+  const [started, approved] = [await process(), await digest()]
 
-  await cluster.go('deploy', { 'etcd-args': '--snapshot-count=1000' })
-  expect(await unitFiles()).toEqual([])
+  expect((await cluster.go('deploy', { 'expect-plan': approved })).outputs['changed']).toBe('false')
+  expect(await leftoversOn(lab(), 1)).toEqual([])
+  expect([await process(), await digest()]).toEqual([started, approved])
 })

@@ -1,6 +1,6 @@
 # Writes 8 KiB blocks and syncs each, as etcd does with its WAL, and prints dd's report of each.
-# Arguments: service user, directory, number of writes, timeout in seconds, and `adopted` for an adopted
-# member.
+# Arguments: service user, directory, number of writes, timeout in seconds, `adopted` for an adopted member
+# or '', and the directory of the markers (lib/marked-directory.sh).
 #
 # The writes run as the service user, so that a link in the directory cannot lead to root's files. dd's times
 # exclude opening the file. No program may open it through /proc with O_CREAT, which SELinux logs as a denial.
@@ -9,18 +9,20 @@
 . lib/durable.sh
 . lib/pin.sh
 . lib/as-user.sh
+. lib/marked-directory.sh
 
 as_user "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
 if [ -n "${5-}" ]; then pin "$2/."; else approach "$2"; fi || { [ $? -ne 29 ] || not_private; exit 28; }
 cd -P "./$last" || exit 28
 # On ext4, XFS, overlayfs and tmpfs, unlink the test file at once, so that a power loss leaves nothing behind.
-# Elsewhere keep it, because btrfs and ZFS do not sync unlinked files. The next measurement removes any
+# Elsewhere keep it, because btrfs and ZFS do not sync unlinked files. The next deploy removes any
 # leftover.
-file=./.etcd-deploy-sync
-case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname='rm' ;; *) unname=: ;; esac
-sweep() { durable_remove "$file"; }
+file=./.etcd-deploy-sync directory=$2 markers=
+case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname='rm' ;; *) unname=: markers=${6-} ;; esac
+sweep() { durable_remove "$file" && unmark_directory "$directory"; }
 trap 'sweep; exit 143' HUP INT TERM
 sweep
+mark_directory "$directory"
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
 timeout "$4" nice -n 19 $as sh -c '
   exec 3>"$1"

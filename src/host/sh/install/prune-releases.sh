@@ -21,7 +21,7 @@ for release in v*-*; do
     case $(readlink -- "$bin/$tool") in "$store/$release"/*) continue 2 ;; esac
   done
   case $running in *"$here/$release"/*) continue ;; esac
-  # Delete the manifest first, so that a half-deleted directory is not treated as a release.
-  durable_remove "$release/.manifest" && durable_remove -r "$release" && echo "$release"
+  # Rename the directory first, so that a half-deleted one is treated as a leftover and not as a release.
+  durable_rename "$release" ".upload-$release" && durable_remove -r ".upload-$release" && echo "$release"
 done
 exit 0

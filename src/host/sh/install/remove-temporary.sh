@@ -1,19 +1,53 @@
-# Deletes the temporary files and directories that no run uses any more. The caller holds the lock of its
-# service.
-# Arguments: state directory, bin-dir, ca-dir, snapshot-dir, directory of the locks (lock.sh).
+# Deletes the temporary files, directories and units that no run uses any more. The caller holds the lock of
+# its service.
+# Arguments: state directory, bin-dir, ca-dir, snapshot-dir, directory of the locks (lock.sh), unit directory,
+# data-dir, wal-dir or ''.
 
-state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5
-. lib/path-checks.sh
-. lib/durable.sh
+state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5 units=$6 data=$7 wal=$8
+. lib/roll.sh
+. lib/pin.sh
 . lib/temporary.sh
 
-remove() {
-  # Delete nothing while a run holds the lock of another service, because two clusters may share a directory.
-  for lock in "$locks"/*.lock; do
-    [ ! -f "$lock" ] || [ "${lock##*/}" = "${state##*/}.lock" ] || flock -n "$lock" true || exit 0
-  done
+remove_file() {
+  enter "${1%/*}/" || return
+  if [ -L "./${1##*/}" ] || [ ! -d "./${1##*/}" ]; then durable_remove "./${1##*/}"; return; fi
   # Skip a temporary directory that is locked. A plan locks only its own directory, and takes no service lock.
   # shellcheck disable=SC2094 # it is opened only for its lock
-  ! enter "${1%/*}/" || { flock -n 9 && durable_remove -r "./${1##*/}"; } 9<"./${1##*/}"
+  { flock -n 9 && durable_remove -r "./${1##*/}"; } 9<"./${1##*/}"
 }
-each_temporary remove || :
+# The service user owns the directory of the disk test file. Deleting one name there follows no symlink.
+remove_disk_test() {
+  { approach "${1%/*}" || pin "${1%/*}/."; } && cd -P "./$last" && durable_remove ./.etcd-deploy-sync
+}
+# The marker stays as long as its directory has any leftover.
+remove_marked() {
+  marked=$(readlink -- "$1") is_clean=yes
+  case $marked in /*)
+    for left in "$marked"/.upload-* "$marked"/.etcd-deploy-scratch-* "$marked"/.etcd-deploy-snapshot-* "$marked/.etcd-deploy-sync"; do
+      case $left in */.etcd/.upload-* | "$marked"/.etcd-deploy-*) ! is_there "$left" || remove "$left" || is_clean=no ;; esac
+    done ;;
+  esac
+  [ $is_clean = no ] || remove_file "$1"
+}
+remove_rollback_unit() {
+  unit=${1##*/}
+  enter "$units" && end_timer "${unit%.service*}" "$units"
+}
+remove() {
+  case ${1##*/} in
+    .etcd-deploy-in-*) remove_marked "$1" ;;
+    .etcd-deploy-sync) remove_disk_test "$1" ;;
+    etcd-deploy-revert-*) remove_rollback_unit "$1" ;;
+    *) remove_file "$1" ;;
+  esac
+}
+
+# Delete nothing while a run holds the lock of another service, because two clusters may share a directory.
+# A rollback, or a script that has outlived its run, holds the lock of a state directory.
+remove_if_idle() {
+  for lock in "$locks"/*.lock "${state%/*}"/.*.lock; do
+    [ ! -f "$lock" ] || [ "${lock##*/}" = "${state##*/}.lock" ] || flock -n "$lock" true || exit 0
+  done
+  remove "$1"
+}
+each_temporary remove_if_idle || :

@@ -1,19 +1,20 @@
 # Verifies the etcd release archive on stdin, and unpacks it into the host's directory of releases.
 # If stdin ends early, the rest of the archive is read from the parts that upload-part.sh has received.
 # Arguments: that directory, the directory of this release, digest, size, version, `yes` to record etcd's own
-# digest, and the directory to work in.
+# digest, the directory to work in, and that of the markers (lib/marked-directory.sh).
 
 . lib/path-checks.sh
 . lib/durable.sh
 . lib/intact.sh
+. lib/marked-directory.sh
 . lib/sha256.sh
 . lib/unprivileged.sh
 . lib/unsupported-arch.sh
 
-store=$1 release=$2 digest=$3 size=$4 version=$5 hashing=$6 work=$7
+store=$1 release=$2 digest=$3 size=$4 version=$5 hashing=$6 work=$7 markers=$8
 stop() { echo "$2" >&2; exit "$1"; }
 guard "$store" "$release"
-trap 'durable_remove -r "$work"' EXIT
+trap 'durable_remove -r "$work" && unmark_directory "$store"' EXIT
 trap 'exit 143' HUP INT TERM
 # Ignore SIGPIPE, so that a closed SSH connection does not kill the script before it cleans up.
 trap '' PIPE
@@ -33,6 +34,7 @@ umask 022
 # Create a missing bin-dir with the same mode as directories.sh, which may run concurrently.
 ( making=yes; approach "$store" ) || exit 23
 durable_mkdir "$store" && durable_remove -r "$store"/.upload-* || exit 23
+mark_directory "$store"
 mkdir -m 0700 -- "$work" && mkdir -- "$work/release" || exit 23
 
 # Saves the uploaded archive, and also copies it to stdout for hashing. A failed write is reported on

@@ -1,21 +1,37 @@
-# `each_temporary FUNCTION` calls the function with each of this action's temporary files and directories on
-# the host. They remain after a power loss or an interrupted run, and some contain a key or a snapshot. All
-# services are included, because a run that renames a service leaves them under the new name.
-# The caller sets $state, $bin, $ca and $snapshot, which may be empty.
+# `each_temporary FUNCTION` calls the function with each of this action's temporary files, directories and
+# units on the host. They remain after a power loss or an interrupted run, and some contain a key or a snapshot.
+# All services are included, because a run that renames a service leaves them under the new name.
+# The caller sets $state, $bin, $ca, $units and $data, and $wal and $snapshot, which may be empty.
 
+is_there() { [ -e "$1" ] || [ -L "$1" ]; }
 each_temporary() {
-  _act=$1 _above=$bin/
-  set -- "${state%/*/*}"/.etcd-deploy-scratch-* "${state%/*/*}"/.etcd-deploy-judge-* \
-    "$bin"/.etcd/.upload-* "$ca"/.*.etcd-deploy-[0-9]* ${snapshot:+"$snapshot"/.etcd-deploy-snapshot-*}
-  # The staged files of an unconfirmed change are left for its rollback to remove.
-  for _path in "${state%/*}"/*/next; do [ -d "${_path%/*}/previous" ] || set -- "$@" "$_path"; done
-  # Include the backups of confirmed changes, which may contain an old key. Earlier releases did not sync
-  # their deletion, so a power loss could bring them back.
-  set -- "$@" "${state%/*}"/*/.done
+  _act=$1 _above=$bin/ _states=${state%/*} _is_changing=no
+  set -- "${_states%/*}"/.etcd-deploy-scratch-* "${_states%/*}"/.etcd-deploy-judge-* "$_states"/.*.loaded.part \
+    "$bin"/.etcd/.upload-* "$ca"/.*.etcd-deploy-[0-9]* \
+    "$data/.etcd-deploy-sync" ${wal:+"$wal/.etcd-deploy-sync" "${wal%/*}/.etcd-deploy-sync"} \
+    ${snapshot:+"$snapshot"/.etcd-deploy-snapshot-* "$snapshot/.in-use.part"}
+  for _path in "$units" "$units"/*.service.d; do
+    set -- "$@" "$_path"/.*.etcd-deploy-unit "$_path"/.*.etcd-deploy-[0-9]* "$_path"/etcd-deploy-*.conf.part
+  done
+  for _path in "$_states"/*; do
+    # `.done` has the backups of a confirmed change, which may contain an old key.
+    set -- "$@" "$_path/.done"
+    [ -f "$_path/authentication/cluster" ] || set -- "$@" "$_path/authentication"
+    # The rollback of an unconfirmed change can start at any time, and cleans up after itself.
+    if [ -d "$_path/previous" ]; then _is_changing=yes; continue; fi
+    set -- "$@" "$_path/next" "$_path/.previous" "$_path"/*.part "$_path"/.*.etcd-deploy-[0-9]*
+  done
+  [ $_is_changing = yes ] || set -- "$@" "$bin"/.link-etcd* "$bin"/.etcd/.link-etcd* \
+    "$ca"/.*.etcd-deploy-roll "$units"/.*.etcd-deploy-roll "$units"/*.service.d/.*.etcd-deploy-roll
+  for _path in "$units"/etcd-deploy-revert-*.service* "$units"/multi-user.target.wants/etcd-deploy-revert-*.service; do
+    _service=${_path##*/etcd-deploy-revert-}
+    [ -d "$_states/${_service%.service*}/previous" ] || set -- "$@" "$_path"
+  done
   # Search every parent of bin-dir too, because a new etcd release is tested in the nearest one that exists.
   while case $_above in */*) ;; *) false ;; esac; do
     _above=${_above%/*}
     set -- "$@" "$_above"/.etcd-deploy-scratch-*
   done
-  for _path; do [ ! -e "$_path" ] || "$_act" "$_path"; done
+  # The markers of lib/marked-directory.sh.
+  for _path in "$@" "${_states%/*}"/.etcd-deploy-in-*; do ! is_there "$_path" || "$_act" "$_path"; done
 }

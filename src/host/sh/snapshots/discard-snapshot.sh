@@ -1,7 +1,10 @@
-# Deletes an unfinished snapshot. Argument: the directory that prepare-snapshot.sh created.
+# Deletes an unfinished snapshot.
+# Arguments: the directory that prepare-snapshot.sh created, and that of the markers (lib/marked-directory.sh).
 
 . lib/path-checks.sh
 . lib/durable.sh
+. lib/marked-directory.sh
 
+markers=$2
 guard "${1%/*}"
-case $1 in */.etcd-deploy-snapshot-*) durable_remove -r "$1" ;; *) exit 23 ;; esac
+case $1 in */.etcd-deploy-snapshot-*) durable_remove -r "$1" && unmark_directory "${1%/*}" ;; *) exit 23 ;; esac
