@@ -3,10 +3,7 @@
 # power loss, whatever its inputs are. The script sets `$markers`, or leaves it empty to mark nothing.
 #
 # `mark_directory DIRECTORY` and `unmark_directory DIRECTORY` never fail, because a full system disk must not
-# prevent a backup.
-
-. lib/path-checks.sh
-. lib/durable.sh
+# prevent a backup. They need lib/path-checks.sh and lib/durable.sh.
 
 marker_of() { _marker=$(printf %s "$1" | sha256sum) && _marker=./.etcd-deploy-in-${_marker%% *}; }
 mark_directory() {
