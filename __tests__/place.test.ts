@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { githubRunUrl } from '../src/ci/run-url.js'
 import { detectPlace } from '../src/place.js'
 
 const github = {
@@ -34,6 +35,21 @@ describe('detectPlace', () => {
     })
     expect(runUrl).toBe('https://f.test/org/repo/actions/runs/7')
   })
+
+  it.each([
+    [undefined, '7', '/actions'],
+    [undefined, '4242', '/actions/runs/4242'],
+    ['1.25.5', '7', '/actions/runs/7'],
+    ['1.26.0', '7', '/actions/runs/4242'],
+    ['2.0.0+dev', '7', '/actions/runs/4242'],
+  ])(
+    'never links to another run on Gitea: version %s with run number %s gives %s',
+    (version, number, path) => {
+      const env = { ...github, GITEA_ACTIONS: 'true', GITHUB_RUN_NUMBER: number }
+      const url = version ? githubRunUrl(env, version) : detectPlace('github', env).runUrl
+      expect(url).toBe(`https://github.com/org/repo${path}`)
+    },
+  )
 
   it('has no run URL if the runner provides none', () => {
     expect(detectPlace('github', {}).runUrl).toBe('')

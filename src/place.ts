@@ -2,6 +2,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { holdsResults } from './ci/files.js'
 import { isInCi, isStartedAtTerminal, type System } from './ci/port.js'
+import { githubRunUrl } from './ci/run-url.js'
 import { expandTilde } from './inputs/tilde.js'
 import type { RunPlace } from './run/run.js'
 
@@ -55,13 +56,3 @@ export const detectPlace = (
 
 const firstVariableSet = (env: NodeJS.ProcessEnv, names: readonly string[]): string =>
   names.map((name) => env[name] ?? '').find((value) => value !== '') ?? ''
-
-/**
- * Forgejo numbers runs per repository, GitHub and Gitea globally. Returns an empty string if a variable for
- * the URL is missing.
- */
-const githubRunUrl = (env: NodeJS.ProcessEnv): string => {
-  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = env
-  const id = env['FORGEJO_ACTIONS'] === 'true' ? env['GITHUB_RUN_NUMBER'] : env['GITHUB_RUN_ID']
-  return server && repository && id ? `${server}/${repository}/actions/runs/${id}` : ''
-}
