@@ -8,6 +8,7 @@ const MODULES = {
   time: [],
   cluster: [],
   ci: [],
+  forge: ['ci'],
   etcd: ['cluster'],
   pki: ['cluster'],
   ssh: ['cluster'],
@@ -58,6 +59,7 @@ const MODULES = {
     'cluster',
     'engine',
     'etcd',
+    'forge',
     'health',
     'host',
     'inputs',
@@ -102,7 +104,7 @@ const PLANNER_LAYERS = [
 const PACKAGES = {
   '@actions/core': ['ci'],
   '@actions/exec': ['runner'],
-  '@actions/http-client': ['runner'],
+  '@actions/http-client': ['forge', 'runner'],
   '@scure/base': ['inputs'],
   'age-encryption': ['runner'],
   fzstd: ['runner'],
@@ -225,7 +227,7 @@ export default tseslint.config(
   },
   // These write workflows, or run only on GitHub.
   {
-    files: ['src/init/**/*.ts', 'src/ci/rerun.ts'],
+    files: ['src/init/**/*.ts', 'src/ci/rerun.ts', 'src/forge/*.ts'],
     rules: restrictSyntax(HANDWRITTEN_COMMAND, ...CLUSTER_LAYOUT),
   },
   // These build scripts to run, not advice.

@@ -4,6 +4,7 @@ import { rerunWarning } from './ci/rerun.js'
 import { isPlanOnly } from './cluster/operations.js'
 import type { CommandLine } from './command-line/arguments.js'
 import { Failure } from './failure.js'
+import { FROM_PULL_REQUEST } from './inputs/forge.js'
 import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from './inputs/source.js'
@@ -19,6 +20,12 @@ import { abortedRunFailure, isCancelled, watchSignals } from './run/ending/cance
 import { removeStaleRunnerFiles } from './run/ending/clean-up.js'
 import { publishOutcome, limitAnnotations } from './run/ending/finish.js'
 import { adviseAfterApprovedRun } from './run/ending/spent-approval.js'
+import {
+  needsPullRequestApproval,
+  prepareNotification,
+  sendNotification,
+  withApprovedDigest,
+} from './run/forge.js'
 import { performOperation } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
@@ -47,6 +54,7 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   const rerun = system === 'github' && rerunWarning(process.env)
   if (rerun) ci.warning(rerun)
   if (commandLine.all || isFleetWord(source.read('operation'))) return runFleetAndExit(job, commandLine)
+  if (system === 'github') prepareNotification(ci, source)
   const { run, failure: error, signal } = await runOperation(withInputsOfLaterDeploy(job), commandLine)
   const { redact } = job.keeper
   const invocation = { flags: commandLine.flags, source, env: process.env, redact }
@@ -58,7 +66,14 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   // A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
   const hasUserDigest = source.read('expect-plan') !== '' && !process.env[PLANS_FOR]
   const { failure, commandFor } =
-    run && hasUserDigest ? adviseAfterApprovedRun(run.given.operation, run.progress, ending) : ending
+    run && hasUserDigest
+      ? adviseAfterApprovedRun(
+          run.given.operation,
+          run.progress,
+          ending,
+          source.read('expect-plan') === FROM_PULL_REQUEST,
+        )
+      : ending
   const outcome = outcomeOf({
     run,
     startedAt,
@@ -76,6 +91,9 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
     errorText: failure === undefined ? undefined : layOutError(failure, redact, commandFor),
     commandFor,
   })
+  // The outcome is reported, even if the step is killed while it waits for the API.
+  ci.state(STATE.finished, 'true')
+  if (system === 'github') await sendNotification(ci, source, redacted, signal)
   annotations.end()
   if (commandLine.json) stdout.write(visible(renderReportJson(redacted, outputs)))
   // Only the login shows that a key is missing, because some hosts need none.
@@ -83,7 +101,6 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   if (isInvalid && system !== 'github' && !commandLine.exitCode) process.exitCode = BAD_INPUT
   if (commandLine.exitCode && outcome.failure === undefined && plansChange(outcome))
     process.exitCode = CHANGES
-  ci.state(STATE.finished, 'true')
   await flushStreams([stdout, stderr], isCancelled(signal) ? FLUSH_CANCELLED_MS : FLUSH_MS)
   // A socket that is slow to close must not keep the job waiting.
   process.exit()
@@ -190,7 +207,8 @@ const runOperation = async (job: Job, { yes }: CommandLine) => {
   const perform = async (): Promise<void> => {
     const clusterName = source.cluster?.name
     if (isInCi(process.env)) {
-      const inputs = readJobInputs(job)
+      const given = readJobInputs(job)
+      const inputs = needsPullRequestApproval(given) ? await withApprovedDigest(start(given), source) : given
       return performOperation(start(inputs), inputs.desired)
     }
     const parse = (found: Job['source'], keyring?: Keyring) =>

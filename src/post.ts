@@ -1,15 +1,20 @@
-import { githubCi, savedState } from './ci/github.js'
+import { githubCi, inputText, savedState } from './ci/github.js'
 import { STATE } from './ci/port.js'
 import { errorSentence } from './failure.js'
+import { type Notification, notify } from './forge/notify.js'
 import { detectPlace } from './place.js'
+import { makeRedactor } from './report/redact.js'
 import { cleanUpAfterMainStep } from './run/ending/clean-up.js'
+import { jsonFields } from './text.js'
 
 /**
- * Runs the post step, a separate program on GitHub and compatible systems. It cleans up the runner and
- * reports where a killed main step stopped. It reads no input, knows no secret and never fails the job.
+ * Runs the post step, a separate program on GitHub and compatible systems. It cleans up the runner, reports
+ * where a killed main step stopped, and sends the notification that a cancelled or killed main step left.
+ * It reads no input except `github-token`, and never fails the job.
  */
 const post = async (): Promise<void> => {
-  const ci = githubCi((text) => text)
+  const token = inputText('github-token')
+  const ci = githubCi(makeRedactor([token]))
   try {
     await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {
       at: savedState(STATE.at),
@@ -19,6 +24,8 @@ const post = async (): Promise<void> => {
   } catch (error) {
     ci.warning(`Temporary files could not be removed from this machine: ${errorSentence(error)}`)
   }
+  const notification = jsonFields(savedState(STATE.notification)) as Partial<Notification>
+  if (notification.kind) await notify(notification as Notification, { ci, token, env: process.env })
 }
 
 void post()

@@ -85,3 +85,13 @@ it('does not advise a new plan twice', () => {
   const again = planAgain('deploy')
   expect(failedRun('deploy', FIRST_UPDATED, { ...again, kinds: [PLAN_NOT_APPROVED] }).next).toBe(again.next)
 })
+
+it.each<[string, Work, Partial<FailureFacts>]>([
+  ['the digest was refused', {}, { ...planAgain('deploy'), kinds: [PLAN_NOT_APPROVED] }],
+  ['a member was updated', FIRST_UPDATED, RESUME],
+])('expect-plan: pull-request advises a new pull request after %s', (_, work, facts) => {
+  const ending = { failure: new Failure({ what: 'it failed', ...facts }), commandFor: undefined }
+  const { next } = failureFacts(adviseAfterApprovedRun('deploy', work, ending, true).failure)
+  expect(next).toContain('open a pull request')
+  expect(next).not.toContain('plan-digest')
+})

@@ -54,5 +54,7 @@ export const githubCi = (redact: (text: string) => string): Ci => {
 /** Returns a value that the main step saved for the post step; empty if there is none. */
 export const savedState = (name: StateName): string => core.getState(name)
 
+export const inputText = (name: string): string => core.getInput(name)
+
 const truncateAnnotation = (text: string): string =>
   text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`

@@ -10,6 +10,8 @@ export const STATE = {
   at: 'at',
   /** The name prefix of this run's unfinished files in the cache. */
   partial: 'partial',
+  /** The comment or issue that is still to be sent, as JSON. */
+  notification: 'notification',
   /** Set once the outcome is reported. */
   finished: 'finished',
 } as const

@@ -25,6 +25,7 @@ import { checkSnapshotDownload, type WorkspaceEnvironment } from './destinations
 import { reportEmptyItems } from './empty-items.js'
 import { readEtcdUser } from './etcd-login.js'
 import { readEtcdInputs, readPorts, readRelease } from './etcd.js'
+import { readForgeInputs } from './forge.js'
 import { ifComplete, type Form, openForm, rejectInvalidUtf8, rejectMisplacedSecrets } from './form.js'
 import { placeProblem, readLayout, readInputsLeftToCluster, readTlsRequest, givenPlaces } from './layout.js'
 import { listRows } from './list.js'
@@ -41,7 +42,6 @@ import {
   oneOf,
   parseDirectory,
   parseEndpoint,
-  parseSha256,
 } from './parse.js'
 import { refusalOfInputs } from './refusal.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
@@ -262,6 +262,7 @@ export interface Inputs {
 /** The runner's environment variables that affect how inputs are read. */
 export interface RunnerEnvironment extends WorkspaceEnvironment {
   readonly SSH_AUTH_SOCK?: string | undefined
+  readonly GITHUB_ACTIONS?: string | undefined
 }
 
 /** The origin of the inputs, for messages. */
@@ -371,7 +372,7 @@ export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKe
     snapshot: readSnapshotPolicy(form),
     defrag: readDefragPolicy(form, asked),
     ...specific,
-    expectPlan: form.askOr('expect-plan', rejectingFallback(parseSha256), ''),
+    ...readForgeInputs(form, asked, env),
   })
   // This only validates it. `wantsSummary` reads the value, which is needed even if other inputs are invalid.
   form.ask('summary', parseBoolean)

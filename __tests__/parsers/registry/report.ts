@@ -3,6 +3,7 @@ import { Failure } from '../../../src/failure.js'
 import { checkClusters } from '../../../src/fleet/check.js'
 import { makeOverview, overviewPage } from '../../../src/fleet/overview.js'
 import { parseReportSummary } from '../../../src/fleet/reports.js'
+import { parsePlanMarker, planMarker } from '../../../src/forge/plan-comment.js'
 import { parseClustersFile } from '../../../src/inputs/clusters-file.js'
 import { formatDigest, parseDigest } from '../../../src/plan/steps/digest-format.js'
 import { failureDetails } from '../../../src/report/annotations.js'
@@ -71,6 +72,17 @@ const DIGEST_PARTS = {
 const wrap = await wrapperFor({ isTTY: true, columns: 80 }, {})
 
 export const REPORT: readonly Parser[] = [
+  {
+    name: 'parsePlanMarker',
+    read: parsePlanMarker,
+    samples: [
+      `${planMarker('production plan', { commit: 'a'.repeat(40), digest: 'd'.repeat(64) })}\n\n## Plan`,
+    ],
+    invariant: (text) => {
+      const failed = { commit: 'b'.repeat(40), digest: '' }
+      return differs('the marker', parsePlanMarker(planMarker('production plan', failed) + text), failed)
+    },
+  },
   {
     name: 'visible, visibleLine, inert',
     read: (text) => [visible(text), visibleLine(text), inert(text)],

@@ -28,11 +28,14 @@ const planInstead = (operation: Operation, advised: AdvisedRun): AdvisedRun =>
     ? { ...advised, set: { ...advised.set, operation: operationWord({ operation, mode: 'plan' }) } }
     : advised
 
+const NEW_PULL_REQUEST =
+  'open a pull request that edits the cluster file, wait for its plan comment, have a second person approve it, and merge it'
+
 /** Adds to the advice of a failure that the next run needs a new digest. */
-const withNewPlanAdvised = (operation: Operation, error: unknown): unknown => {
+const withNewPlanAdvised = (operation: Operation, error: unknown, how: string): unknown => {
   if (!(error instanceof Failure) || error.facts.kinds?.includes(PLAN_NOT_APPROVED)) return error
   const { next, nextRun = {}, advice } = error.facts
-  const replan = `this run has changed the cluster, so the next one needs a new expect-plan: ${planAgain(operation).next}`
+  const replan = `this run has changed the cluster, so the next one needs a new expect-plan: ${how}`
   return error.withFacts({
     next: next === undefined ? replan : `${next}; ${replan}`,
     nextRun,
@@ -50,11 +53,16 @@ export const adviseAfterApprovedRun = (
   operation: Operation,
   progress: Pick<Progress, 'begunStages' | 'roll'>,
   { failure, commandFor }: Ending,
-): Ending =>
-  failure !== undefined && isApprovalSpent(operation, progress)
-    ? {
-        failure: withNewPlanAdvised(operation, failure),
-        // The problems that a failure lists have their own commands.
-        commandFor: commandFor && ((advised) => commandFor(planInstead(operation, advised))),
-      }
-    : { failure, commandFor }
+  isFromPullRequest = false,
+): Ending => {
+  // With `expect-plan: pull-request`, the user has no digest to give.
+  if (isFromPullRequest && failure instanceof Failure && failure.facts.kinds?.includes(PLAN_NOT_APPROVED))
+    return { failure: failure.withFacts({ next: NEW_PULL_REQUEST }), commandFor }
+  if (failure === undefined || !isApprovalSpent(operation, progress)) return { failure, commandFor }
+  const how = isFromPullRequest ? NEW_PULL_REQUEST : planAgain(operation).next
+  return {
+    failure: withNewPlanAdvised(operation, failure, how),
+    // The problems that a failure lists have their own commands.
+    commandFor: commandFor && ((advised) => commandFor(planInstead(operation, advised))),
+  }
+}

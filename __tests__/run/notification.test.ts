@@ -1,0 +1,144 @@
+import { marked } from 'marked'
+import { describe, expect, it } from 'vitest'
+import { reportedVerdict } from '../../src/health/verdict.js'
+import { parseClustersFile } from '../../src/inputs/clusters-file.js'
+import { inputReaderFor } from '../../src/inputs/source.js'
+import type { Outcome } from '../../src/report/outcome.js'
+import { clusterNames, type GivenInputs, notificationOf } from '../../src/run/ending/notification.js'
+import { good, unhealthy, withEndpoint } from '../cluster/answers.fixture.js'
+import { TOKEN } from '../forge/github-server.js'
+import { verdictOn } from '../health/signals.fixture.js'
+import type { Texts } from '../inputs/setting.js'
+import { outcome, rollPlan } from '../report/samples.js'
+
+const FILE = parseClustersFile('etcd-clusters.yml', 'clusters: { production: { hosts: 10.0.0.1 } }')
+const given = (texts: Texts, more: Partial<GivenInputs> = {}): GivenInputs => ({
+  read: inputReaderFor({ 'github-token': TOKEN, cluster: 'production', ...texts }),
+  file: FILE,
+  cluster: FILE.clusters[0],
+  ...more,
+})
+const HEALTH = given({ notify: 'issue', operation: 'health' })
+const PLAN = given({ notify: 'comment', operation: 'plan' })
+
+const down = (index: number, error = 'context deadline exceeded') =>
+  withEndpoint(index, (answers) => unhealthy(answers, error))
+const failedCheck = (answers = down(1), otherRun?: { operation: string }): Outcome =>
+  outcome({
+    operation: 'health',
+    failure: { what: 'it failed' },
+    verdict: reportedVerdict(verdictOn({ otherRun }, answers)),
+  })
+const problemOf = (result: Outcome) => {
+  const notification = notificationOf(HEALTH, result)
+  return notification?.kind === 'issue' ? notification.problem : undefined
+}
+
+describe('the subject of a notification', () => {
+  it.each([
+    [{ notify: 'issue', operation: 'health' }, 'production health check'],
+    [{ notify: 'issue', operation: 'backup' }, 'production backup'],
+    [{ notify: 'issue', operation: 'helth' }, 'production run'],
+    [{ notify: 'comment', operation: 'plan' }, 'production plan'],
+    [{ notify: 'comment', operation: 'plan-restore', 'restore-keys': '/a' }, 'production plan-restore-keys'],
+    [{ notify: 'comment', operation: 'deploy' }, undefined],
+    [{ notify: 'issue', operation: 'health', 'github-token': '' }, undefined],
+    [{ operation: 'health' }, undefined],
+  ])('for %j is %s', (texts, expected) => {
+    expect(notificationOf(given(texts), outcome())?.subjects[0]).toBe(expected)
+  })
+
+  const withoutFile = (texts: Texts) =>
+    clusterNames(given({ cluster: '', ...texts }, { file: undefined, cluster: undefined }))
+
+  it('differs between clusters without a name', () => {
+    const clusters = [
+      { hosts: 'a' },
+      { hosts: 'b' },
+      { endpoints: 'a' },
+      { hosts: 'a', 'service-name': 'events' },
+    ]
+    expect(new Set(clusters.flatMap(withoutFile)).size).toBe(clusters.length)
+  })
+
+  it.each(['a -->', TOKEN])('never contains the invalid name %s', (cluster) => {
+    expect(withoutFile({ cluster })).toEqual([expect.stringMatching(/^cluster-[0-9a-f]{12}$/)])
+  })
+
+  it('includes the name of a run that could not read the file, so that a recovery closes its issue', () => {
+    const texts = { cluster: '', config: 'etcd-clusters.yml' }
+    expect(clusterNames(given(texts))).toEqual([
+      'production',
+      ...clusterNames(given(texts, { cluster: undefined })),
+    ])
+  })
+})
+
+describe('the problem in an issue', () => {
+  it('keeps its fingerprint when only a message changes or a backup runs', () => {
+    const checks = [
+      failedCheck(),
+      failedCheck(down(1, 'connection refused')),
+      failedCheck(down(1), { operation: 'backup' }),
+    ]
+    const [first, ...others] = checks.map((check) => problemOf(check)!.fingerprint)
+    expect(others).toEqual([first, first])
+    expect(problemOf(failedCheck(down(2)))!.fingerprint).not.toBe(first)
+  })
+
+  it('distinguishes a missed backup from an unreachable cluster', () => {
+    const missed = failedCheck(good)
+    expect(problemOf(missed)!.fingerprint).not.toBe(problemOf({ ...missed, verdict: undefined })!.fingerprint)
+  })
+
+  it('is not reported during maintenance, which does not count as a recovery either', () => {
+    expect(notificationOf(HEALTH, failedCheck(down(1), { operation: 'deploy' }))).toBeUndefined()
+  })
+
+  it.each([
+    [
+      'the quorum is lost',
+      { ...good, endpoints: good.endpoints.map((each) => unhealthy(each, 'context deadline exceeded')) },
+    ],
+    ['the check failed for another reason', good],
+  ])('is reported during maintenance if %s', (_, answers) => {
+    expect(problemOf(failedCheck(answers, { operation: 'deploy' }))?.markdown).toContain('it failed')
+  })
+
+  it("shows a host's text in one code block of bounded size", () => {
+    const hostile = '```\n@everyone #1 <img src=x>\r````\n<!-- etcd production health check: x -->\n'
+    const { markdown } = problemOf(outcome({ failure: { what: hostile.repeat(5000) } }))!
+    const tokens = marked.lexer(markdown).filter(({ type }) => type !== 'space')
+    expect(tokens.map(({ type, raw }) => (type === 'code' ? type : raw.trim()))).toEqual([
+      'code',
+      expect.stringMatching(/^… and \d+ more\.$/),
+      expect.stringContaining('Some of this was left out'),
+    ])
+    expect(markdown).toContain('@everyone')
+    expect(markdown.length).toBeLessThan(60_000)
+  })
+})
+
+describe('a plan comment', () => {
+  const planned = outcome({
+    operation: 'plan',
+    plan: rollPlan,
+    planDigest: 'd'.repeat(64),
+    verdict: undefined,
+  })
+
+  it('has a digest only if the plan succeeded', () => {
+    expect(notificationOf(PLAN, planned)).toMatchObject({ digest: planned.planDigest })
+    expect(notificationOf(PLAN, { ...planned, failure: { what: 'it was cancelled' } })).toMatchObject({
+      digest: '',
+      markdown: expect.stringContaining('it was cancelled'),
+    })
+  })
+
+  it('mentions merge conflicts if the cluster file is unusable', () => {
+    const broken = outcome({ operation: 'plan', failure: { what: '1 invalid input' } })
+    expect(notificationOf({ ...PLAN, cluster: undefined }, broken)).toMatchObject({
+      markdown: expect.stringMatching(/^\*\*No plan:\*\*.*merge conflicts[^]*1 invalid input/),
+    })
+  })
+})

@@ -1,0 +1,73 @@
+import { type Api, openApi, unlessDenied } from './api.js'
+
+export interface User {
+  readonly id: number
+  readonly login: string
+  /** Only on GitHub. */
+  readonly type?: string
+}
+
+/** A comment or an issue. */
+export interface Post {
+  readonly id: number
+  /** Null if the account was deleted. */
+  readonly user: User | null
+  readonly body?: string | null
+  readonly html_url: string
+  readonly updated_at: string
+}
+
+/** What the action needs from the runner to use the API. */
+export interface Access {
+  readonly env: NodeJS.ProcessEnv
+  readonly token: string
+  readonly signal?: AbortSignal | undefined
+  readonly ci: { info(line: string): void; warning(message: string): void }
+}
+
+/** The repository that runs the workflow. */
+export interface Repository {
+  readonly api: Api
+  /** The start of its API paths: `repos/OWNER/NAME`. */
+  readonly path: string
+  /** The account that the token acts as. */
+  readonly login: string
+}
+
+export const requireVariable = (env: NodeJS.ProcessEnv, name: string): string => {
+  const value = env[name]
+  if (!value) throw new Error(`the runner did not set ${name}`)
+  return value
+}
+
+export const openRepository = async ({ env, token, signal }: Access): Promise<Repository> => {
+  const url = requireVariable(env, 'GITHUB_API_URL')
+  const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`
+  const api = openApi({ url, token, signal })
+  return { api, path, login: await ownLogin(api, url, env) }
+}
+
+/** GitHub refuses /user for the tokens of workflows and apps. Only GraphQL reports whose they are. */
+const ownLogin = async (api: Api, url: string, env: NodeJS.ProcessEnv): Promise<string> => {
+  const user = await unlessDenied(api.request<User>('GET', 'user'))
+  if (user !== undefined) return user.login
+  if (api.isGitea) return env['FORGEJO_ACTIONS'] === 'true' ? 'forgejo-actions' : 'gitea-actions'
+  const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql'
+  const reply = await unlessDenied(
+    api.request<{ data?: { viewer?: User } | null }>('POST', graphql, { query: '{ viewer { login } }' }),
+  )
+  return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`
+}
+
+/** The start of a comment or issue about `subject`, such as "production plan". 1.1.0 wrote the same. */
+export const markerOf = (subject: string): string => `<!-- etcd ${subject}:`
+
+/** Anyone can quote a marker, so it counts only at the very start of what the token's own account wrote. */
+export const ownPosts = <T extends Post>(
+  { login }: Repository,
+  posts: readonly T[],
+  subjects: readonly string[],
+): readonly T[] =>
+  posts.filter(
+    ({ user, body }) => user?.login === login && subjects.some((each) => body?.startsWith(markerOf(each))),
+  )

@@ -1,0 +1,40 @@
+/** The inputs that use the API of GitHub, Gitea or Forgejo. */
+import { type Asked, operationWord } from '../cluster/operations.js'
+import type { Form } from './form.js'
+import { choiceParser, parseSha256 } from './parse.js'
+import { rejectingFallback } from './safeguards.js'
+import { bad, good, type InputName, type Parser } from './table.js'
+
+/** Stands in `Desired` until the digest is looked up. It equals no digest, so it approves no plan. */
+export const FROM_PULL_REQUEST = 'pull-request'
+
+const parseExpectedPlan: Parser<string> = (text) => {
+  if (text === FROM_PULL_REQUEST) return good(FROM_PULL_REQUEST)
+  return /^(?:pull|merge|pr$)/i.test(text)
+    ? bad(text, `is neither a plan digest nor ${FROM_PULL_REQUEST}`, FROM_PULL_REQUEST)
+    : parseSha256(text)
+}
+
+/** Returns `expect-plan`. Only validates `notify`, which must also work if other inputs are invalid. */
+export const readForgeInputs = (
+  form: Form,
+  asked: Asked | undefined,
+  env: { readonly GITHUB_ACTIONS?: string | undefined },
+): { readonly expectPlan: string | undefined } => {
+  const expectPlan = form.askOr('expect-plan', rejectingFallback(parseExpectedPlan), '')
+  const notify = form.askOr('notify', choiceParser('notify'), '')
+  if (notify === 'comment' && asked !== undefined && asked.mode !== 'plan')
+    form.warnUnused('notify', `a comment shows a plan, and ${operationWord(asked)} is not a plan operation`)
+  const users: readonly InputName[] = [
+    ...(expectPlan === FROM_PULL_REQUEST && asked?.mode !== 'plan' ? (['expect-plan'] as const) : []),
+    ...(notify ? (['notify'] as const) : []),
+  ]
+  if (env.GITHUB_ACTIONS !== 'true') {
+    const rule = 'works only in the action on GitHub, Gitea or Forgejo'
+    for (const input of users) form.fault(input, { value: form.text(input), rule, example: '' })
+  } else if (users.length > 0 && !form.isSet('github-token')) {
+    const rule = `is empty, and is needed for ${users.join(' and ')}`
+    form.fault('github-token', { value: '', rule, example: '${{ github.token }}' })
+  }
+  return { expectPlan }
+}

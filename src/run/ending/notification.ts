@@ -1,0 +1,118 @@
+/** Turns the outcome of a run into the comment or issue that `notify` asks for. */
+import { createHash } from 'node:crypto'
+import { isOperationWord, isPlanOnly, operationAndMode, operationWord } from '../../cluster/operations.js'
+import type { Notification } from '../../forge/notify.js'
+import { hasQuorum } from '../../health/quorum.js'
+import { isOnlyMaintenance } from '../../health/rules/maintenance.js'
+import { looksSecret } from '../../inputs/looks-secret.js'
+import type { Source } from '../../inputs/source.js'
+import { CLUSTER_NAME } from '../../inputs/table.js'
+import { codeBlock, layOut } from '../../report/markdown.js'
+import type { Outcome } from '../../report/outcome.js'
+import { renderOutputs } from '../../report/outputs.js'
+import { visible } from '../../text.js'
+
+/** The inputs, which need not be valid. */
+export type GivenInputs = Pick<Source, 'read' | 'cluster' | 'file'>
+
+/** GitHub accepts 65,536 characters, and `layOut` gives a block half of this limit. */
+const MAX_ISSUE_BYTES = 60_000
+
+const fingerprint = (value: unknown): string =>
+  createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12)
+
+/**
+ * Returns the cluster's name. A cluster without one is identified by its inputs. If only `config` is set, a
+ * broken file hides the name, so the second entry finds what such a run has posted.
+ */
+export const clusterNames = ({ read, cluster, file }: GivenInputs): readonly [string, ...string[]] => {
+  const given = read('cluster')
+  if (CLUSTER_NAME.test(given) && (cluster || !looksSecret(given))) return [given]
+  const inputs = file
+    ? (['config'] as const)
+    : (['hosts', 'endpoints', 'service-name', 'client-port'] as const)
+  const derived = `cluster-${fingerprint(inputs.map(read))}`
+  return cluster ? [cluster.name, derived] : [derived]
+}
+
+/** Returns undefined if `notify` does not apply to this run. */
+const describeTarget = (inputs: GivenInputs) => {
+  const { read } = inputs
+  const [kind, given] = [read('notify'), read('operation')]
+  const word = isOperationWord(given)
+    ? operationWord(operationAndMode(given, read('restore-keys') !== ''))
+    : ''
+  const isComment = kind === 'comment' && (word === '' || isPlanOnly(word))
+  if (read('github-token') === '' || (kind !== 'issue' && !isComment)) return undefined
+  const activity = word === 'health' ? 'health check' : word || (isComment ? 'plan' : 'run')
+  const [cluster, ...others] = clusterNames(inputs)
+  const subjects = [`${cluster} ${activity}`, ...others.map((name) => `${name} ${activity}`)] as const
+  return { isComment, about: { cluster, subjects } }
+}
+
+/** Returns what the post step reports if the main step is killed before it has an outcome. */
+export const notificationIfKilled = (inputs: GivenInputs): Notification | undefined => {
+  const target = describeTarget(inputs)
+  if (target === undefined) return undefined
+  const why = 'run was cancelled, timed out or crashed before it had a result.'
+  return target.isComment
+    ? { kind: 'comment', ...target.about, digest: '', markdown: `**No plan:** the ${why}` }
+    : { kind: 'issue', ...target.about, problem: { fingerprint: 'unfinished', markdown: `The ${why}` } }
+}
+
+/** `outcome` must be redacted already. Returns undefined if there is nothing to report. */
+export const notificationOf = (inputs: GivenInputs, outcome: Outcome): Notification | undefined => {
+  const target = describeTarget(inputs)
+  if (target === undefined) return undefined
+  const { about } = target
+  const { failure, planDigest } = outcome
+  if (target.isComment) {
+    const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : ''
+    const markdown =
+      hint + visible(renderOutputs({ ...outcome, operation: planWord(outcome) })['plan-markdown'])
+    return { kind: 'comment', ...about, digest: (failure === undefined && planDigest) || '', markdown }
+  }
+  if (failure === undefined) return { kind: 'issue', ...about }
+  // Maintenance is no recovery either, so an open issue stays open.
+  if (isPlannedOutage(outcome)) return undefined
+  return { kind: 'issue', ...about, problem: describeProblem(outcome) }
+}
+
+/** A run that failed without an error finding has another cause, such as a missed backup. */
+const isPlannedOutage = ({ verdict, cancelled }: Outcome): boolean =>
+  verdict !== undefined &&
+  !cancelled &&
+  verdict.findings.some(({ severity }) => severity === 'error') &&
+  isOnlyMaintenance(verdict) &&
+  hasQuorum(verdict)
+
+const UNREADABLE_FILE =
+  '**No plan:** the cluster file is missing or invalid. If the pull request has merge conflicts, resolve them.\n\n'
+
+/** The outcome of an invalid `operation` has the default one, which has no plan to show. */
+const planWord = ({ operation }: Outcome): Outcome['operation'] =>
+  isPlanOnly(operation) ? operation : 'plan'
+
+type ListedFinding = Readonly<Record<'severity' | 'kind' | 'member' | 'message', string>>
+
+const describeProblem = (outcome: Outcome) => {
+  const outputs = renderOutputs(outcome)
+  const findings = JSON.parse(outputs.findings) as readonly ListedFinding[]
+  const labelOf = ({ severity, kind, member }: ListedFinding): string =>
+    `${severity} ${kind} ${member}`.trim()
+  // Messages contain measurements, and other runs come and go, so neither is compared.
+  const labels = [...new Set(findings.filter(({ kind }) => kind !== 'maintenance').map(labelOf))].sort()
+  const text = [outputs.failure, ...findings.map((finding) => `${labelOf(finding)}: ${finding.message}`)]
+  return {
+    // Without findings, the cluster ID distinguishes a missed backup from an unreachable cluster.
+    fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
+    // In a code block, text from hosts cannot mention anyone or add Markdown.
+    markdown: layOut(
+      [codeBlock('text', visible(text.join('\n\n')).split('\n').flatMap(fold))],
+      MAX_ISSUE_BYTES,
+    ),
+  }
+}
+
+/** Code blocks do not wrap. */
+const fold = (line: string): readonly string[] => line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']
