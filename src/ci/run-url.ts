@@ -1,10 +1,12 @@
+import { withoutTail } from '../text.js'
+
 /** Returns the page of a run on GitHub, Gitea or Forgejo, or an empty string if a variable is missing. */
 export const githubRunUrl = (env: NodeJS.ProcessEnv, giteaVersion?: string): string => {
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env
   if (!server || !repository || !id) return ''
   const run = runInUrl(env, giteaVersion)
   // The list of runs is better than a link that may open another run.
-  return `${server}/${repository}/actions${run ? `/runs/${run}` : ''}`
+  return `${withoutTail(server, /\//)}/${repository}/actions${run ? `/runs/${run}` : ''}`
 }
 
 /** Forgejo numbers runs per repository. So did Gitea before 1.26 (go-gitea/gitea pull request 36842). */
