@@ -20,12 +20,7 @@ import { abortedRunFailure, isCancelled, watchSignals } from './run/ending/cance
 import { removeStaleRunnerFiles } from './run/ending/clean-up.js'
 import { publishOutcome, limitAnnotations } from './run/ending/finish.js'
 import { adviseAfterApprovedRun } from './run/ending/spent-approval.js'
-import {
-  needsPullRequestApproval,
-  prepareNotification,
-  sendNotification,
-  withApprovedDigest,
-} from './run/forge.js'
+import { prepareNotification, sendNotification, withApprovedDigest } from './run/forge.js'
 import { performOperation } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
@@ -208,7 +203,10 @@ const runOperation = async (job: Job, { yes }: CommandLine) => {
     const clusterName = source.cluster?.name
     if (isInCi(process.env)) {
       const given = readJobInputs(job)
-      const inputs = needsPullRequestApproval(given) ? await withApprovedDigest(start(given), source) : given
+      const inputs =
+        given.desired.expectPlan === FROM_PULL_REQUEST
+          ? await withApprovedDigest(start(given), source)
+          : given
       return performOperation(start(inputs), inputs.desired)
     }
     const parse = (found: Job['source'], keyring?: Keyring) =>

@@ -23,6 +23,10 @@ describe('notify and expect-plan: pull-request', () => {
     ])
   })
 
+  it.each(['plan', 'health'])('need no approval for %s, which changes nothing', (operation) => {
+    expect(readWith({ ...deploy, operation, 'expect-plan': 'pull-request' }).desired.expectPlan).toBe('')
+  })
+
   it('suggest the right spelling', () => {
     expect(problemsIn({ ...deploy, notify: 'issues', 'expect-plan': 'pull_request' }, ON_GITHUB)).toEqual([
       'expect-plan "pull_request" is neither a plan digest nor pull-request (example: pull-request)',

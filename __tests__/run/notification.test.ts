@@ -135,6 +135,13 @@ describe('a plan comment', () => {
     })
   })
 
+  it("fits GitHub's size limit if hosts send control characters", () => {
+    const warnings = Array.from({ length: 200 }, (_, index) => `${index} ${'\u001b'.repeat(1000)}`)
+    const { markdown } = notificationOf(PLAN, { ...planned, warnings }) as { markdown: string }
+    expect(markdown).toContain('{U+001B}')
+    expect(markdown.length).toBeLessThan(65_000)
+  })
+
   it('mentions merge conflicts if the cluster file is unusable', () => {
     const broken = outcome({ operation: 'plan', failure: { what: '1 invalid input' } })
     expect(notificationOf({ ...PLAN, cluster: undefined }, broken)).toMatchObject({

@@ -7,7 +7,12 @@ import { BOT, deny, TOKEN } from '../forge/github-server.js'
 import { DIGEST, EARLIER, HEAD, PULL, releasedComment, startJob } from '../forge/job.fixture.js'
 import { deploy } from '../inputs/setting.js'
 
-const UNREACHABLE = { ...deploy, 'github-token': TOKEN, 'ssh-proxy-command': 'false %h', 'health-timeout': '1s' }
+const UNREACHABLE = {
+  ...deploy,
+  'github-token': TOKEN,
+  'ssh-proxy-command': 'false %h',
+  'health-timeout': '1s',
+}
 const ALERT = { ...UNREACHABLE, operation: 'health', notify: 'issue' }
 
 const shown = ({ log, post, summary, outputs, report }: RunResult): string =>
@@ -16,7 +21,10 @@ const shown = ({ log, post, summary, outputs, report }: RunResult): string =>
 /** Starts a run that waits for its connection. `saw` returns the environment of its proxy command. */
 const startHanging = async (inputs: Record<string, string>, env: Record<string, string>, folder: string) => {
   const file = join(folder, 'environment')
-  const started = await start({ ...inputs, 'ssh-proxy-command': `env >>${file}; cat >/dev/null; : %h` }, { env })
+  const started = await start(
+    { ...inputs, 'ssh-proxy-command': `env >>${file}; cat >/dev/null; : %h` },
+    { env },
+  )
   const saw = (): string => readFileSync(file, 'utf8')
   await vi.waitFor(() => expect(saw()).toContain('PATH='), { timeout: 40_000 })
   return { started, saw }

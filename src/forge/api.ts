@@ -182,7 +182,11 @@ export const explainApiError = (error: unknown, permissions: string): { why: str
   if (error.status === 401) return { why, next: 'check that github-token is valid for this server' }
   if (error.status === 410) return { why, next: "enable issues in the repository's settings" }
   if (error.isDenied) return { why, next: `add ${permissions} to the job's permissions` }
-  return error.status === 0 || error.retryAfterMs === undefined
-    ? { why, next: 'check that the runner reaches GITHUB_API_URL; a proxy is taken from HTTPS_PROXY' }
-    : { why, next: 'run the workflow again later' }
+  if (error.status < 400)
+    return { why, next: 'check that the runner reaches GITHUB_API_URL; a proxy is taken from HTTPS_PROXY' }
+  const isTemporary = error.retryAfterMs !== undefined
+  return {
+    why,
+    next: isTemporary ? 'run the workflow again later' : 'fix the problem that the server reports',
+  }
 }

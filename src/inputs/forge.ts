@@ -1,5 +1,5 @@
 /** The inputs that use the API of GitHub, Gitea or Forgejo. */
-import { type Asked, operationWord } from '../cluster/operations.js'
+import { type Asked, OPERATIONS, operationWord } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { choiceParser, parseSha256 } from './parse.js'
 import { rejectingFallback } from './safeguards.js'
@@ -21,12 +21,14 @@ export const readForgeInputs = (
   asked: Asked | undefined,
   env: { readonly GITHUB_ACTIONS?: string | undefined },
 ): { readonly expectPlan: string | undefined } => {
-  const expectPlan = form.askOr('expect-plan', rejectingFallback(parseExpectedPlan), '')
+  const given = form.askOr('expect-plan', rejectingFallback(parseExpectedPlan), '')
+  const changesNothing = asked !== undefined && (asked.mode === 'plan' || !OPERATIONS[asked.operation].locks)
+  const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given
   const notify = form.askOr('notify', choiceParser('notify'), '')
   if (notify === 'comment' && asked !== undefined && asked.mode !== 'plan')
     form.warnUnused('notify', `a comment shows a plan, and ${operationWord(asked)} is not a plan operation`)
   const users: readonly InputName[] = [
-    ...(expectPlan === FROM_PULL_REQUEST && asked?.mode !== 'plan' ? (['expect-plan'] as const) : []),
+    ...(expectPlan === FROM_PULL_REQUEST ? (['expect-plan'] as const) : []),
     ...(notify ? (['notify'] as const) : []),
   ]
   if (env.GITHUB_ACTIONS !== 'true') {

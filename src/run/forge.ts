@@ -1,15 +1,15 @@
 /** Connects a run to `notify` and `expect-plan: pull-request`. Without those, no API code is loaded. */
 import { type Ci, STATE } from '../ci/port.js'
 import { operationWord } from '../cluster/operations.js'
-import { Failure } from '../failure.js'
+import { errorSentence, Failure } from '../failure.js'
 import type { Access } from '../forge/repository.js'
-import { FROM_PULL_REQUEST } from '../inputs/forge.js'
 import type { Inputs } from '../inputs/read.js'
 import { describeStateBeforeStep, PLAN_NOT_APPROVED } from '../plan/blocked.js'
 import type { Outcome } from '../report/outcome.js'
 import {
   clusterNames,
   type GivenInputs,
+  isPlannedOutage,
   notificationIfKilled,
   notificationOf,
 } from './ending/notification.js'
@@ -28,7 +28,7 @@ export const prepareNotification = (ci: Ci, inputs: GivenInputs): void => {
   if (notification) ci.state(STATE.notification, JSON.stringify(notification))
 }
 
-/** After a cancel, the runner kills this step within seconds, whereas the post step has minutes. */
+/** Never rejects, because a notification must not change the result of the run. */
 export const sendNotification = async (
   ci: Ci,
   inputs: GivenInputs,
@@ -36,21 +36,19 @@ export const sendNotification = async (
   cancel: AbortSignal,
 ): Promise<void> => {
   if (inputs.read('notify') === '') return
-  const notification = notificationOf(inputs, outcome)
-  if (notification) {
-    ci.state(STATE.notification, JSON.stringify(notification))
-    if (cancel.aborted) return
+  try {
+    const notification = notificationOf(inputs, outcome)
+    ci.state(STATE.notification, JSON.stringify(notification ?? {}))
+    if (notification === undefined && isPlannedOutage(outcome))
+      ci.info('No issue was opened, because maintenance is in progress and the cluster has a quorum.')
+    // After a cancel, the runner kills this step within seconds, whereas the post step has minutes.
+    if (notification === undefined || cancel.aborted) return
     const { notify } = await import(/* webpackChunkName: "forge" */ '../forge/notify.js')
-    if (!(await notify(notification, accessFor(ci, inputs, cancel)))) return
-  } else if (outcome.verdict && inputs.read('notify') === 'issue')
-    ci.info(
-      'No issue was opened or updated, because maintenance is in progress and the cluster has a quorum.',
-    )
-  ci.state(STATE.notification, '{}')
+    if (await notify(notification, accessFor(ci, inputs, cancel))) ci.state(STATE.notification, '{}')
+  } catch (error) {
+    ci.warning(`The notification could not be sent: ${errorSentence(error)}`)
+  }
 }
-
-export const needsPullRequestApproval = ({ desired }: Inputs): boolean =>
-  desired.expectPlan === FROM_PULL_REQUEST && desired.mode !== 'plan'
 
 /** Returns the inputs with the approved digest in `expect-plan`. Rejects if the approval is not verified. */
 export const withApprovedDigest = async (

@@ -10,6 +10,7 @@ import { CLUSTER_NAME } from '../../inputs/table.js'
 import { codeBlock, layOut } from '../../report/markdown.js'
 import type { Outcome } from '../../report/outcome.js'
 import { renderOutputs } from '../../report/outputs.js'
+import { redactAll } from '../../report/redact.js'
 import { visible } from '../../text.js'
 
 /** The inputs, which need not be valid. */
@@ -68,8 +69,12 @@ export const notificationOf = (inputs: GivenInputs, outcome: Outcome): Notificat
   const { failure, planDigest } = outcome
   if (target.isComment) {
     const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : ''
-    const markdown =
-      hint + visible(renderOutputs({ ...outcome, operation: planWord(outcome) })['plan-markdown'])
+    // Labels for control characters take space, so they must be in place before the plan is shortened.
+    const shown = redactAll(
+      { ...outcome, operation: planWord(outcome) },
+      { redact: visible, redactName: visible },
+    )
+    const markdown = hint + renderOutputs(shown)['plan-markdown']
     return { kind: 'comment', ...about, digest: (failure === undefined && planDigest) || '', markdown }
   }
   if (failure === undefined) return { kind: 'issue', ...about }
@@ -79,7 +84,7 @@ export const notificationOf = (inputs: GivenInputs, outcome: Outcome): Notificat
 }
 
 /** A run that failed without an error finding has another cause, such as a missed backup. */
-const isPlannedOutage = ({ verdict, cancelled }: Outcome): boolean =>
+export const isPlannedOutage = ({ verdict, cancelled }: Outcome): boolean =>
   verdict !== undefined &&
   !cancelled &&
   verdict.findings.some(({ severity }) => severity === 'error') &&
