@@ -8,6 +8,7 @@ export const SHARDS = [
   'compat',
   'data',
   'fleet',
+  'gitea',
   'health',
   'hosts',
   'kinds',
@@ -55,6 +56,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   ],
   [/^src\/(fleet\/|terminal\/|.*clusters-file)|^(\.github\/workflows|docs\/examples)\/fleet\.yml/, ['fleet']],
   [/^src\/runner\//, ['access']],
+  [/^src\/(forge\/|.*(forge|notification|run-url)\.ts)/, ['gitea']],
   [/^src\/host\/sh\/(data|etcdctl|install|restore|roll|service|snapshots)\//, ['power']],
 
   [/^lab\/(kinds\/|lib\/virtual)/, ['kinds']],
