@@ -40,7 +40,10 @@ export const withLatency = (
   return { ...health, latencyMs, latencyMethod: checkedBy, slowestReadMs: latencyMs, ...timed }
 }
 
-/** Returns the latency for the outputs. A member that could not be asked has the timeout of a query. */
+/** The exported latency of a member that could not be asked: the timeout of a query. */
+export const UNASKED_LATENCY_MS = COMMAND_TIMEOUT_MS
+
+/** Returns the latency for the outputs. */
 export const exportedLatency = ({
   healthy,
   tookMs,
@@ -49,4 +52,4 @@ export const exportedLatency = ({
 }: EndpointHealth): Pick<EndpointHealth, 'latencyMs' | 'latencyMethod'> =>
   healthy || latencyMs !== undefined
     ? { latencyMs, latencyMethod }
-    : { latencyMs: COMMAND_TIMEOUT_MS, latencyMethod: 'timeout' }
+    : { latencyMs: UNASKED_LATENCY_MS, latencyMethod: 'timeout' }

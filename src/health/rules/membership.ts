@@ -26,7 +26,7 @@ export const MEMBERSHIP = clusterRule({
       ? knownSignal(input)
       : (gapIfSilent(input) ?? (input.ports ? knownSignal(input) : expectedGap('no member returns it'))),
   evaluate: ({ answers, ports = [], expected, members }) => {
-    // A learner answers its status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
+    // A learner has a status, but rejects linearizable reads (etcd server/etcdserver/api/v3rpc/util.go).
     const learners = members.filter(({ health }) => health.isLearner).map(({ name }) => name)
     const errors = clusterErrors(
       'members',

@@ -1,6 +1,7 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
+import { partsOf } from '../../cluster/member-sentence.js'
 import type { Discovery, MemberPems } from '../../cluster/places.js'
 import { waitsForHook } from '../../cluster/roll/turn.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
@@ -22,6 +23,7 @@ import { type InspectedHost, inspectMemberHost } from '../../observe/health/host
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
 import { riskWarnings } from '../../plan/warnings/risks.js'
 import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weak-settings.js'
+import { locksOf } from '../locate/sites.js'
 import type { Run } from '../run.js'
 
 export interface Running {
@@ -63,7 +65,7 @@ const runningWarnings = (
     ...(!host.lockHolder && host.turns.some(waitsForHook) ? [MAY_BE_DRAINED] : []),
   ]
   const risks = riskWarnings(desired, { ...host, config }, !isOurs)
-  return [...risks.map((text) => text.replace(`${host.member}: `, '')), ...weaknesses]
+  return [...risks.map((text) => partsOf(text).text), ...weaknesses]
 }
 
 const MAY_BE_DRAINED =
@@ -77,9 +79,9 @@ const hostGaps = (gap: Gap): MemberSignals => ({ certificates: gap, settingRisks
 /** The signals of a member in a mode that does not read hosts. */
 export const withoutHostSignals = (reason: string): MemberSignals => hostGaps(expectedGap(reason))
 
-const filesOfOtherRuns = (desired: Desired, { discovery, layout }: Site): RunFiles => ({
-  lock: lockFilePath(discovery?.serviceName ?? desired.layout.serviceName),
-  turn: turnMarkerPath(layout.serviceName, {}),
+const filesOfOtherRuns = (desired: Desired, site: Site): RunFiles => ({
+  lock: lockFilePath(locksOf({ desired, sites: [site] })[0]!.serviceName),
+  turn: turnMarkerPath(site.layout.serviceName, {}),
 })
 
 /** Reads the signals that need root on a member's host. Never rejects. */

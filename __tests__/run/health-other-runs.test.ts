@@ -1,0 +1,44 @@
+import { expect, it } from 'vitest'
+import type { RunLock } from '../../src/host/lock.js'
+import { inspectRunningMembers } from '../../src/run/health/running-members.js'
+import { makeSite } from '../../src/run/locate/sites.js'
+import type { Command, HostSession } from '../../src/ssh/port.js'
+import { healthRun } from './health-run.fixture.js'
+
+const LOCKED = `locked\t${btoa('{"operation":"reboot"}')}`
+const turnWith = (hooks: string): string => `turn\tturn\t${btoa(JSON.stringify({ act: 'roll', hooks }))}`
+
+/** Inspects one host, whose script prints `rows`. */
+const inspect = async (rows: readonly string[], run = healthRun({ hosts: '10.0.0.1' })) => {
+  const commands: Command[] = []
+  const session = {
+    member: 'etcd-10.0.0.1',
+    run: async (command: Command) => (
+      commands.push(command),
+      { code: 0, stdout: rows.join('\n'), stderr: '' }
+    ),
+  } as unknown as HostSession
+  const { members, otherRun } = await inspectRunningMembers(run, [makeSite(session, run.inputs.desired)])
+  const risks = members[0]!.settingRisks
+  return { commands, otherRun, isDrained: risks?.ok === true && risks.value.join().includes('drained') }
+}
+
+it('health reads the lock with the one command that inspects a host', async () => {
+  const { commands, otherRun } = await inspect([LOCKED])
+  expect(commands).toMatchObject([{ args: expect.arrayContaining(['/run/etcd-deploy/etcd.lock']) }])
+  expect(otherRun).toEqual({ operation: 'reboot' })
+})
+
+it('a run that holds the lock does not take itself for another run', async () => {
+  const run = healthRun({ hosts: '10.0.0.1' })
+  run.locks.add({} as RunLock)
+  expect((await inspect([], run)).commands[0]!.args).not.toContain('/run/etcd-deploy/etcd.lock')
+})
+
+it.each([
+  ['warns of a member whose before-member ran without after-member', [turnWith('both')], true],
+  ['does not warn of a member that no hook has drained', [turnWith('after')], false],
+  ['does not warn of a drained member while a run is working', [turnWith('both'), LOCKED], false],
+])('health %s', async (_, rows, isDrained) => {
+  expect((await inspect(rows)).isDrained).toBe(isDrained)
+})
