@@ -168,7 +168,7 @@ export const abortedRunFailure = (
   })
 }
 
-/** Joins the run's reason to abort with the work that it interrupted. Both ask for a run, but one is enough. */
+/** Joins the reason for an abort with the work that it interrupted, so that there is one next step. */
 const asOneProblem = (abort: FailureFacts & { readonly why: string }, work: FailureFacts): FailureFacts => {
   const causes = [abort.why, failureHead({ ...work, state: undefined })]
   const { state = abort.state, kinds, advice, fixFirst } = work
