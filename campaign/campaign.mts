@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { labUp } from '../lab/lab.js'
+import { labUp, MIXED_SYSTEMS } from '../lab/lab.js'
 import { type Chain, chainsOf, NAMES } from './chains.js'
 import type { Ground } from './cluster.js'
 import { IGNORABLE } from './violations.js'
@@ -15,7 +15,7 @@ import { shorten } from './shorten.js'
 import { type Result, tally } from './tally.js'
 import { HOSTS } from './desired-state.js'
 
-const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] [--only NAME,...]
+const USAGE = `usage: script/campaign [--minutes N] [--seed S | --replay CHAIN] [--only NAME,...] [--mixed]
                        [--action FOLDER [--ignore JUDGE,...] | --without RULE] [--shorten N]
        script/campaign --sum RESULT...`
 const ROOT = resolve(import.meta.dirname, '..')
@@ -34,6 +34,7 @@ const readOptions = () => {
       ignore: text,
       without: text,
       shorten: text,
+      mixed: { type: 'boolean' },
       sum: { type: 'boolean' },
     },
     allowPositionals: process.argv.includes('--sum'),
@@ -111,7 +112,13 @@ const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result
   const checkout = action ?? nameOfBundle()
   const product = without ? `${checkout} without ${without}` : checkout
   const ground: Ground = {
-    lab: await labUp(process.env['CAMPAIGN_LAB'] ?? 'campaign', HOSTS.length, [], 'power'),
+    lab: await labUp(
+      process.env['CAMPAIGN_LAB'] ?? 'campaign',
+      HOSTS.length,
+      [],
+      'power',
+      options.mixed ? MIXED_SYSTEMS : [],
+    ),
     options: {
       // Older bundles do not list `allow-downtime` in their machine-readable advice, so set it always.
       env: { RUNNER_TOOL_CACHE: join(CACHE, 'releases'), ...(action && { 'INPUT_ALLOW-DOWNTIME': 'true' }) },

@@ -56,23 +56,28 @@ export interface Lab extends LabFacts {
   inputs(hosts: readonly number[], version: string): Promise<Record<string, string>>
 }
 
+/** One host of each system whose shell and utilities differ. */
+export const MIXED_SYSTEMS = ['bash', 'debian-13', 'debian-12'] as const
+
 /**
  * Boots a lab of `count` hosts, or reuses a running one. `versions` lists the releases that its mirror must
  * have (default: the lab's defaults); a trailing `?` makes a release optional. `kind` is one of `lab kinds`
- * (default: Debian 12).
+ * (default: Debian 12). With `systems`, the hosts run these kinds in turn.
  */
 export const labUp = async (
   name: string,
   count: number,
   versions: readonly string[] = [],
   kind?: string,
+  systems: readonly string[] = [],
 ): Promise<Lab> => {
   const command = async (...args: readonly string[]): Promise<string> => {
     const { stdout } = await execute(COMMAND, ['--lab', name, ...args], { maxBuffer: 64 * 1024 * 1024 })
     return stdout
   }
   const wanted = versions.length > 0 ? ['--versions', versions.join(' ')] : []
-  await command('up', String(count), ...wanted, ...(kind === undefined ? [] : ['--kind', kind]))
+  const mixed = systems.length > 0 ? ['--systems', systems.join(' ')] : []
+  await command('up', String(count), ...wanted, ...mixed, ...(kind === undefined ? [] : ['--kind', kind]))
   const facts = JSON.parse(await command('json')) as LabFacts
   return {
     ...facts,

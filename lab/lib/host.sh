@@ -6,7 +6,7 @@ host_overlay() {
   local dir
   dir=$(host_dir "$1")
   mkdir -p "$dir/root"
-  mount -t overlay "edl$INDEX-$1" -o "lowerdir=$(<"$LAB_DIR/base"),upperdir=$dir/upper,workdir=$dir/work" "$dir/root"
+  mount -t overlay "edl$INDEX-$1" -o "lowerdir=$(host_base "$1"),upperdir=$dir/upper,workdir=$dir/work" "$dir/root"
 }
 
 host_mount() {
@@ -38,6 +38,7 @@ host_disk() {
   install -m 600 "$dir"/ssh/ssh_host_*_key "$root/etc/ssh/"
   install -m 644 "$dir"/ssh/ssh_host_*_key.pub "$root/etc/ssh/"
   install -m 600 "$LAB_DIR/ssh/authorized_keys" "$root/root/.ssh/authorized_keys"
+  with_system_of "$1" kind_disk "$root"
   kind_login "$root"
   kind_disk "$root"
 }
@@ -69,7 +70,7 @@ host_discard() {
 
 # Boots the host in the background. The keeper process outlives this command and handles the guest's reboots.
 host_start() {
-  (detach "$LAB_HOME/lib/keeper" "$LAB_HOME" "$STATE" "$LAB" "$1" "$KIND" </dev/null >>"$(host_dir "$1")/console.log" 2>&1)
+  (detach "$LAB_HOME/lib/keeper" "$LAB_HOME" "$STATE" "$LAB" "$1" "$KIND" "$SYSTEMS" </dev/null >>"$(host_dir "$1")/console.log" 2>&1)
 }
 
 # Sets INIT to the guest's PID 1 as seen from this machine, or fails if there is none. Every lab command calls

@@ -1,4 +1,4 @@
-# Kinds of hosts. All hosts of a lab have one kind. ../kinds/NAME.sh defines how it differs from Debian 12.
+# Kinds of hosts. A lab has one kind, and ../kinds/NAME.sh defines how it differs from Debian 12. systems.sh mixes kinds.
 
 # What a kind may set:
 # The Debian release, and packages beyond those of the usual base.
@@ -21,6 +21,7 @@ USUAL_KIND=debian-12
 
 machine_arch() { uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/'; }
 kind_arch() { echo "${KIND_ARCH:-$(machine_arch)}"; }
+kind_unified() { echo "$KIND_UNIFIED"; }
 kind_is_foreign() { [ "$(kind_arch)" != "$(machine_arch)" ]; }
 
 kind_names() {

@@ -37,7 +37,7 @@ lab_up() {
   [[ $wanted =~ ^[1-9]$ ]] || die "up takes a number of hosts from 1 to 9, not '$wanted'"
   began=$(now_ms)
   setup
-  kind_build
+  systems_build
   inotify_allow
   exec 9>"$STATE/locks/$LAB"
   flock 9
@@ -78,7 +78,8 @@ lab_found() {
   mkdir -p "$LAB_DIR/hosts"
   network_claim
   echo "$KIND" >"$LAB_DIR/kind"
-  kind_base >"$LAB_DIR/base"
+  echo "$SYSTEMS" >"$LAB_DIR/systems"
+  each_system kind_base >"$LAB_DIR/base"
   # An overlay cannot keep its upper layer on another overlay, as in a container.
   case $(stat -fc %T "$LAB_DIR") in
     overlay*) mount -t tmpfs -o mode=755 "edl$INDEX" "$LAB_DIR/hosts" ;;

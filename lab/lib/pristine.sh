@@ -67,7 +67,7 @@ pristine_restore_path() {
 pristine_restore() {
   local dir base entry path last=""
   dir=$(host_dir "$1")
-  base=$(<"$LAB_DIR/base")
+  base=$(host_base "$1")
   while IFS= read -r -d '' entry; do
     path=${entry%%$'\t'*}
     [ "$path" != "$last" ] || continue

@@ -89,13 +89,7 @@ release_download_debs() {
     3.5.30) suite=sid ;;
     *) echo "no Debian suite known to hold etcd $version"; return 1 ;;
   esac
-  mkdir -p "$work/lists" "$work/debs"
-  echo "deb [signed-by=$(debian_keyring)] $(debian_mirror) $suite main" >"$work/sources.list"
-  local apt=(-q -o Dir::Etc::sourcelist="$work/sources.list" -o Dir::Etc::sourceparts=- -o Dir::State::lists="$work/lists"
-    -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= -o APT::Sandbox::User=root -o Acquire::Languages=none
-    -o APT::Architecture="$(kind_arch)" -o APT::Architectures="$(kind_arch)")
-  apt-get "${apt[@]}" update &&
-    (cd "$work/debs" && apt-get "${apt[@]}" download etcd-server etcd-client) || return 1
+  debian_download "$suite" "$work" etcd-server etcd-client || return 1
   local deb
   for deb in "$work"/debs/*.deb; do
     # A Debian suite gets updates, so check that the package still has the requested version.

@@ -16,6 +16,7 @@ become_root() {
   local options=(--lab "$LAB")
   [ -z "$VERSIONS" ] || options+=(--versions "$VERSIONS")
   [ -z "$KIND" ] || options+=(--kind "$KIND")
+  [ -z "$SYSTEMS" ] || options+=(--systems "$SYSTEMS")
   [ -z "$NO_COMPILE" ] || options+=(--no-compile)
   # sudo's own PATH lacks the Node.js and Go that CI machines install elsewhere.
   exec sudo -E env "PATH=$PATH" "$LAB_HOME/lab" "${options[@]}" "$@"
