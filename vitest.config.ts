@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig, type TestProjectInlineConfiguration as Project } from 'vitest/config'
 import { LABS } from './__tests__/e2e/support/global-setup.js'
+import { SMOKE_SYSTEMS } from './__tests__/e2e/support/lab.js'
 import { IS_LONG_RUN } from './__tests__/long.js'
 import { LongestFirst } from './__tests__/longest-first.js'
 
@@ -64,7 +65,11 @@ export default defineConfig({
       }),
       withoutHosts({ name: 'bash', include: withShells, exclude: NOT_UNIT, env: { ONLY_SHELL: 'bash' } }),
       withoutHosts({ name: 'slow', include: ['__tests__/slow/*.test.ts'] }),
-      onHosts({ name: 'smoke', include: ['__tests__/e2e/smoke/*.test.ts'] }),
+      onHosts({
+        name: 'smoke',
+        include: ['__tests__/e2e/smoke/*.test.ts'],
+        env: { E2E_SYSTEMS: SMOKE_SYSTEMS },
+      }),
       onHosts({
         name: 'e2e',
         include: ['__tests__/e2e/*/*.test.ts'],

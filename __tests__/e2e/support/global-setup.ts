@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
 import type { TestProject } from 'vitest/node'
-import { labNames, RELEASES, SMOKE_RELEASES } from './lab.js'
+import { labNames, RELEASES, SMOKE_RELEASES, SMOKE_SYSTEMS } from './lab.js'
 
 const LAB = resolve(import.meta.dirname, '../../../lab/lab')
 
@@ -11,7 +11,10 @@ export const LABS = Math.min(3, availableParallelism())
 
 /** Fetches all that the labs need before the first test, so that no test's time is spent on it. */
 export const setup = ({ name }: TestProject): void => {
-  const wanted = name === 'smoke' ? [SMOKE_RELEASES.join(' '), '--no-compile'] : [RELEASES.join(' ')]
+  const wanted =
+    name === 'smoke'
+      ? [SMOKE_RELEASES.join(' '), '--no-compile', '--systems', SMOKE_SYSTEMS]
+      : [RELEASES.join(' ')]
   execFileSync(LAB, ['setup', '--versions', ...wanted], { stdio: 'inherit' })
 }
 

@@ -24,6 +24,9 @@ export const RELEASES = [OLD, '3.5.16', VERSION, ...LATEST.map((version) => `${v
 /** What the smoke tests use. None is compiled for them, so they need no Go. */
 export const SMOKE_RELEASES = ['3.5.16', VERSION, `${NEWEST}?`] as const
 
+/** The systems of the smoke tests' hosts. Debian 13 is left to the shards, because it needs a second image. */
+export const SMOKE_SYSTEMS = 'bash debian-12 debian-12'
+
 /** Returns the lab's command for use in hooks, which do not inherit the tests' environment. */
 export const labCommand = ({ lab }: Lab): string => {
   const folder = process.env['ETCD_DEPLOY_LAB_DIR']
@@ -49,7 +52,13 @@ const QUICK_KEY = { 'certificate-key': 'ecdsa-p256' }
 
 /** Returns the lab that a worker's end-to-end tests share. Its hosts are not necessarily blank. */
 export const e2eLab = async (hosts = 5): Promise<Lab> => {
-  const lab = await labUp(nameOf(process.env['VITEST_POOL_ID'] ?? '1'), hosts)
+  const lab = await labUp(
+    nameOf(process.env['VITEST_POOL_ID'] ?? '1'),
+    hosts,
+    [],
+    undefined,
+    process.env['E2E_SYSTEMS']?.split(' '),
+  )
   return {
     ...lab,
     inputs: async (hosts, version) => ({ ...(await lab.inputs(hosts, version)), ...QUICK_KEY }),
@@ -57,10 +66,10 @@ export const e2eLab = async (hosts = 5): Promise<Lab> => {
 }
 
 /** Boots a new lab with hosts of a kind in lab/kinds/. The caller takes it down. */
-export const labOfKind = async (kind: string, hosts: number): Promise<Lab> => {
+export const labOfKind = async (kind: string, hosts: number, systems?: readonly string[]): Promise<Lab> => {
   const name = ofKind(nameOf(process.env['VITEST_POOL_ID'] ?? '1'))
   await labDown(name)
-  return labUp(name, hosts, [], kind)
+  return labUp(name, hosts, [], kind, systems)
 }
 
 /** Where a host keeps uploaded releases. Uploading and unpacking one costs more than a second of CPU. */
