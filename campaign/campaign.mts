@@ -94,7 +94,8 @@ const keepShortened = async (
   const shortest = await shorten(asPlayed(chain, harmed), doesHarm, isOver)
   await rm(join(folder, 'attempt'), { recursive: true, force: true })
   await writeJson(join(folder, 'shortest.json'), shortest)
-  ground.say(`to see it again: script/campaign --replay ${join(folder, 'shortest.json')}`)
+  const mixed = process.argv.includes('--mixed') ? ' --mixed' : ''
+  ground.say(`to see it again: script/campaign${mixed} --replay ${join(folder, 'shortest.json')}`)
 }
 
 /** Names the bundle by its Git tree, so that results add up across commits that do not change it. */
