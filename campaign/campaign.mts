@@ -83,7 +83,7 @@ const keepShortened = async (
   chain: Chain,
   harmed: Outcome,
   folder: string,
-  minutes: number,
+  { shorten: minutes, mixed }: ReturnType<typeof readOptions>,
 ) => {
   const isOver = after(minutes)
   const doesHarm = async (smaller: Chain): Promise<boolean> => {
@@ -94,8 +94,9 @@ const keepShortened = async (
   const shortest = await shorten(asPlayed(chain, harmed), doesHarm, isOver)
   await rm(join(folder, 'attempt'), { recursive: true, force: true })
   await writeJson(join(folder, 'shortest.json'), shortest)
-  const mixed = process.argv.includes('--mixed') ? ' --mixed' : ''
-  ground.say(`to see it again: script/campaign${mixed} --replay ${join(folder, 'shortest.json')}`)
+  ground.say(
+    `to see it again: script/campaign${mixed ? ' --mixed' : ''} --replay ${join(folder, 'shortest.json')}`,
+  )
 }
 
 /** Names the bundle by its Git tree, so that results add up across commits that do not change it. */
@@ -142,7 +143,7 @@ const campaign = async (options: ReturnType<typeof readOptions>): Promise<Result
     const trouble = outcome.harm?.what ?? outcome.error
     if (trouble)
       ground.say(`${outcome.harm ? 'HARM' : 'NOT JUDGED'}: ${trouble}\nlogs and journals: ${folder}`)
-    if (outcome.harm && !replay) await keepShortened(ground, chain, outcome, folder, options.shorten)
+    if (outcome.harm && !replay) await keepShortened(ground, chain, outcome, folder, options)
     if (isOver() || (without && outcome.harm)) break
   }
   return result
