@@ -3,16 +3,15 @@ import { execFileSync } from 'node:child_process'
 import { mkdir, mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect } from 'vitest'
+import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Lab, MIXED_SYSTEMS } from '../../../lab/lab.js'
-import { start } from '../../../lab/runner.js'
+import { run, start } from '../../../lab/runner.js'
 import { initCluster, type OwnCluster, release } from '../smoke/own-cluster.js'
 import { HOSTS, onAll, thrice } from '../smoke/runs.js'
 import { story } from '../smoke/story.js'
 import { fill } from '../support/fill.js'
 import { labOfKind, VERSION } from '../support/lab.js'
 import { base64 } from '../support/member-gateway.js'
-import { failed } from '../support/refusal.js'
 import { passed, shownLog, succeeded } from '../support/shape.js'
 import { findTool } from '../support/tools.js'
 
@@ -141,11 +140,13 @@ step('a cluster of different systems is restored', async () => {
   expect(await states()).toEqual(thrice('saved'))
 })
 
-step('a wrong sudo password is reported with the account that each sudo asks for', async () => {
+test('a wrong sudo password is reported with the account that each sudo asks for', async () => {
   await onAll(lab, "echo 'deployer ALL=(ALL) ALL' >/etc/sudoers.d/deployer")
   // This is the default on SLES.
   await lab.on(WITH_BASH, "echo 'Defaults targetpw' >>/etc/sudoers.d/deployer")
-  const { log } = failed(await cluster.go('plan', { 'sudo-password': 'hunter2' }))
+  const login = { 'ssh-user': 'deployer', 'sudo-password': 'hunter2' }
+  const { log, exitCode } = await run({ ...(await lab.inputs(HOSTS, VERSION)), ...login, operation: 'plan' })
+  expect(exitCode).toBe(1)
   expect(log).toContain('faillock --user root')
   expect(log).toContain('faillock --user deployer')
 })
