@@ -32,8 +32,9 @@ for pid in $(grep -l '^etcd' /proc/[0-9]*/comm | cut -d / -f 3); do
     /kubepods* | /kubelet.slice/* | /docker/* | /libpod_parent/* | /machine.slice/libpod-* | /system.slice/docker-*.scope | /system.slice/nerdctl-*.scope)
       container=yes kind=container ;;
     *.service)
+      [ "/proc/$pid/root" -ef / ] || continue
       main=$(systemctl show -p MainPID -- "${cgroup##*/}" 2>&4) || exit
-      [ "$main" = "MainPID=$pid" ] && [ "/proc/$pid/root" -ef / ] || continue ;;
+      [ "$main" = "MainPID=$pid" ] || continue ;;
     *) continue ;;
   esac
   [ ! "/proc/$pid/ns/net" -ef /proc/1/ns/net ] || network=host

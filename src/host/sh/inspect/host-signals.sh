@@ -24,6 +24,7 @@ case $service in pid:*) ;; *)
   shown=$(detached systemctl show -p "$service_properties,FreezerState,FragmentPath,ExecStart,ExecMainPID,\
 InvocationID,WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,Environment,EnvironmentFiles" -- "$service.service") ;;
 esac
+# shellcheck disable=SC2329 # each_line calls it
 unit_row() {
   line=$1
   case $line in
@@ -48,6 +49,7 @@ unit_row() {
 }
 each_line "$shown" unit_row
 
+# shellcheck disable=SC2329 # each_line calls it
 check_environment_file() {
   [ -z "$(detached grep -l -E "^ *ETCD_FORCE_NEW_CLUSTER *= *[\"']?[tT1]" -- "$1")" ] || say forces "$1"
 }

@@ -15,6 +15,7 @@ shown=$(systemctl show -p FragmentPath,DropInPaths,MainPID,User,Group,Supplement
 exec 2>/dev/null
 
 unit='' loaded_drop_ins='' user='' group='' more='' pid=0
+# shellcheck disable=SC2329 # each_line calls it
 take_property() {
   value=${1#*=}
   case ${1%%=*} in
