@@ -254,21 +254,8 @@ it.each([
   expect(facts.next).toMatch(next)
 })
 
-it('a server that allows only mlkem768x25519-sha256 is reported with the Node.js that supports it', () => {
-  const exchanges = ['mlkem768x25519-sha256']
-  const trouble = new TroubleError({
-    kind: 'algorithms',
-    message: 'no matching key exchange algorithm',
-    exchanges,
-  })
-  const target = { user: 'root', host: '127.0.0.1', port: 22 }
-  expect(connectFailure(trouble, { what: 'cannot connect', where: 'etcd-1', target }).message).toContain(
-    'or run etcd-deploy on a current Node.js 24, which has mlkem768x25519-sha256',
-  )
-})
-
 it.each([
-  ['mlkem1024nistp384-sha384,sntrup761x25519-sha512', 'mlkem1024nistp384-sha384, sntrup761x25519-sha512'],
+  ['mlkem768x25519-sha256,sntrup761x25519-sha512', 'mlkem768x25519-sha256, sntrup761x25519-sha512'],
   ['mlkem768nistp256-sha256,ext-info-s,kex-strict-s-v00@openssh.com', 'mlkem768nistp256-sha256'],
 ])(
   'a server that allows only post-quantum key exchanges is not reported as outdated: %s',

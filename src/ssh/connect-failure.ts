@@ -189,10 +189,8 @@ const explainTimeout = (
   }
 }
 
-/** Parts of the names of post-quantum key exchanges. */
+/** Parts of the names of post-quantum key exchanges. ssh2 supports none of them. */
 const POST_QUANTUM = /mlkem|sntrup|kyber/
-/** The only one of them that ssh2 supports, if Node.js has ML-KEM. */
-const ML_KEM = 'mlkem768x25519-sha256'
 
 const explainAlgorithms = ({
   message,
@@ -209,9 +207,7 @@ const explainAlgorithms = ({
   return /key exchange/.test(message) && found.length > 0
     ? {
         why: `its SSH server allows only key exchanges that etcd-deploy does not support (${found.join(', ')})`,
-        next:
-          'add curve25519-sha256, or ecdh-sha2-nistp256, to KexAlgorithms in the sshd_config of that host, and reload sshd' +
-          (found.includes(ML_KEM) ? `; or run etcd-deploy on a current Node.js 24, which has ${ML_KEM}` : ''),
+        next: 'add curve25519-sha256, or ecdh-sha2-nistp256, to KexAlgorithms in the sshd_config of that host, and reload sshd',
       }
     : {
         why: `no algorithm in common (${message})`,

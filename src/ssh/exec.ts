@@ -188,10 +188,8 @@ export const sendInput = (
   }
   // trackExecution reports an error of the stream.
   if (stdin instanceof Readable) return void streamInput(stdin, channel, socket).then(end, () => {})
-  if (stdin === undefined) return end()
-  // ssh2 does not close a channel that was ended with unsent data, so a command that never reads its input
-  // would keep its session.
-  channel.write(Buffer.from(stdin), end)
+  if (stdin !== undefined) channel.write(Buffer.from(stdin))
+  end()
 }
 
 /** The limit for a command's stderr, and the default limit for its stdout. */

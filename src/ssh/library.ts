@@ -16,9 +16,9 @@ let chaChaStarted: Promise<boolean> | undefined
  */
 export const loadCiphers = (): Promise<boolean> => {
   if (chaChaStarted) return chaChaStarted
-  const { error } = console
+  const { warn } = console
   // The WebAssembly module keeps this function, to print that it is out of memory.
-  console.error = () => {}
+  console.warn = () => {}
   try {
     const ciphers = require('ssh2/lib/protocol/crypto.js') as { init: Promise<unknown> }
     chaChaStarted = ciphers.init.then(
@@ -28,7 +28,7 @@ export const loadCiphers = (): Promise<boolean> => {
     ciphers.init = chaChaStarted
     return chaChaStarted
   } finally {
-    console.error = error
+    console.warn = warn
   }
 }
 

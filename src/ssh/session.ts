@@ -6,7 +6,7 @@ import { visibleLine } from '../text.js'
 import type { Credentials } from './agent.js'
 import { connectFailure } from './connect-failure.js'
 import { connect, type ConnectRequest, type Connection } from './connect.js'
-import { type Dial, dialDirect, dialByCommand, type Proxy } from './dial.js'
+import { batchWrites, type Dial, dialDirect, dialByCommand, type Proxy } from './dial.js'
 import { type Exchange, type ExecContext, runRemoteCommand, tryRemoteCommand } from './exec.js'
 import { openTcpOver } from './forward.js'
 import { holdCommand } from './hold.js'
@@ -64,7 +64,9 @@ const dialThrough =
   (connection: Connection, hop: string): Dial =>
   async ({ host, port }, timeoutMs) => {
     try {
-      return await openTcpOver(connection, host, port, timeoutMs)
+      // ssh2 1.17.0 shares one ChaCha20 nonce among all connections. If the outer connection encrypted each
+      // piece at once, it would overwrite that nonce in the middle of an inner packet.
+      return batchWrites(await openTcpOver(connection, host, port, timeoutMs))
     } catch (error) {
       if (error instanceof OpenFailure) throw new TroubleError({ kind: 'forward', failure: error, hop })
       throw error
