@@ -38,6 +38,14 @@ describe.each(SHELLS)('incomplete output of a script under $name', ({ argv }) =>
     })
   })
 
+  it('is not taken for the facts of a host if it stops early', async () => {
+    const site = siteWith({})
+    const script = "printf 'show\\tLoadState=loaded\\nstorage\\t1 1 1 1\\n'"
+    await expect(facts({ ...site, run: (command) => site.run({ ...command, script }) })).rejects.toThrow(
+      'its output is incomplete, and lacks its last line',
+    )
+  })
+
   it('is not taken for full disks if the free space is not reported', async () => {
     const site = siteWith({ stat: '[ "$1" = -f ] || exec /usr/bin/stat "$@"' })
     await expect(facts(site)).rejects.toThrow('lacks the free disk space')

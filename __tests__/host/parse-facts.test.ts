@@ -262,11 +262,6 @@ const parse = (...rows: readonly (readonly string[])[]) =>
   })
 
 describe('parseFacts', () => {
-  it('rejects truncated output', () => {
-    const text = 'clock\t1\ninit\tsystemd\n'
-    expect(() => parseFacts({ member: 'etcd-1', layout, tempDir: '/tmp', trip, text })).toThrow(/cut off/)
-  })
-
   it('reads the service with its unit', () => {
     const { service } = parse(
       ['show', 'LoadState=loaded'],

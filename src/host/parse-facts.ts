@@ -5,7 +5,6 @@ import type { AccountFact, ClosedFolder, HostOffers } from '../cluster/facts/off
 import type { EnvironmentFact, EnvironmentRow, BinaryFact, ListenerFact } from '../cluster/facts/service.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
-import { Failure } from '../failure.js'
 import { visibleLine } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseHostHistory, withoutUncoveredUnit } from './history.js'
@@ -121,21 +120,11 @@ export interface FactsText {
   readonly text: string
 }
 
-/**
- * Turns the output of sh/inspect/facts.sh into the facts of a host. Throws Failure if the output is cut off.
- */
+/** Turns the complete output of sh/inspect/facts.sh into the facts of a host. */
 export const parseFacts = (input: FactsText): HostObserved => {
   const { member, layout, trip } = input
   const output = indexOutput(input.text)
   const { all, first, values } = output
-  if (!first('end')) {
-    throw new Failure({
-      what: 'cannot gather facts from the host',
-      where: member,
-      why: 'the answer is cut off',
-    })
-  }
-
   const binaries = parseBinaries(all('binary'))
   const process = parseProcess(output, layout, binaries.etcd)
   const account = parseAccount(first('user'))
