@@ -1,3 +1,5 @@
+import { execFileSync, spawn } from 'node:child_process'
+import { readFileSync } from 'node:fs'
 import { expect, vi } from 'vitest'
 import { base64, askOnce } from '../support/member-gateway.js'
 import { SETTLE, type Target, testFaults } from './fault-suite.js'
@@ -89,6 +91,20 @@ testFaults(
         says: /defrag-threshold: 10% 1MiB/,
         fix: () => target.operate('defrag', { 'defrag-threshold': '10% 1MiB' }),
       }
+    },
+
+    defragmenting: async ({ etcdctl, follower, name }) => {
+      const pid = String(
+        execFileSync('pgrep', ['-f', `^/opt/kube/bin/etcd --name=${name(follower)} `]),
+      ).trim()
+      // Holding the final rename makes it last as long as that of a large database.
+      const delay = ['-e', 'trace=/^rename', '-e', 'inject=/^rename:delay_enter=600000000']
+      const tracer = spawn('strace', ['-qq', '-f', '-p', pid, ...delay], { stdio: 'ignore' })
+      await expect
+        .poll(() => readFileSync(`/proc/${pid}/status`, 'utf8'), SETTLE)
+        .toMatch(/TracerPid:\s[1-9]/)
+      await expect(etcdctl('--command-timeout 3s defrag', follower)).rejects.toThrow()
+      return { says: /being defragmented.*do not restart/, fix: async () => tracer.kill('SIGKILL') }
     },
 
     unstartedLearner: async (target) => {

@@ -124,6 +124,11 @@ export const DATABASE_FAULTS = {
   },
   orphanedAlarm: { title: 'A removed member has left an alarm', ...everywhere({ errors: ['alarm'] }) },
   fragmented: { title: 'The database is mostly free pages', ...everywhere({ warnings: ['free-pages'] }) },
+  defragmenting: {
+    title: 'A defragmentation blocks a member',
+    ...everywhere({ errors: ['down'] }),
+    sideEffects: FAILING_REQUESTS,
+  },
   unstartedLearner: {
     title: 'A learner was added and never started',
     ...everywhere({ errors: ['members'] }),
@@ -180,6 +185,13 @@ export const MISTAKES = {
     ...downBecause('stopped'),
     sideEffects: ['members', 'restarts'],
   },
+  runningLearner: {
+    title: 'A learner runs and was never promoted',
+    ...everywhere({ errors: ['members', 'down'] }),
+    withoutRoot: { errors: ['members'] },
+    sideEffects: ['down', 'failed-requests'],
+  },
+  stillDrained: { title: '`after-member` has not succeeded', ...onlyRoot('warnings', 'settings') },
   lockedDatabase: {
     title: 'Another process has locked the database',
     ...downBecause('stopped'),

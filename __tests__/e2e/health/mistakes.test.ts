@@ -50,6 +50,29 @@ testFaults(MISTAKES, {
     }
   },
 
+  runningLearner: async ({ onFollower, etcdctl, name, follower, addresses, operate }) => {
+    await onFollower('systemctl stop etcd; rm -r /var/lib/etcd/member')
+    const row = (await etcdctl('member list')).split('\n').find((line) => line.includes(name(follower)))!
+    await expect.poll(() => etcdctl(`member remove ${row.split(',')[0]}`), SETTLE).toContain('removed')
+    const add = `member add ${name(follower)} --learner --peer-urls https://${addresses[follower - 1]}:2380`
+    await expect.poll(() => etcdctl(add), SETTLE).toContain('added')
+    await onFollower(`sed -i -e s/state=new/state=existing/ -e /^AssertPath/d /etc/systemd/system/etcd.service
+      systemctl daemon-reload; systemctl start etcd`)
+    return {
+      hosts: 'any',
+      says: /^(?!.*journalctl).*learner.*the plan operation/s,
+      fix: () => operate('deploy'),
+    }
+  },
+
+  stillDrained: async ({ onFollower, operate }) => {
+    await onFollower(`echo '{"act":"roll","soak":"passed","hooks":"both"}' >/var/lib/etcd-deploy/etcd/turn`)
+    return {
+      says: /may still be drained.*true as after-member/,
+      fix: () => operate('deploy', { 'after-member': 'true' }),
+    }
+  },
+
   lockedDatabase: async ({ onFollower }) => {
     await onFollower(`systemctl stop etcd; systemd-run --collect --unit=lock flock ${SNAP}/db sleep 300
       while flock -n ${SNAP}/db true; do sleep 0.1; done; systemctl start --no-block etcd`)

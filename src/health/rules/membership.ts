@@ -38,7 +38,10 @@ export const MEMBERSHIP = clusterRule({
     )
     return learners.length === 0
       ? errors
-      : errors.map((error) => ({ ...error, explains: { kinds: ['down'], members: learners } }))
+      : errors.map((error) => ({
+          ...error,
+          explains: { kinds: ['down', 'failed-requests'], members: learners },
+        }))
   },
   gaps: ({ ports }) => (ports ? gapsAtMetricsPorts(ports) : []),
 })
