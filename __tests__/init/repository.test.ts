@@ -134,3 +134,11 @@ it('init reports its assumptions if git cannot read the repository', async () =>
   expect(await request()).toMatchObject({ branches: ['main', 'master'], server: 'github.com' })
   expect(shown).toEqual([expect.stringMatching(/^Warning: git cannot read .* main or master/)])
 })
+
+it("init commits a mirror's URL without its login, which the workflows read from a secret", async () => {
+  const { root, init } = newRepository()
+  const workflows = await init([], { 'download-base-url': 'https://me:hunter22@mirror.example.com/etcd' })
+  expect(describedInputs(join(root, FILE))['download-base-url']).toBe('https://mirror.example.com/etcd')
+  expect(workflows[0]?.text).toContain('download-base-url: ${{ secrets.DOWNLOAD_BASE_URL }}')
+  expect(JSON.stringify(workflows)).not.toContain('hunter22')
+})

@@ -133,3 +133,8 @@ it('the next steps after init also install the new key on the jump host', () => 
   expect(steps).toContain('-o Port=2222 ops@192.0.2.1\n')
   expect(steps).toContain('-o ProxyJump=ops@192.0.2.1:2222 root@192.168.1.3\n')
 })
+
+it("the terminal steps after init say how to pass a mirror's login, which was not stored", () => {
+  const withLogin = { ...request, given: { 'download-base-url': 'https://me:hunter22@mirror.example.com' } }
+  expect(terminalSteps(withLogin, findings(), 1)).toContain('Set ETCD_DEPLOY_DOWNLOAD_BASE_URL')
+})

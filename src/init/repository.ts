@@ -1,6 +1,7 @@
 /** What `init` reads of the repository, and writes there besides workflows: the file and the public keys. */
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
+import { publicUrl } from '../etcd/releases/release.js'
 import { Failure, errorSentence } from '../failure.js'
 import { askGit, repositoryRoot } from '../git.js'
 import {
@@ -10,6 +11,8 @@ import {
   parseClustersFile,
   RUN_BESIDE_SECRETS,
 } from '../inputs/clusters-file.js'
+import { holdsMirrorLogin } from '../inputs/mirror.js'
+import { parseHttpUrl } from '../inputs/parse.js'
 import { collectInputTexts, readTextFile } from '../inputs/source.js'
 import { specOf, CLUSTER_NAME, DEFAULTS, inputFailure, type InputName } from '../inputs/table.js'
 import { addCluster } from './add-cluster.js'
@@ -162,7 +165,8 @@ export const describeInRepository = (
   const files: NewFile[] = []
   const values: Partial<Record<InputName, string>> = {}
   for (const name of new Set(['hosts', 'version', ...FILE_KEYS] as const)) {
-    const text = inputs[name]?.trim()
+    const given = inputs[name]?.trim()
+    const text = given && holdsMirrorLogin(name, given) ? publicUrl(parseHttpUrl(given)?.href ?? '') : given
     // A certificate for the person's own key is of no use to anybody else.
     if (text === undefined || name === 'ssh-certificate' || RUN_BESIDE_SECRETS.includes(name)) continue
     if (text === (inherited[name] ?? DEFAULTS.get(name))) continue

@@ -8,6 +8,7 @@ import type { NewFile } from './files.js'
 import type { InitRequest } from './decisions.js'
 import { KEY_FILE_NAMES } from './key-notes.js'
 import type { Survey } from './survey.js'
+import { hasMirrorLogin } from './workflows.js'
 
 export type Findings = Omit<Survey, 'plan'>
 
@@ -78,17 +79,21 @@ export const terminalSteps = (request: InitRequest, findings: Findings, clusters
     ...commands.map((name) => `--${name}=${request.given[name]}`),
   ]
   const command = (operation: string): string => `  ${shell`etcd-deploy ${[operation, ...words]}`}`
-  const forSudo =
-    request.given['sudo-password'] && !request.inputFiles['sudo-password']
+  const notStored = [
+    ...(request.given['sudo-password'] && !request.inputFiles['sudo-password']
       ? [
           `The sudo password was not stored. Set ${variableOf('sudo-password')}, or add --sudo-password @FILE.`,
         ]
-      : []
-  if (!findings.isNewCluster) return ['To check the cluster:', command('status'), ...forSudo].join('\n')
+      : []),
+    ...(hasMirrorLogin(request.given)
+      ? [`The mirror's login was not stored. Set ${variableOf('download-base-url')} to the full URL.`]
+      : []),
+  ]
+  if (!findings.isNewCluster) return ['To check the cluster:', command('status'), ...notStored].join('\n')
   return [
     'To create the cluster from this terminal and check it:',
     command('deploy'),
     command('status'),
-    ...forSudo,
+    ...notStored,
   ].join('\n')
 }

@@ -2,6 +2,7 @@
 import { format, join, parse, posix, relative } from 'node:path'
 import { yaml } from '../etcd/settings/yaml.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
+import { holdsMirrorLogin } from '../inputs/mirror.js'
 import type { InputName } from '../inputs/table.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import type { NewFile } from './files.js'
@@ -42,6 +43,9 @@ export const workflowPaths = (deploy: string) => {
   return { deploy, plan: beside('plan'), health: beside('health'), backup: beside('backup') }
 }
 
+export const hasMirrorLogin = (inputs: InputTexts): boolean =>
+  holdsMirrorLogin('download-base-url', inputs['download-base-url'] ?? '')
+
 /**
  * Returns the inputs that jobs read from GitHub's secrets: a read-only job does not get the CA key.
  * `ssh-private-key` is a dedicated key, because the user's personal key is only used by `init`.
@@ -52,6 +56,7 @@ export const secretInputs = (inputs: InputTexts, job: 'changes' | 'looks'): read
   ...(inputs['sudo-password'] ? (['sudo-password'] as const) : []),
   ...(inputs['client-key'] ? (['client-key'] as const) : []),
   ...(inputs['etcd-password'] ? (['etcd-password'] as const) : []),
+  ...(hasMirrorLogin(inputs) ? (['download-base-url'] as const) : []),
 ]
 
 const toYaml = (value: unknown, collectionStyle: 'flow' | 'block' = 'flow'): string =>
