@@ -32,6 +32,12 @@ describe('init for Gitea and Forgejo', () => {
     for (const { text } of files) expect(text).not.toMatch(/environment|required reviewers/)
   })
 
+  it('requires an approved pull request by default', async () => {
+    const { request, init } = newRepository()
+    expect(stepsFor(await request(ON_GITEA))).toContain('Dismiss stale approvals')
+    expect((await init([ON_GITEA]))[0]?.text).toContain('expect-plan: pull-request')
+  })
+
   it('says that a merge deploys without approval with --ci github', async () => {
     const { request, init } = newRepository()
     expect(stepsFor(await request(ON_GITEA, '--ci=github'))).toContain('without approval')

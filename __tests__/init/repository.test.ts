@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { anyHost, ca, client } from '../inputs/setting.js'
 import { describedInputs } from '../workflows/described.js'
-import { gitIn } from '../workflows/recording-github.js'
+import { gitIn } from '../workflows/git.js'
 import { FOR_BLANK_HOSTS, newRepository } from './setting.js'
 
 const FILE = 'etcd-clusters.yml'

@@ -122,6 +122,12 @@ describe('readInitRequest', () => {
     expect(dialog.shown).toContain('  wave 1: staging')
   })
 
+  it('asks for the workflows again on Gitea, where no environment can require an approval', async () => {
+    const dialog = answering(['github', 'https://git.example.org/a/b@v1', '', '', ''])
+    expect(await request(['eu', ...FLAGS, '--ssh-user=root'], dialog)).toMatchObject({ ci: 'github-review' })
+    expect(dialog.shown.join()).toContain('a merge deploys without approval')
+  })
+
   it('handles pasted lines and dragged file paths as answers', async () => {
     writeFileSync(join(home, 'my key'), openSshKey('ed25519'))
     const hosts = ['192.0.2.1-3', '192.0.2.1, 192.0.2.1', '192.0.2.1\n192.0.2.2\n192.0.2.3']
@@ -147,7 +153,6 @@ describe('readInitRequest', () => {
     ['--uses=etcd-deploy', 'OWNER/REPO@REF'],
     ['--ssh-host-key-checking=accept-new', 'does not apply to init'],
     ['--ci=jenkins', 'github, github-review or none'],
-    ['--ci=github-review --uses=https://git.example.org/a/b@v1', 'not available on Gitea'],
     ['--wave=1001', 'from 1 to 1000'],
     ['--json', 'does not apply to init'],
     ['--client-port=x', 'client-port'],

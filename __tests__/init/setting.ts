@@ -10,7 +10,7 @@ import { readInitRequest } from '../../src/init/request.js'
 import { NEW_CLUSTER } from '../../src/init/survey.js'
 import { workflowFiles } from '../../src/init/workflows.js'
 import { anyHost, ca, sshKey } from '../inputs/setting.js'
-import { gitIn } from '../workflows/recording-github.js'
+import { gitIn } from '../workflows/git.js'
 import { answering } from './answers.js'
 
 /** The inputs that `init` finds for three blank hosts. */

@@ -34,10 +34,16 @@ describe('the workflows that init writes', () => {
       'secrets.SSH_PRIVATE_KEY': sshKey,
       'secrets.CA_KEY': ca.keyPem,
       'needs.plan.outputs.digest': 'a'.repeat(64),
+      'github.token': 'ghs_token',
     }
     const described = describedInputs(join(root, 'etcd-clusters.yml'))
     for (const job of jobs)
-      expect(problemsIn({ ...defaults, ...described, ...inputsOf(ourSteps(job)[0]!, context) })).toEqual([])
+      expect(
+        problemsIn(
+          { ...defaults, ...described, ...inputsOf(ourSteps(job)[0]!, context) },
+          { GITHUB_ACTIONS: 'true' },
+        ),
+      ).toEqual([])
   })
 
   it('contain only the name of the cluster, and share no name or concurrency group with another cluster', async () => {
@@ -65,7 +71,6 @@ describe('the workflows that init writes', () => {
       ['${{ github.event.repository.default_branch }}', undefined],
       [undefined, undefined],
       [undefined, 'proposed/etcd/all.yml'],
-      [undefined, undefined],
     ])
   })
 
@@ -78,14 +83,15 @@ describe('the workflows that init writes', () => {
   })
 
   it.each([
-    ['git@github.com:a/b', 'a/b@v1', ['deployment: false', 'gh api']],
-    ['git@git.example.org:a/b', 'a/b@v1', ['gh api', 'GH_ENTERPRISE_TOKEN']],
-    ['git@git.example.org:a/b', 'https://git.example.org/a/b@v1', []],
+    ['git@github.com:a/b', 'a/b@v1', ['deployment: false', 'environment:', 'run_attempt', 'notify:']],
+    ['git@git.example.org:a/b', 'a/b@v1', ['environment:', 'run_attempt', 'notify:']],
+    ['git@git.example.org:a/b', 'https://git.example.org/a/b@v1', ['notify:']],
   ])('use only features that the server of %s with %s supports', async (url, uses, expected) => {
     const files = await newRepository({ '.git/config': `[remote "origin"]\n\turl = ${url}\n` }).init([
       `--uses=${uses}`,
+      '--ci=github',
     ])
-    const features = ['deployment: false', 'gh api', 'GH_ENTERPRISE_TOKEN']
+    const features = ['deployment: false', 'environment:', 'run_attempt', 'notify:']
     expect(features.filter((feature) => files.some(({ text }) => text.includes(feature)))).toEqual(expected)
   })
 

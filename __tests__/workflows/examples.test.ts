@@ -1,5 +1,6 @@
 import { generateIdentity } from 'age-encryption'
 import { spawnSync } from 'node:child_process'
+import { basename } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readAction } from '../../script/generators/action-tables.js'
 import { newRepository } from '../init/setting.js'
@@ -47,6 +48,7 @@ const SET_UP: Context = {
   'inputs.digest': 'a'.repeat(64),
   'needs.plan.outputs.digest': 'a'.repeat(64),
   'steps.approved.outputs.digest': 'a'.repeat(64),
+  'github.token': 'ghs_token',
 }
 
 const PRODUCTION = describedInputs(pathOf('docs/examples/etcd-clusters.yml'), 'production', (path) =>
@@ -96,7 +98,9 @@ describe('the example workflows', () => {
       expect(Object.keys(action.inputs)).toEqual(expect.arrayContaining(Object.keys(step.with ?? {})))
       const given = inputsOf(step, SET_UP)
       const instead = 'endpoints' in given && { hosts: '' }
-      expect(problemsIn({ ...defaults, ...PRODUCTION, ...instead, ...given })).toEqual([])
+      expect(
+        problemsIn({ ...defaults, ...PRODUCTION, ...instead, ...given }, { GITHUB_ACTIONS: 'true' }),
+      ).toEqual([])
     }
   })
 
@@ -255,15 +259,14 @@ interface RenovateConfig {
 function usedBy(job: Job): Readonly<Record<string, string>> {
   const commands = JSON.stringify(job.steps)
   return {
-    ...(commands.includes('gh run') ? { actions: 'read' } : {}),
+    ...(commands.includes('"run-id"') ? { actions: 'read' } : {}),
     ...(/role-to-assume|workload_identity_provider|azure\/login/.test(commands)
       ? { 'id-token': 'write' }
       : {}),
-    ...(commands.includes('/issues?') ? { issues: 'write' } : {}),
+    ...(commands.includes('"notify":"issue"') ? { issues: 'write' } : {}),
     ...(commands.includes('actions/checkout') ? { contents: 'read' } : {}),
-    ...(/issues\/\$number\/comments/i.test(commands)
-      ? { 'pull-requests': commands.includes('--method') ? 'write' : 'read' }
-      : {}),
+    ...(commands.includes('"notify":"comment"') ? { 'pull-requests': 'write' } : {}),
+    ...(commands.includes('"expect-plan":"pull-request"') ? { 'pull-requests': 'read' } : {}),
   }
 }
 
@@ -297,8 +300,47 @@ function outputsNotThere(job: Job, workflow: Workflow): readonly string[] {
       const step = job.steps.find((candidate) => candidate.id === id)
       if (step && kind === 'outcome') return false
       if (step?.run !== undefined) return kind !== 'outputs' || !step.run.includes(`${output}=$`)
+      if (step?.uses?.startsWith('actions/github-script@')) return output !== 'result'
       if (step?.uses !== OUR_ACTION) return true
       return kind !== 'outputs' || !(output in action.outputs)
     }),
   ]
 }
+
+describe('the standard workflows', () => {
+  const STANDARD = ['plan', 'deploy', 'deploy-reviewed', 'health', 'backup-on-host']
+
+  it.each(STANDARD)('%s.yml has no script of more than five lines', (name) => {
+    const scripts = Object.values(example(name).jobs).flatMap(({ steps }) => steps.map(({ run = '' }) => run))
+    expect(scripts.filter((script) => script.trimEnd().split('\n').length > 5)).toEqual([])
+  })
+
+  it('health.yml has at most 35 lines, including its comments', () => {
+    expect(textOf('docs/examples/health.yml').trimEnd().split('\n').length).toBeLessThanOrEqual(35)
+  })
+})
+
+it.each(examples)('%s needs neither gh nor jq', (path) => {
+  expect(textOf(path)).not.toMatch(/\b(?:gh|jq)\b/)
+})
+
+describe('the workflows that version 1.1.0 wrote', () => {
+  const released = Object.entries(workflowsIn('__tests__/workflows/released/'))
+
+  it.each(released)('%s still passes valid inputs, and reads outputs that exist', (_, workflow) => {
+    for (const job of Object.values(workflow.jobs)) {
+      expect(outputsNotThere(job, workflow)).toEqual([])
+      expect(problemsIn({ ...defaults, ...PRODUCTION, ...inputsOf(ourSteps(job)[0]!, SET_UP) })).toEqual([])
+    }
+  })
+
+  it('stay unchanged if init adds a cluster to their repository', async () => {
+    const files = Object.fromEntries(
+      released.map(([path]) => [`.github/workflows/${basename(path)}`, textOf(path)]),
+    )
+    const { init, read } = newRepository({ ...files, 'etcd-clusters.yml': 'clusters:\n  production: {}\n' })
+    const added = await init(['staging'])
+    expect(added.filter(({ text }) => text.includes('cluster: staging'))).toHaveLength(4)
+    for (const [path, text] of Object.entries(files)) expect(read(path)).toBe(text)
+  })
+})

@@ -57,11 +57,13 @@ describe('the fleet workflow', () => {
 
   it('can pass every input that is not allowed in the cluster file', () => {
     const given = Object.keys(stepOf('each', 'operation').with ?? {})
-    expect(INPUT_NAMES.filter((name) => !isFileKey(name) && !['reports', ...given].includes(name))).toEqual(
-      [],
-    )
+    // A reusable workflow that asked for `issues: write` would fail for every caller that does not grant it.
+    const wanted = INPUT_NAMES.filter((name) => !['reports', 'notify', 'github-token'].includes(name))
+    expect(wanted.filter((name) => !isFileKey(name) && !given.includes(name))).toEqual([])
     expect(Object.keys(takes.secrets)).toEqual(
-      expect.arrayContaining([...HIDDEN_INPUTS].map((name) => variableOf(name, ''))),
+      expect.arrayContaining(
+        wanted.filter((name) => HIDDEN_INPUTS.has(name)).map((name) => variableOf(name, '')),
+      ),
     )
   })
 

@@ -13,7 +13,8 @@
 # Without required reviewers, a restore starts immediately, so run plan-restore first. Private repositories
 # need GitHub Enterprise for required reviewers.
 #
-# A failed backup opens one issue, and the next successful run closes it. Needs gh and jq on the runner.
+# A failed backup opens one issue, and the next successful run closes it.
+# All backup workflows of a cluster share that issue, so set `notify` in only one of them.
 # GitHub may delay or drop scheduled runs. To detect that, set the secret BACKUP_HEARTBEAT_URL to a monitor's URL.
 #
 # @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
@@ -61,10 +62,13 @@ jobs:
           persist-credentials: false
       - name: Take a snapshot
         id: etcd
+        if: ${{ !cancelled() }} # a failed checkout must also open the issue
         uses: your-org/etcd-deploy@v1
         with:
           operation: backup
           cluster: production
+          notify: issue
+          github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           snapshot-verify: restore
           snapshot-download: etcd-backup
@@ -96,43 +100,21 @@ jobs:
         if: always()
         run: rm -rf etcd-backup
 
-      - name: Open, update or close the issue
-        if: always()
-        shell: bash
-        env:
-          GH_TOKEN: ${{ github.token }}
-          API: ${{ github.api_url }}/repos/${{ github.repository }}
-          RUN_URL: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}
-          MARKER: '<!-- etcd production backup to Cloud Storage:'
-          TITLE: etcd production backup to Cloud Storage failed
-          STATUS: ${{ job.status }}
-          FAILURE: ${{ steps.etcd.outputs.failure || 'The job was cancelled, timed out, or failed in another step.' }}
-          FINDINGS: ${{ steps.etcd.outputs.findings || '[]' }}
-          CLUSTER_ID: ${{ steps.etcd.outputs.cluster-id }}
-        run: |
-          issue=$(gh api --paginate "$API/issues?state=open&creator=github-actions%5Bbot%5D" \
-            --jq '.[] | select(.user.login == "github-actions[bot]" and (.body // "" | startswith(env.MARKER)))' | tail -n 1)
-          url=$(jq -r .url <<<"$issue")
-          # Messages contain measurements, so they are not compared.
-          state=$(jq 'map([.kind, .member, .severity]) | unique[] // env.CLUSTER_ID' <<<"$FINDINGS" | cksum)
-          # In an indented code block, text from hosts cannot mention anyone or add Markdown.
-          details=$(jq -r 'env.FAILURE, (.[] | "\n\(.severity) \(.kind) \(.member): \(.message)")' <<<"$FINDINGS" |
-            tr '\r' '\n' | fold -sw 100 | sed -n '1,300s/^/    /p')
-          body=$(printf '%s\n\n' "$MARKER $state -->" "[This run]($RUN_URL) failed, and its log has the full output:" "$details")
-          if [ -z "$url" ]; then
-            [ "$STATUS" = success ] || gh api --silent --method POST "$API/issues" -f title="$TITLE" -f body="$body"
-          elif [ "$STATUS" = success ]; then
-            gh api --silent --method POST "$url/comments" -f body="Recovered: [this run]($RUN_URL) passed."
-            gh api --silent --method PATCH "$url" -f state=closed
-          elif [[ $(jq -r .body <<<"$issue") != "$MARKER $state -->"* ]]; then
-            gh api --silent --method POST "$url/comments" -f body="$body"
-            gh api --silent --method PATCH "$url" -f body="$body"
-          fi
+      - name: Open an issue if the upload failed
+        if: always() && steps.etcd.outcome == 'success' && job.status != 'success'
+        uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+        with:
+          script: |
+            const title = `${context.workflow}: the upload failed`
+            const body = 'The snapshot was taken but not uploaded. Check the log of that workflow, and close this issue after the fix.'
+            const open = await github.paginate('GET /repos/{owner}/{repo}/issues', { ...context.repo, creator: 'github-actions[bot]' })
+            if (!open.some((issue) => issue.title === title))
+              await github.request('POST /repos/{owner}/{repo}/issues', { ...context.repo, title, body })
 
       - name: Send a heartbeat
+        run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
         env:
           URL: ${{ secrets.BACKUP_HEARTBEAT_URL }}
-        run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
 
   restore:
     name: Restore

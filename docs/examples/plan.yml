@@ -1,8 +1,7 @@
 # Plans the result of merging a pull request. Pull requests from forks are skipped.
-# Posts the plan as one comment, and updates it on each push. Needs gh on the runner.
-# GitHub runs this workflow from the default branch, with access to secrets, so never execute files in proposed/.
+# Posts the plan as one comment, and updates it on each push.
+# This workflow runs from the default branch, with access to secrets, so never execute files in proposed/.
 # In a public repository, an Actions policy must allow the pull_request_target event.
-# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd production plan
 on:
   pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code
@@ -18,9 +17,7 @@ jobs:
     if: github.event.pull_request.head.repo.full_name == github.repository
     runs-on: self-hosted
     timeout-minutes: 10
-    environment:
-      name: etcd-production-read
-      deployment: false
+    environment: { name: etcd-production-read, deployment: false }
     permissions:
       contents: read # to check out the cluster file
       pull-requests: write # to post the plan
@@ -37,37 +34,17 @@ jobs:
           HEAD_SHA: ${{ github.event.pull_request.head.sha }}
           GIT_LFS_SKIP_SMUDGE: '1'
         run: |
+          trap 'rm -rf proposed' ERR
           git worktree add --force --detach proposed
           git -C proposed -c core.hooksPath=/dev/null -c user.name=plan -c user.email=plan@localhost \
             merge --no-commit --no-ff "$HEAD_SHA"
       - id: etcd
-        uses: your-org/etcd-deploy@v1
+        if: ${{ !cancelled() && steps.merge.outcome != 'skipped' }} # a conflict must withdraw the old plan
+        uses: your-org/etcd-deploy@v1 # to pin a release, replace v1 with its commit SHA
         with:
           operation: plan
           cluster: production
           config: proposed/etcd-clusters.yml
+          notify: comment
+          github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
-      - name: Post or update the plan comment
-        if: always()
-        shell: bash
-        env:
-          GH_TOKEN: ${{ github.token }}
-          API: ${{ github.api_url }}/repos/${{ github.repository }}
-          RUN_URL: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}
-          MARKER: '<!-- etcd production plan:'
-          NUMBER: ${{ github.event.pull_request.number }}
-          HEAD_SHA: ${{ github.event.pull_request.head.sha }}
-          MERGE: ${{ steps.merge.outcome }}
-          PLAN: ${{ steps.etcd.outputs.plan-markdown }}
-          DIGEST: ${{ steps.etcd.outputs.plan-digest }}
-        run: |
-          [ "$MERGE" != failure ] || PLAN='**No plan:** the merge failed. Resolve any conflicts, and push again.'
-          body=$(printf '%s\n\n' "$MARKER $HEAD_SHA $DIGEST -->" "Cluster **production** after merging $HEAD_SHA ([log]($RUN_URL)):" \
-            "${PLAN:-**No plan:** the job did not finish.}")
-          url=$(gh api --paginate "$API/issues/$NUMBER/comments" \
-            --jq '.[] | select(.user.login == "github-actions[bot]" and (.body // "" | startswith(env.MARKER))) | .url' | tail -n 1)
-          if [ -z "$url" ]; then
-            gh api --silent --method POST "$API/issues/$NUMBER/comments" -f body="$body"
-          else
-            gh api --silent --method PATCH "$url" -f body="$body"
-          fi

@@ -30,7 +30,7 @@ permissions: {}
 jobs:
   plan:
     name: Plan
-    # Needs gh and access to the hosts. GitHub-hosted runners can only reach public addresses.
+    # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
     environment:
@@ -41,23 +41,37 @@ jobs:
       cancel-in-progress: false
     outputs:
       digest: ${{ steps.etcd.outputs.plan-digest }}
+      backup-run: ${{ inputs.backup-run || steps.newest.outputs.result }}
     permissions:
       contents: read # to check out etcd-clusters.yml
-      actions: read # to download the artifact
+      actions: read # to find and download the artifact
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - name: Find the newest backup
+        id: newest
+        if: inputs.restore-from == 'etcd-backup' && !inputs.backup-run
+        uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+        with:
+          # GitHub's own filters can lag by days, and a run can fail after its upload. Scheduled runs always
+          # come from the default branch.
+          script: |
+            const get = async (path) => (await github.request(`GET /repos/{owner}/{repo}/actions/${path}`, { ...context.repo, per_page: 100 })).data
+            for (const { id, event } of (await get('workflows/backup.yml/runs')).workflow_runs) {
+              const { artifacts = [] } = event === 'schedule' ? await get(`runs/${id}/artifacts`) : {}
+              if (artifacts.some(({ name, expired }) => name === 'etcd-backup' && !expired)) return id
+            }
+            throw new Error('No scheduled run of backup.yml has the artifact etcd-backup.')
+
       - name: Download the backup
         if: inputs.restore-from == 'etcd-backup'
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-          RUN: ${{ inputs.backup-run }}
-        run: |
-          rm -rf etcd-backup
-          run=${RUN:-$(gh run list --workflow backup.yml --event schedule --status success --limit 1 --json databaseId --jq '.[].databaseId')}
-          gh run download "${run:?no scheduled backup has succeeded yet}" --name etcd-backup --dir etcd-backup
+        uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: etcd-backup
+          path: etcd-backup
+          run-id: ${{ inputs.backup-run || steps.newest.outputs.result }}
+          github-token: ${{ github.token }}
 
       - name: Plan the restore
         id: etcd
@@ -89,14 +103,12 @@ jobs:
           persist-credentials: false
       - name: Download the backup
         if: inputs.restore-from == 'etcd-backup'
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
-          RUN: ${{ inputs.backup-run }}
-        run: |
-          rm -rf etcd-backup
-          run=${RUN:-$(gh run list --workflow backup.yml --event schedule --status success --limit 1 --json databaseId --jq '.[].databaseId')}
-          gh run download "${run:?no scheduled backup has succeeded yet}" --name etcd-backup --dir etcd-backup
+        uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: etcd-backup
+          path: etcd-backup
+          run-id: ${{ needs.plan.outputs.backup-run }}
+          github-token: ${{ github.token }}
 
       - name: Apply the approved plan
         id: etcd

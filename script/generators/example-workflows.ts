@@ -1,5 +1,5 @@
 /** Generates the example workflows from the code that `init` uses. */
-import { alertStep, heartbeatStep } from '../../src/init/workflow-steps.js'
+import { heartbeatStep } from '../../src/init/workflow-steps.js'
 import { renderWorkflows, type WorkflowSettings } from '../../src/init/workflows.js'
 
 const workflowsFor = (ci: WorkflowSettings['ci']) =>
@@ -25,24 +25,33 @@ const withStep = (example: string, step: string): string => {
   return example.replace(present, () => step.replace(/^/gm, ' '.repeat(6)))
 }
 
-/** Each example has its own issue, so that one workflow's success cannot close the issue of another. */
-const withAlerts =
-  (job: 'health' | 'backup', name: string) =>
-  (example: string): string =>
-    withStep(
-      withStep(example, alertStep(`production ${name}`)),
-      heartbeatStep(`${job.toUpperCase()}_HEARTBEAT_URL`),
-    )
+const withHeartbeat = (example: string, secret: string): string =>
+  withStep(example, heartbeatStep(secret).replace('- ', '- name: Send a heartbeat\n  '))
+
+/** `notify: issue` reports only the action's own result, and an action cannot see the steps after it. */
+const UPLOAD_ALERT_STEP = `- name: Open an issue if the upload failed
+  if: always() && steps.etcd.outcome == 'success' && job.status != 'success'
+  uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
+  with:
+    script: |
+      const title = \`\${context.workflow}: the upload failed\`
+      const body = 'The snapshot was taken but not uploaded. Check the log of that workflow, and close this issue after the fix.'
+      const open = await github.paginate('GET /repos/{owner}/{repo}/issues', { ...context.repo, creator: 'github-actions[bot]' })
+      if (!open.some((issue) => issue.title === title))
+        await github.request('POST /repos/{owner}/{repo}/issues', { ...context.repo, title, body })`
+
+const withUploadAlerts = (example: string): string =>
+  withHeartbeat(withStep(example, UPLOAD_ALERT_STEP), 'BACKUP_HEARTBEAT_URL')
 
 export const EXAMPLE_WORKFLOWS: Readonly<Record<string, (present: string) => string>> = {
-  'docs/examples/azure.yml': withAlerts('backup', 'backup to Azure'),
-  'docs/examples/backup.yml': withAlerts('backup', 'backup to an artifact'),
+  'docs/examples/azure.yml': withUploadAlerts,
+  'docs/examples/backup.yml': withUploadAlerts,
   'docs/examples/backup-on-host.yml': () => workflowsFor('github').backup,
   'docs/examples/deploy.yml': () => workflowsFor('github').deploy,
   'docs/examples/deploy-reviewed.yml': () => workflowsFor('github-review').deploy,
-  'docs/examples/gcs.yml': withAlerts('backup', 'backup to Cloud Storage'),
+  'docs/examples/gcs.yml': withUploadAlerts,
   'docs/examples/health.yml': () => workflowsFor('github').health,
-  'docs/examples/health-without-root.yml': withAlerts('health', 'health check without root'),
+  'docs/examples/health-without-root.yml': (example) => withHeartbeat(example, 'HEALTH_HEARTBEAT_URL'),
   'docs/examples/plan.yml': () => workflowsFor('github').plan,
-  'docs/examples/s3.yml': withAlerts('backup', 'backup to S3'),
+  'docs/examples/s3.yml': withUploadAlerts,
 }

@@ -99,7 +99,7 @@ const gitHubSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFil
     },
     {
       text: [
-        'Install git, gh and jq on the runner, and enable issues for alerts.',
+        'Install git and curl on the runner, and enable issues for alerts.',
         'In a public repository, allow pull_request_target in an Actions policy.',
       ],
     },
@@ -122,11 +122,19 @@ const giteaSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFile
       ...advice,
     ],
   },
-  { text: ['A merge deploys without approval. In Settings > Branches, protect your', 'default branch.'] },
   {
     text: [
-      'Install git on the runner. Make the repository of this action public,',
-      "because a job's token cannot clone another private repository.",
+      'In Settings > Branches, protect your default branch.',
+      request.ci === 'github-review'
+        ? 'Require one approval, and enable "Dismiss stale approvals".'
+        : 'The workflow deploys each merge without approval.',
+    ],
+  },
+  {
+    text: [
+      'Install git and curl on the runner, and enable issues for alerts.',
+      'Make the repository of this action public, because jobs cannot clone',
+      'another private repository.',
     ],
   },
 ]

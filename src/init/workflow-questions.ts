@@ -8,25 +8,44 @@ import type { Remotes } from './repository.js'
 import { detectServer } from './server.js'
 import { secretPrefix } from './workflows.js'
 
-const CI_CHOICES: Readonly<Record<InitRequest['ci'], string>> = {
+type Choices = Readonly<Record<InitRequest['ci'], string>>
+
+const CI_CHOICES: Choices = {
   github: "an environment's required reviewers approve each deploy",
   'github-review': 'a pull request review approves it (needs no GitHub Enterprise)',
   none: 'no workflows; you deploy with the CLI',
 }
 
-const askCi = async (given: string | undefined, dialog: Dialog): Promise<InitRequest['ci']> => {
+const ON_GITHUB = {
+  heading: 'init can write workflows to plan, deploy, check health and back up:',
+  choices: CI_CHOICES,
+  suggested: INIT_FLAGS.ci.default,
+}
+
+const ON_GITEA = {
+  heading: 'Gitea and Forgejo have no environments, so choose again:',
+  choices: {
+    ...CI_CHOICES,
+    github: 'a merge deploys without approval',
+    'github-review': 'a pull request review approves each deploy',
+  },
+  suggested: 'github-review',
+}
+
+const askCi = async (
+  given: string | undefined,
+  dialog: Dialog,
+  { heading, choices, suggested }: { heading: string; choices: Choices; suggested: string },
+): Promise<InitRequest['ci']> => {
   if (given === undefined && dialog.prompt) {
-    const choices = Object.entries(CI_CHOICES).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`)
-    dialog.print(
-      ['init can write workflows to plan, deploy, check health and back up:', ...choices].join('\n'),
-    )
+    const lines = Object.entries(choices).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`)
+    dialog.print([heading, ...lines].join('\n'))
   }
   const check = (answer: string): void => {
-    if (!Object.hasOwn(CI_CHOICES, answer))
+    if (!Object.hasOwn(choices, answer))
       throw new Failure({ what: 'ci must be github, github-review or none' })
   }
-  const question = { text: 'Workflows', given, suggested: INIT_FLAGS.ci.default, check }
-  return (await askQuestion(dialog, question)) as InitRequest['ci']
+  return (await askQuestion(dialog, { text: 'Workflows', given, suggested, check })) as InitRequest['ci']
 }
 
 interface Repository extends Pick<InitRequest, 'cluster' | 'root'> {
@@ -39,7 +58,8 @@ export const askJobSettings = async (
   { cluster, root, remotes, others }: Repository,
   dialog: Dialog,
 ): Promise<Pick<InitRequest, 'ci' | 'server' | 'uses' | 'runsOn' | 'environment'>> => {
-  const ci = await askCi(flags.get('ci')?.at(-1), dialog)
+  const givenCi = flags.get('ci')?.at(-1)
+  let ci = await askCi(givenCi, dialog, ON_GITHUB)
   const askFor = (
     flag: keyof typeof INIT_FLAGS,
     text: string,
@@ -66,11 +86,7 @@ export const askJobSettings = async (
       'Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
         'these workflows would deploy without approval: give the full URL of this action instead (--uses).',
     )
-  if (server === 'gitea' && ci === 'github-review')
-    throw new Failure({
-      what: 'approval by pull request review is not available on Gitea or Forgejo',
-      next: 'use --ci github',
-    })
+  if (server === 'gitea' && ci === 'github') ci = await askCi(givenCi, dialog, ON_GITEA)
   const runsOn = await askFor(
     'runs-on',
     'Label of a runner that reaches the hosts',

@@ -6,15 +6,7 @@ import { holdsMirrorLogin } from '../inputs/mirror.js'
 import type { InputName } from '../inputs/table.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import type { NewFile } from './files.js'
-import {
-  alertStep,
-  approvedPlanStep,
-  heartbeatStep,
-  MERGE_STEP,
-  planCommentStep,
-  PROPOSED,
-  REFUSE_RERUN_STEP,
-} from './workflow-steps.js'
+import { heartbeatStep, MERGE_STEP, PROPOSED, REFUSE_RERUN_STEP } from './workflow-steps.js'
 
 export type WorkflowSettings = Pick<
   InitRequest,
@@ -22,6 +14,8 @@ export type WorkflowSettings = Pick<
 >
 
 const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1'
+
+const TOKEN = { 'github-token': '${{ github.token }}' }
 
 const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.'
 
@@ -74,6 +68,8 @@ interface JobSpec {
   readonly lines?: readonly string[]
   readonly permissions?: readonly string[]
   readonly checkout?: readonly string[]
+  /** The `if` of the action's step. */
+  readonly condition?: string
   readonly inputs?: InputTexts
   /** The steps before and after the action. */
   readonly before?: readonly string[]
@@ -86,11 +82,11 @@ const environmentLines = ({ environment, server }: WorkflowSettings, { id }: Job
   // A server that does not know `deployment` rejects the whole workflow.
   return id === 'deploy' || server !== 'github.com'
     ? [`environment: ${name}`]
-    : ['environment:', `  name: ${name}`, '  deployment: false']
+    : [`environment: { name: ${name}, deployment: false }`]
 }
 
 const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): string => {
-  const { cluster, runsOn, uses, server } = settings
+  const { cluster, runsOn, uses } = settings
   const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec
   const config = fromRoot(settings, settings.configPath)
   const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks')
@@ -105,13 +101,22 @@ const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): 
   }
   const inputLines = toYaml(inputs, 'block')
     .trimEnd()
-    .replace(/^expect-plan:/m, `${FALLBACK_COMMENT}\n$&`)
+    .replace(/^expect-plan: \$/m, `${FALLBACK_COMMENT}\n$&`)
   const steps = [
     `- uses: ${CHECKOUT}`,
-    ...indented(['with:', ...indented(['persist-credentials: false', ...checkout])]),
+    ...indented(
+      checkout.length === 0
+        ? ['with: { persist-credentials: false }']
+        : ['with:', ...indented(['persist-credentials: false', ...checkout])],
+    ),
     ...before,
     '- id: etcd',
-    ...indented([`uses: ${uses}`, 'with:', ...indented([inputLines])]),
+    ...indented([
+      ...(spec.condition ? [`if: ${spec.condition}`] : []),
+      `uses: ${uses}${howToPin(uses)}`,
+      'with:',
+      ...indented([inputLines]),
+    ]),
     ...after,
   ]
   const body = [
@@ -123,24 +128,18 @@ const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): 
     'permissions:',
     ...indented(['contents: read # to check out the cluster file', ...permissions]),
     'steps:',
-    ...indented(server === 'enterprise' ? steps.map(withEnterpriseToken) : steps),
+    ...indented(steps),
   ]
   return [`${id}:`, ...indented(body)].join('\n')
 }
-
-/** gh does not send GH_TOKEN to GitHub Enterprise Server. Both are set, because the server is a guess. */
-const withEnterpriseToken = (step: string): string =>
-  step.replace(/^( +)GH_TOKEN(: .*)/m, '$&\n$1GH_ENTERPRISE_TOKEN$2')
 
 const fromRoot = ({ root }: WorkflowSettings, path: string): string =>
   relative(root, path).replaceAll('\\', '/')
 
 /** A major version tag moves with each release. */
-const howToPin = (uses: string): readonly string[] => {
+const howToPin = (uses: string): string => {
   const tag = /@(v\d+)$/.exec(uses)?.[1]
-  return tag
-    ? [`@${tag} tracks the latest ${tag} release. To pin a release, replace ${tag} with its commit SHA.`]
-    : []
+  return tag ? ` # to pin a release, replace ${tag} with its commit SHA` : ''
 }
 
 interface WorkflowSpec {
@@ -158,7 +157,6 @@ const changeFilters = (settings: WorkflowSettings): readonly string[] => {
   return indented([`branches: ${inline(branches)}`, `paths: ${inline(paths)}`])
 }
 
-/** gh cannot talk to Gitea or Forgejo, so their workflows have no comments or issues. */
 const ifGitHub = ({ server }: WorkflowSettings, text: string): readonly string[] =>
   server === 'gitea' ? [] : [text]
 
@@ -167,8 +165,8 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
   return {
     about: isReviewed
       ? [
-          'After a merge, applies the plan that the plan workflow posted on the pull request. Needs gh and jq on the runner.',
-          'Fails if the plan is stale, or if no reviewer with write access approved the pull request after it was posted.',
+          'After a merge, applies the plan that the plan workflow posted on the pull request.',
+          'Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.',
         ]
       : [
           'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
@@ -193,10 +191,10 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
         minutes: 120,
         lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
         permissions: isReviewed ? ['pull-requests: read # to read the plan comment and the reviews'] : [],
-        before: isReviewed ? [approvedPlanStep(settings.cluster)] : ifGitHub(settings, REFUSE_RERUN_STEP),
-        inputs: {
-          'expect-plan': `\${{ ${isReviewed ? 'steps.approved' : 'needs.plan'}.outputs.digest || 'missing' }}`,
-        },
+        before: isReviewed ? [] : ifGitHub(settings, REFUSE_RERUN_STEP),
+        inputs: isReviewed
+          ? { 'expect-plan': 'pull-request', ...TOKEN }
+          : { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
       },
     ],
   }
@@ -205,11 +203,8 @@ const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
 const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => ({
   about: [
     'Plans the result of merging a pull request. Pull requests from forks are skipped.',
-    ...ifGitHub(
-      settings,
-      'Posts the plan as one comment, and updates it on each push. Needs gh on the runner.',
-    ),
-    `GitHub runs this workflow from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
+    'Posts the plan as one comment, and updates it on each push.',
+    `This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
     ...ifGitHub(
       settings,
       'In a public repository, an Actions policy must allow the pull_request_target event.',
@@ -225,30 +220,32 @@ const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => ({
       id: 'plan',
       minutes: 10,
       lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
-      permissions: ifGitHub(settings, 'pull-requests: write # to post the plan'),
+      permissions: ['pull-requests: write # to post the plan'],
       checkout: [
         'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run',
         "fetch-depth: 0 # includes the pull request's branch",
       ],
       before: [MERGE_STEP],
-      inputs: { config: posix.join(PROPOSED, fromRoot(settings, settings.configPath)) },
-      after: ifGitHub(settings, planCommentStep(settings.cluster)),
+      condition:
+        "${{ !cancelled() && steps.merge.outcome != 'skipped' }} # a conflict must withdraw the old plan",
+      inputs: {
+        config: posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
+        notify: 'comment',
+        ...TOKEN,
+      },
     },
   ],
 })
 
 const SCHEDULES = {
   health: {
-    name: 'health check',
-    about: 'Runs a read-only health check every 15 minutes. The check also fails if backups have stopped.',
+    about: 'Checks the cluster and the age of its backups every 15 minutes.',
     // GitHub drops the most runs at the start of an hour.
     cron: '7,22,37,52 * * * *',
     minutes: 10,
   },
   backup: {
-    name: 'backup',
-    about:
-      "Stores a verified snapshot on one of the hosts every night. For an off-site copy, see the action's docs/backup.md.",
+    about: 'Stores a verified snapshot on one of the hosts every night.',
     cron: '47 1 * * *',
     minutes: 60,
   },
@@ -262,25 +259,23 @@ const scheduledWorkflow = (
   id: keyof typeof SCHEDULES,
   inputs: InputTexts,
 ): WorkflowSpec => {
-  const { name, about, cron, minutes } = SCHEDULES[id]
+  const { about, cron, minutes } = SCHEDULES[id]
   const heartbeat = secretName(settings, `${id}-heartbeat-url`)
   return {
     about: [
-      about,
-      ...ifGitHub(
-        settings,
-        'A failure opens one issue, and the next successful run closes it. Needs gh and jq on the runner.',
-      ),
-      `GitHub may delay or drop scheduled runs. To detect that, set the secret ${heartbeat} to a monitor's URL.`,
+      `${about} One issue stays open while this fails.`,
+      `Scheduled runs can be delayed or dropped. To detect that, set the secret ${heartbeat} to a monitor's URL.`,
+      ...(id === 'backup' ? ["For an off-site copy, see the action's docs/backup.md."] : []),
     ],
-    on: ['schedule:', `  - cron: '${cron}'`, 'workflow_dispatch:'],
+    on: [`schedule: [{ cron: '${cron}' }]`, 'workflow_dispatch:'],
     jobs: [
       {
         id,
         minutes,
-        inputs,
-        permissions: ifGitHub(settings, 'issues: write # to open, update and close the issue'),
-        after: [...ifGitHub(settings, alertStep(`${settings.cluster} ${name}`)), heartbeatStep(heartbeat)],
+        condition: '${{ !cancelled() }} # a failed checkout must also open the issue',
+        inputs: { ...inputs, notify: 'issue', ...TOKEN },
+        permissions: ['issues: write # to open, update and close the issue'],
+        after: [heartbeatStep(heartbeat)],
       },
     ],
   }
@@ -292,10 +287,10 @@ export const renderWorkflows = (
   settings: WorkflowSettings,
   inputs: InputTexts,
 ): Readonly<Record<Purpose, string>> => {
-  const { cluster, uses } = settings
+  const { cluster } = settings
   const render = (purpose: Purpose, { about, on, jobs, group = purpose }: WorkflowSpec): string =>
     [
-      ...[...about, ...howToPin(uses)].map((line) => `# ${line}`),
+      ...about.map((line) => `# ${line}`),
       `name: etcd ${cluster} ${purpose}`,
       'on:',
       ...indented(on),

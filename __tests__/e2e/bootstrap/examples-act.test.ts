@@ -1,7 +1,6 @@
 /** @module-tag long */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { approvalOf } from '../../workflows/recording-github.js'
 import { textOf } from '../../workflows/workflow.js'
 import {
   describeOnAct,
@@ -54,7 +53,11 @@ describeOnAct('the examples on nektos/act', () => {
     { passed = true, writes = [] as readonly string[], payload = {} } = {},
   ): Promise<WorkflowRun> => {
     const result = await repository.run(`.github/workflows/${name}.yml`, event, payload, older.secrets)
-    expect({ passed: result.passed, writes: repository.github.takeWrites() }, result.log).toEqual({
+    const written = repository.github.requests
+      .splice(0)
+      .filter((line) => /^(?:POST|PATCH) repos/.test(line))
+      .map((line) => line.replace('repos/org/repo/', ''))
+    expect({ passed: result.passed, writes: written }, result.log).toEqual({
       passed,
       writes,
     })
@@ -76,7 +79,7 @@ describeOnAct('the examples on nektos/act', () => {
   const push = async (count: string, write: string): Promise<string> => {
     const head = await commit('topic', older, { 'etcd-args': `--snapshot-count=${count}` })
     await run('plan', 'pull_request_target', { payload: pullRequestEvent(head), writes: [write] })
-    const bodies = repository.github.get(COMMENTS).map(({ body }) => body)
+    const bodies = repository.github.comments.map(({ body }) => body)
     expect(bodies).toEqual([expect.stringContaining(`--snapshot-count=${count}`)])
     expect(bodies[0]).not.toContain(OLDER)
     return head
@@ -85,14 +88,11 @@ describeOnAct('the examples on nektos/act', () => {
   const merge = async (head: string): Promise<void> => {
     const { git, github } = repository
     git('merge', '--no-edit', 'topic')
-    github.set({
-      [`commits/${git('rev-parse', 'HEAD')}/pulls`]: [{ number: 5, merged_at: 'now', head: { sha: head } }],
-      'collaborators/maintainer/permission': { permission: 'write' },
-    })
-    expect((await run('deploy-reviewed', 'push', { passed: false })).log).toContain(
-      'Nobody with write access approved #5',
-    )
-    github.set({ 'pulls/5/reviews': [approvalOf(head)] })
+    github.pulls.push({ number: 5, author: 'ada', head, commit: git('rev-parse', 'HEAD') })
+    github.pushes.push({ after: head, by: 'ada' })
+    github.permissions = { bob: 'write' }
+    expect((await run('deploy-reviewed', 'push', { passed: false })).log).toContain('pull request #5')
+    github.addReview('bob', 'APPROVED', head)
     await run('deploy-reviewed', 'push')
     for (const host of HOSTS)
       expect(await lab.on(host, 'systemctl cat etcd')).toContain('--snapshot-count=30000')
@@ -108,24 +108,24 @@ describeOnAct('the examples on nektos/act', () => {
     // The upgrade took a snapshot.
     for (const host of HOSTS) await lab.on(host, 'rm -rf /var/backups/etcd')
     await run('health', 'schedule', { passed: false, writes: ['POST issues'] })
-    expect(repository.github.get('issues')[0]?.body).toContain('no recent snapshot')
+    expect(repository.github.issues[0]?.body).toContain('no recent snapshot')
     await run('backup-on-host', 'schedule')
-    await run('health', 'schedule', { writes: updateOf(1) })
+    await run('health', 'schedule', { writes: updateOf(1001) })
   }
 
   const failAndRecover = async (): Promise<void> => {
     await commit('main', newer, { 'health-timeout': '1s' })
     await lab.on(3, 'systemctl stop etcd')
     await run('health', 'schedule', { passed: false, writes: ['POST issues'] })
-    expect(repository.github.get('issues')[1]?.body).toContain(lab.hosts[2]!.address)
+    expect(repository.github.issues[1]?.body).toContain(lab.hosts[2]!.address)
     await run('health', 'schedule', { passed: false, writes: [] })
     await lab.on(2, 'systemctl stop etcd')
-    await run('health', 'schedule', { passed: false, writes: updateOf(2) })
+    await run('health', 'schedule', { passed: false, writes: updateOf(1002) })
 
     await commit('main', newer)
     for (const host of [2, 3]) await lab.on(host, 'systemctl start --no-block etcd')
-    await run('health', 'schedule', { writes: updateOf(2) })
-    expect(repository.github.get('issues').map(({ state }) => state)).toEqual(['closed', 'closed'])
+    await run('health', 'schedule', { writes: updateOf(1002) })
+    expect(repository.github.issues.map(({ state }) => state)).toEqual(['closed', 'closed'])
   }
 
   it(
@@ -134,7 +134,7 @@ describeOnAct('the examples on nektos/act', () => {
     async () => {
       await deployAndUpgrade()
       await push('20000', `POST ${COMMENTS}`)
-      await merge(await push('30000', `PATCH ${COMMENTS}/1`))
+      await merge(await push('30000', `PATCH issues/comments/${repository.github.comments[0]!.id}`))
       await missBackup()
       await failAndRecover()
       await addHealthLogin(lab, HOSTS)

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
+import { HEAD, MERGE, PULL, startJob } from '../../forge/job.fixture.js'
 import {
   type Context,
   example,
@@ -29,7 +30,7 @@ const ONE_JOB = [
   ['backup', 'backup', 'false'],
 ] as const
 /** Examples with the jobs `plan` and `deploy`. */
-const WITH_APPROVAL = ['deploy', 'deploy-reviewed']
+const WITH_APPROVAL = ['deploy', 'deploy-reviewed', 'upgrade-staged']
 
 describe('the examples, with the inputs that they give the action', () => {
   let lab: Lab
@@ -52,14 +53,19 @@ describe('the examples, with the inputs that they give the action', () => {
     readonly version: string
     /** Further values for the workflow's expressions. */
     readonly more?: Context
+    /** The variables that lead to GitHub's API. Without them, `notify` only warns. */
+    readonly env?: Context
   }
 
   /** Runs the step of a job that uses the action. */
-  const runJob = async (job: Job, { hosts = HOSTS, version, more = {} }: Use): Promise<RunResult> => {
+  const runJob = async (
+    job: Job,
+    { hosts = HOSTS, version, more = {}, env = {} }: Use,
+  ): Promise<RunResult> => {
     const settings = await exampleSettings(lab, hosts, version)
     const [step] = ourSteps(job)
     const inputs = inputsOf(step!, { ...contextOf(settings), ...more })
-    return runDescribed(settings, inputs, cache.options)
+    return runDescribed(settings, inputs, { ...cache.options, env: { ...cache.options.env, ...env } })
   }
 
   const jobOf = (name: string, job: string): Job => example(name).jobs[job]!
@@ -97,23 +103,43 @@ describe('the examples, with the inputs that they give the action', () => {
     expect(done.exitCode).toBe(0)
   })
 
-  it('health: passes after backup-on-host', async () => {
-    const backup = await runJob(jobOf('backup-on-host', 'backup'), { version: OLDER })
+  it('health: opens an issue while there is no backup, and closes it after backup-on-host', async () => {
+    const { github, env } = await startJob()
+    const use = { version: OLDER, env }
+    for (const host of HOSTS) await lab.on(host, 'rm -rf /var/backups/etcd')
+    expect((await runJob(jobOf('health', 'health'), use)).exitCode).toBe(1)
+    const backup = await runJob(jobOf('backup-on-host', 'backup'), use)
     expect(backup.exitCode, shownLog(backup)).toBe(0)
-    passed(await runJob(jobOf('health', 'health'), { version: OLDER }))
+    expect(github.issues).toMatchObject([{ title: 'etcd production health check failed', state: 'open' }])
+    passed(await runJob(jobOf('health', 'health'), use))
+    expect(github.issues).toMatchObject([{ state: 'closed' }])
   })
 
-  it.each(WITH_APPROVAL)('%s: the plan is empty for the version that is already running', async (name) => {
-    const planned = await runJob(jobOf(name, 'plan'), { version: OLDER })
+  it('deploy: the plan is empty for the version that is already running', async () => {
+    const planned = await runJob(jobOf('deploy', 'plan'), { version: OLDER })
     expect(planned.outputs).toMatchObject({ failure: '', 'plan-kind': 'none' })
-    const digest = planned.outputs['plan-digest']!
-    const more = {
-      'needs.plan.outputs.digest': digest,
-      'steps.approved.outputs.digest': digest,
-    }
-    const done = await runJob(jobOf(name, 'deploy'), { version: OLDER, more })
+    const more = { 'needs.plan.outputs.digest': planned.outputs['plan-digest']! }
+    const done = await runJob(jobOf('deploy', 'deploy'), { version: OLDER, more })
     passed(done)
     expect(done.outputs['changed']).toBe('false')
+  })
+
+  it('deploy-reviewed: applies the plan that plan.yml has posted, but only after an approval', async () => {
+    const { github, env } = await startJob()
+    const use = { version: OLDER, env: { ...env, GITHUB_EVENT_NAME: 'push' } }
+    await lab.on(2, 'systemctl disable etcd')
+    await runJob(jobOf('plan', 'plan'), { ...use, env: { ...env, GITHUB_EVENT_NAME: 'pull_request_target' } })
+    expect(github.comments).toHaveLength(1)
+    github.pulls.push({ number: PULL, author: 'ada', head: HEAD, commit: MERGE })
+    github.pushes.push({ after: HEAD, by: 'ada' })
+    github.permissions = { bob: 'write' }
+    const planned = await runJob(jobOf('deploy-reviewed', 'plan'), use)
+    expect(planned.outputs).toMatchObject({ failure: '', 'plan-kind': 'change' })
+    const refused = await runJob(jobOf('deploy-reviewed', 'deploy'), use)
+    expect(refused).toMatchObject({ exitCode: 1, outputs: { changed: 'false' } })
+    github.addReview('bob', 'APPROVED', HEAD)
+    passed(await runJob(jobOf('deploy-reviewed', 'deploy'), use))
+    expect(await lab.on(2, 'systemctl is-enabled etcd')).toBe('enabled\n')
   })
 
   it('nightly: corrects manual changes, and the next run changes nothing', async () => {
@@ -135,6 +161,15 @@ describe('the examples, with the inputs that they give the action', () => {
     expect(run.exitCode).toBe(1)
     expect(kindsOf(run)).toEqual(['ruled-out-by-inputs'])
     expect(await lab.on(4, 'ls /var/lib/etcd 2>/dev/null | wc -l')).toBe('0\n')
+  })
+
+  it('upgrade-staged: the first stage upgrades one member', async () => {
+    const { plan, deploy } = example('upgrade-staged').jobs
+    const stage = { 'inputs.stage': '1' }
+    const more = { ...stage, ...jobOutputs(plan!, await runJob(plan!, { version: VERSION, more: stage })) }
+    const done = await runJob(deploy!, { version: VERSION, more })
+    passed(done)
+    expect(JSON.parse(done.outputs['remaining']!)).toHaveLength(2)
   })
 
   it(

@@ -10,6 +10,7 @@ import { BUNDLE, run } from '../../../lab/runner.js'
 import { KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import { quote } from '../../../src/ssh/shell.js'
 import { textOf } from '../../docs/pages.js'
+import { TOKEN } from '../../forge/github-server.js'
 import { describedInputs } from '../../workflows/described.js'
 import { environmentOf, inputsOf, namesUsed, ourSteps, type Workflow } from '../../workflows/workflow.js'
 import { adopt } from '../support/adopted.js'
@@ -86,7 +87,7 @@ const runJob = (file: string, id: string, more = {}) => {
   const job = workflow.jobs[id]!
   const stored = (name: string): string => readFileSync(join(env.STUB_GH, environmentOf(job)!, name), 'utf8')
   const secrets = Object.fromEntries(namesUsed(ourSteps(job), 'secrets').map((name) => [name, stored(name)]))
-  return run({ ...inputsOf(ourSteps(job)[0]!, { ...secrets, ...more }), config })
+  return run({ ...inputsOf(ourSteps(job)[0]!, { ...secrets, 'github.token': TOKEN, ...more }), config })
 }
 
 const initAgain = (cluster: string, hosts = addresses, more = {}) =>
@@ -275,6 +276,10 @@ test('init needs only the hosts to adopt an existing cluster', async () => {
 
 test('init adopts an instance of a template unit, and selects it by its ports beside another etcd', async () => {
   const { clusterId } = await adopt(lab, 'config-file', [1])
+  // The lab's reset does not know these units.
+  onTestFinished(async () => {
+    await lab.on(1, 'systemctl stop etcd-cache; systemctl disable --now etcd@main; true')
+  })
   await lab.on(
     1,
     `set -e; systemctl disable --now etcd-prod; cd /etc/systemd/system; mv etcd-prod.service etcd@.service

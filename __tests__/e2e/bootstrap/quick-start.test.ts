@@ -10,6 +10,7 @@ import type { Lab } from '../../../lab/lab.js'
 import { textOfLine } from '../../../lab/screen.js'
 import { projectPages, textOf } from '../../docs/pages.js'
 import { blocksOf, firstCliExample, workflowsOn } from '../../docs/quick-start.js'
+import { TOKEN } from '../../forge/github-server.js'
 import { describedInputs } from '../../workflows/described.js'
 import type { Context, Job, Step } from '../../workflows/workflow.js'
 import { blankHosts, e2eLab, LATEST, missingIn } from '../support/lab.js'
@@ -69,7 +70,7 @@ const start = (job: Job, context: Context = {}): Promise<JobResult> =>
   runJob(
     job,
     place.cwd,
-    { ...secretsOf(job, github), ...context },
+    { ...secretsOf(job, github), 'github.token': TOKEN, ...context },
     {
       'download-base-url': place.env.ETCD_DEPLOY_DOWNLOAD_BASE_URL,
       'archive-sha256': place.env.ETCD_DEPLOY_ARCHIVE_SHA256,

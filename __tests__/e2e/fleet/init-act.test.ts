@@ -75,7 +75,7 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       const propose = (from: string) =>
         start('staging', '-plan', 'pull_request_target', pullRequestEvent(head, from))
       expect((await propose('somebody/clusters')).jobs).toEqual({})
-      const proposed = await propose('octo/clusters')
+      const proposed = await propose('org/repo')
       expect(proposed.jobs, proposed.log).toEqual({ plan: 'success' })
       expect(proposed.summaryOf('plan')).toContain('20000')
       expect(await isTuned()).toBe(false)
@@ -95,9 +95,9 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       const checks = []
       for (const name of NAMES) checks.push((await start(name, '-health', 'schedule')).jobs['health'])
       expect(checks).toEqual(['failure', 'failure', 'success'])
-      expect(repository.github.get('issues').map(({ title, state }) => state ?? title)).toEqual([
-        'etcd canary health check failed',
-        'etcd staging health check failed',
+      expect(repository.github.issues.map(({ title, state }) => `${state}: ${title}`)).toEqual([
+        'open: etcd canary health check failed',
+        'open: etcd staging health check failed',
       ])
     },
   )

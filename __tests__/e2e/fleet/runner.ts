@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { stringify } from 'yaml'
-import { gitIn, recordingGitHub } from '../../workflows/recording-github.js'
+import { type GitHub, startGitHub, TOKEN } from '../../forge/github-server.js'
+import { gitIn } from '../../workflows/git.js'
 import { OUR_ACTION, pathOf, textOf } from '../../workflows/workflow.js'
 import { findTool } from '../support/tools.js'
 
@@ -64,7 +65,7 @@ export interface Repository {
   readonly home: string
   write(files: Readonly<Record<string, string>>): Promise<void>
   readonly git: ReturnType<typeof gitIn>
-  readonly github: ReturnType<typeof recordingGitHub>
+  readonly github: GitHub
   /** Commits the work tree with these files to an existing branch, goes back to main, and returns the SHA. */
   commit(branch: string, files: Readonly<Record<string, string>>): Promise<string>
   /** act knows no environments, so every job gets all of `secrets`. */
@@ -81,13 +82,14 @@ export const describeOnAct = (title: string, tests: () => void): void => {
   describe.skipIf(isSkipped)('missing' in ACT ? `${title} (skipped: ${ACT.missing})` : title, tests)
 }
 
-export const pullRequestEvent = (sha: string, from = 'octo/clusters'): object => ({
+export const pullRequestEvent = (sha: string, from = 'org/repo'): object => ({
   repository: { default_branch: 'main' },
   pull_request: { number: 5, base: { ref: 'main' }, head: { sha, repo: { full_name: from } } },
 })
 
 /** act ignores environments, and its schema lacks this key: https://github.com/nektos/act/issues/6086 */
-const withoutDeploymentKey = (workflow: string): string => workflow.replace(/^ +deployment: false\n/gm, '')
+const withoutDeploymentKey = (workflow: string): string =>
+  workflow.replace(/(?:,|\n *) deployment: false/g, '')
 
 /** A line of act's log as JSON. */
 interface Logged {
@@ -122,9 +124,9 @@ export const repositoryOnAct = async (): Promise<Repository> => {
   await mkdir(path)
   const git = gitIn(path)
   git('init', '--initial-branch', 'main')
-  git('remote', 'add', 'origin', 'https://github.com/octo/clusters.git')
+  git('remote', 'add', 'origin', 'https://github.com/org/repo.git')
   git('commit', '--allow-empty', '--message', 'first')
-  const github = recordingGitHub(join(home, 'github'))
+  const github = await startGitHub()
   return {
     path,
     home,
@@ -139,14 +141,17 @@ export const repositoryOnAct = async (): Promise<Repository> => {
       return git('rev-parse', branch)
     },
     write: (files) => writeBelow(path, files),
-    remove: () => rm(home, { recursive: true, force: true }),
+    remove: () => {
+      github.close()
+      return rm(home, { recursive: true, force: true })
+    },
     run: async (workflow, event, payload, secrets) => {
       await rm(join(home, 'artifacts'), { recursive: true, force: true })
       await mkdir(join(home, 'artifacts'))
       const text = await readFile(join(path, workflow), 'utf8')
       await writeBelow(home, {
         'workflow.yml': withoutDeploymentKey(text),
-        'secrets.yml': stringify({ ...secrets, GITHUB_TOKEN: 'a token' }),
+        'secrets.yml': stringify({ ...secrets, GITHUB_TOKEN: TOKEN }),
         'event.json': JSON.stringify(payload),
       })
       const texts = textOf(FLEET) + text
@@ -162,13 +167,14 @@ export const repositoryOnAct = async (): Promise<Repository> => {
         ...folders.map((folder) => `--local-repository=${folder}`),
         `--secret-file=${join(home, 'secrets.yml')}`,
         `--eventpath=${join(home, 'event.json')}`,
+        `--env=GITHUB_API_URL=${github.url}`,
         '--json',
         '--action-offline-mode',
         '--no-cache-server',
         '--container-daemon-socket=-',
       ]
       const env = {
-        ...github.env,
+        PATH: process.env['PATH'],
         HOME: home,
         ACT_DISABLE_VERSION_CHECK: '1',
       }

@@ -6,6 +6,7 @@ import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import { NEW_CLUSTER } from '../../../src/init/survey.js'
 import { textOf } from '../../docs/pages.js'
+import { TOKEN } from '../../forge/github-server.js'
 import type { Context } from '../../workflows/workflow.js'
 import { clientCertificate } from './openssl.js'
 
@@ -75,6 +76,7 @@ export const addHealthLogin = async (lab: Lab, hosts: readonly number[]): Promis
 export const contextOf = ({ vars, secrets }: ExampleSettings): Context => ({
   ...named('vars', vars),
   ...named('secrets', secrets),
+  'github.token': TOKEN,
 })
 
 const named = (root: string, values: Readonly<Record<string, string>>): Context =>

@@ -1,0 +1,86 @@
+/** Runs the examples' scripts for actions/github-script against responses in the form of GitHub's API. */
+import { runInNewContext } from 'node:vm'
+import { describe, expect, it } from 'vitest'
+import { evaluate, example, type Step } from './workflow.js'
+
+const scriptStepOf = (name: string): Step =>
+  Object.values(example(name).jobs)
+    .flatMap(({ steps }) => steps)
+    .find(({ uses }) => uses?.startsWith('actions/github-script@'))!
+
+const runScript = (step: Step, github: object): Promise<unknown> =>
+  runInNewContext(`(async () => {${step.with?.['script']}})()`, {
+    github,
+    context: { workflow: 'etcd backup', repo: { owner: 'org', repo: 'repo' } },
+  }) as Promise<unknown>
+
+describe.each(['restore', 'drill'])('the search for the newest backup in %s.yml', (name) => {
+  const BACKUP = { name: 'etcd-backup', expired: false }
+
+  /** The runs are listed newest first, with IDs from 1. Reading the artifacts of a run without a list fails. */
+  const findIn = (...runs: readonly { event?: string; conclusion?: string; artifacts?: object[] }[]) =>
+    runScript(scriptStepOf(name), {
+      request: (route: string, parameters: object) => {
+        expect(Object.keys(parameters), 'a filter').toEqual(['owner', 'repo', 'per_page'])
+        if (route === 'GET /repos/{owner}/{repo}/actions/workflows/backup.yml/runs')
+          return {
+            data: { workflow_runs: runs.map((run, at) => ({ id: at + 1, event: 'schedule', ...run })) },
+          }
+        const [, id] = /^GET \/repos\/{owner}\/{repo}\/actions\/runs\/(\d+)\/artifacts$/.exec(route) ?? []
+        const { artifacts } = runs[Number(id) - 1]!
+        if (!artifacts) throw new Error('HTTP 502')
+        return { data: { artifacts } }
+      },
+    })
+
+  it('finds a run that failed after its upload', async () => {
+    const runs = ['failure', 'success'].map((conclusion) => ({ conclusion, artifacts: [BACKUP] }))
+    expect(await findIn(...runs)).toBe(1)
+  })
+
+  it.each([
+    ['has no artifact', { artifacts: [] }],
+    ['has another artifact', { artifacts: [{ ...BACKUP, name: 'log' }] }],
+    ['has an expired artifact', { artifacts: [{ ...BACKUP, expired: true }] }],
+    ['may come from another branch', { event: 'workflow_dispatch', artifacts: [BACKUP] }],
+  ])('skips a run that %s', async (_, newest) => {
+    expect(await findIn(newest, { artifacts: [BACKUP] })).toBe(2)
+  })
+
+  it('fails if there is no backup', () => expect(findIn()).rejects.toThrow('No scheduled run'))
+
+  it('does not fall back to an older backup after an API error', () =>
+    expect(findIn({}, { artifacts: [BACKUP] })).rejects.toThrow('HTTP 502'))
+})
+
+it('restore.yml restores the artifact that it has planned with', () => {
+  const { plan, restore } = example('restore').jobs
+  const [planned, restored] = [plan, restore].map(
+    (job) => job!.steps.find(({ uses }) => uses?.includes('download-artifact'))?.with?.['run-id'],
+  )
+  expect([planned, restored]).toEqual([plan!.outputs!['backup-run'], '${{ needs.plan.outputs.backup-run }}'])
+})
+
+describe.each(['backup', 's3', 'gcs', 'azure'])('the issue for a failed upload in %s.yml', (name) => {
+  const step = scriptStepOf(name)
+
+  it.each([
+    ['success', 'success', false],
+    ['success', 'failure', true],
+    ['success', 'cancelled', true],
+    ['failure', 'failure', false],
+  ])('with the outcome %s and the job status %s is opened: %s', (outcome, status, isOpened) => {
+    expect(evaluate(step.if!, (key) => (key === 'job.status' ? status : outcome))).toBe(isOpened)
+  })
+
+  it('is opened only once', async () => {
+    const issues = [{ title: 'etcd production backup failed' }]
+    const github = {
+      paginate: () => issues,
+      request: (_: string, { title }: { title: string }) => issues.push({ title }),
+    }
+    await runScript(step, github)
+    await runScript(step, github)
+    expect(issues.slice(1)).toEqual([{ title: 'etcd backup: the upload failed' }])
+  })
+})
