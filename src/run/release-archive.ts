@@ -1,7 +1,7 @@
 import { obtainArchive, type ObtainedArchive, type ObtainOptions } from '../runner/archive.js'
 import type { Run } from './run.js'
 
-/** Provides a release on the runner. Only here is the mirror's login joined to the request. Throws Failure. */
+/** Provides a release on the runner, with the mirror's login, which `Desired` lacks. Throws Failure. */
 export const obtainRelease = (
   { inputs: { desired, secrets }, place, ci, signal }: Run,
   { version, ...options }: { readonly version: string } & Pick<ObtainOptions, 'arch' | 'isForTools'>,

@@ -16,7 +16,7 @@ interface Explanation {
 
 const OR_ARCHIVE = 'or download the release in an earlier step and set archive'
 
-/** OpenSSL's codes for a chain that fails verification (https://nodejs.org/api/tls.html, X509 error codes). */
+/** OpenSSL's codes for a failed verification (https://nodejs.org/api/tls.html, X509 error codes). */
 const UNTRUSTED = /SELF_SIGNED|^UNABLE_TO_|^CERT_|^INVALID_(?:CA|PURPOSE)$|^PATH_LENGTH_EXCEEDED$/
 
 // Node.js reads this variable only when it starts.

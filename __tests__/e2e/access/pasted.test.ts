@@ -23,7 +23,8 @@ const problemsWith = async (inputs: Readonly<Record<string, string>>): Promise<s
 const HOST_KEY = '192.0.2.1 ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl'
 
 test('a long log is not truncated when its reader is slow', async () => {
-  const hosts = Array.from({ length: 5000 }, (_, index) => `bad!host!${index}`).join('\n')
+  // Half of the hosts are valid, or the list would give only one error.
+  const hosts = Array.from({ length: 5000 }, (_, index) => `bad!host!${index}\nh${index}`).join('\n')
   const child = spawn(process.execPath, [BUNDLE], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { PATH: process.env['PATH'], HOME: tmpdir(), GITHUB_ACTIONS: 'true', INPUT_HOSTS: hosts },

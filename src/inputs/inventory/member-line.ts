@@ -148,7 +148,7 @@ export const inventoryMemberLine = (
   }
 }
 
-/** autobase's variables for the member's address. To read them would move the members of existing clusters. */
+/** autobase's variables for the member's address. Reading them would move members of existing clusters. */
 export const BIND_VARIABLES: readonly string[] = ['etcd_bind_address', 'bind_address']
 
 /** Warns if autobase or an older kubespray would give the member another address than `address`. */
@@ -167,7 +167,7 @@ const addressWarnings = (
         rule: `sets ${bind.name}, which is ignored; to use that address for etcd, also set it as ip`,
       },
     ]
-  // Up to 2.27, etcd_address comes between access_ip and ip (roles/kubespray-defaults/defaults/main/main.yml).
+  // Up to 2.27, etcd_address comes between access_ip and ip (kubespray's role kubespray-defaults).
   const listenOnly = findHostVariable(host, ['etcd_address'])
   if (!listenOnly || source?.name.includes('access') || [address, EVERY_ADDRESS].includes(listen)) return []
   const rule =
