@@ -119,6 +119,16 @@ describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
     )
   })
 
+  it('advises another directory if the target directory on the runner does not exist', async () => {
+    const file = {
+      path: join(folder, 'from'),
+      to: join(folder, 'missing/to'),
+      sha256: 'a'.repeat(64),
+      size: 7,
+    }
+    await expect(fetchFile(session, file)).rejects.toThrow(/ENOENT.*or choose another directory/)
+  })
+
   it.each([
     ['has the wrong digest', 'content', 7, /SHA-256 of what arrived is [0-9a-f]{64}, expected aaaa/],
     ['does not exist', undefined, 7, /from is not there/],

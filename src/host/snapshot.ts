@@ -8,7 +8,7 @@ import { candidateSnapshotNames, SNAPSHOT_PATTERNS, type StoredSnapshot } from '
 import { folderOf } from '../cluster/places.js'
 import { inMebibytes } from '../cluster/sizes.js'
 import { syncDirectories } from '../durable.js'
-import { errorClause, Failure, RETRY, retryAfter } from '../failure.js'
+import { errorChain, errorClause, Failure, RETRY, retryAfter } from '../failure.js'
 import { ignoreInGit } from '../git.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
@@ -232,7 +232,7 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
       where: describeHost(session),
       why,
       state: `the file on the host is untouched, and nothing is left at ${to}`,
-      ...(RUNNER_ERROR.test(why)
+      ...(isRunnerError(error)
         ? { next: 'free some space on this machine, or choose another directory' }
         : (explainStderr(why)?.step ?? RETRY)),
       cause: error,
@@ -240,14 +240,25 @@ export const fetchFile = async (session: HostSession, file: FileToFetch): Promis
   }
 }
 
-const RUNNER_ERROR = /^(?:E[A-Z]{1,20}: |this machine has |cannot update )/
+class NoRunnerSpace extends Error {}
+
+/** A host reports its own file errors as text, so these codes can only come from the runner. */
+const FILE_ERRORS: ReadonlySet<unknown> = new Set(
+  'EACCES EDQUOT EFBIG EIO EISDIR ELOOP ENAMETOOLONG ENOENT ENOSPC ENOTDIR EPERM EROFS'.split(' '),
+)
+
+const isRunnerError = (error: unknown): boolean =>
+  errorChain(error).some(
+    (one) =>
+      one instanceof NoRunnerSpace || FILE_ERRORS.has((one as NodeJS.ErrnoException | undefined)?.code),
+  )
 
 /** Throws unless a directory on the runner has space for `size` bytes, plus a margin for encryption. */
 export const requireRunnerSpace = async (folder: string, size: number): Promise<void> => {
   const { bavail, bsize } = await statfs(folder)
   const need = Math.ceil(size * 1.001) + MIB
   if (bavail * bsize >= need) return
-  throw new Error(
+  throw new NoRunnerSpace(
     `this machine has ${formatByteProgress(bavail * bsize, undefined)} free in ${folder}, and ${formatByteProgress(need, undefined)} are needed`,
   )
 }
