@@ -102,7 +102,9 @@ describe('a stuck single member', () => {
 
   test('gets its deleted database back from defrag', async () => {
     await cluster.lab.on(1, `rm ${DATABASE}`)
-    expect(failed(await operate('restart', DOWNTIME)).failure).toContain('defrag with allow-downtime')
+    expect(failed(await operate('restart', DOWNTIME)).failure).toContain(
+      'defrag operation with allow-downtime',
+    )
     passed(await operate('defrag', DOWNTIME))
     passed(await operate('restart', DOWNTIME))
     await expectKeys()
