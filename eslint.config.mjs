@@ -8,7 +8,7 @@ const MODULES = {
   time: [],
   cluster: [],
   ci: [],
-  forge: ['ci'],
+  forge: ['ci', 'runner'],
   etcd: ['cluster'],
   pki: ['cluster'],
   ssh: ['cluster'],

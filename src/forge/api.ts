@@ -6,6 +6,7 @@ import type { IncomingHttpHeaders } from 'node:http'
 import { text as readText } from 'node:stream/consumers'
 import { HttpClient } from '@actions/http-client'
 import { errorSentence, Failure } from '../failure.js'
+import { prepareProxy } from '../runner/proxy.js'
 import { jsonFields, visibleLine, withoutTail } from '../text.js'
 import { pause, rejectIfLate, untilAborted } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
@@ -99,6 +100,7 @@ const sendWithinServer = async (
   first: URL,
   body: object | undefined,
 ): Promise<Reply> => {
+  await prepareProxy(first)
   const client = new HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS })
   const headers = {
     accept: 'application/vnd.github+json',
@@ -183,7 +185,10 @@ export const explainApiError = (error: unknown, permissions: string): { why: str
   if (error.status === 410) return { why, next: "enable issues in the repository's settings" }
   if (error.isDenied) return { why, next: `add ${permissions} to the job's permissions` }
   if (error.status < 400)
-    return { why, next: 'check that the runner reaches GITHUB_API_URL; a proxy is taken from HTTPS_PROXY' }
+    return {
+      why,
+      next: 'check that the runner reaches GITHUB_API_URL; set HTTPS_PROXY for a proxy, and NODE_EXTRA_CA_CERTS for a private CA',
+    }
   const isTemporary = error.retryAfterMs !== undefined
   return {
     why,
