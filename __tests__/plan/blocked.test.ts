@@ -12,7 +12,7 @@ import { changed, cluster, down, runs, unit } from './change/worlds.js'
 import { expectWording, finding, mentioning } from './findings.js'
 import * as w from './world.js'
 
-describe('blockedFailure', () => {
+describe('the error for a refused plan', () => {
   it('lists the differences, the state and the next step for a running unfinished bootstrap', () => {
     const marked = w.but(w.runningHost, { bootstrapMarker: w.marker })
     const broken = (member: Member) => ({ ...marked(member), ...w.files({ key: undefined })(marked(member)) })
@@ -108,7 +108,7 @@ it.each([
   ['restore', 'plan-restore'],
   ['restore-keys', 'plan-restore-keys'],
   ['destroy', 'plan-destroy'],
-] as const)('an outdated approval for %s advises running %s again', (operation, plan) => {
+] as const)('an outdated expect-plan digest for %s gets the advice to run %s again', (operation, plan) => {
   const empty = { kind: 'ready', stages: [], units: [], summary: '' } as const
   const asked = { ...w.desired, operation, expectPlan: 'b'.repeat(64) }
   expect(refusedDigestFailure(empty, 'a'.repeat(64), asked).facts.next).toContain(

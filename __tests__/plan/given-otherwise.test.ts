@@ -70,7 +70,7 @@ describe('a member that is configured by environment variables', () => {
   })
 })
 
-it('refuses a bootstrap over a unit that sets the same directories by variables, as its disk may be lost', () => {
+it('a bootstrap is refused if a unit without data sets the same directories by variables', () => {
   const lost = (host: HostObserved): HostObserved => ({
     ...host,
     ...byVariables()(host),

@@ -63,7 +63,7 @@ it.each([
   `data-dir: /srv\ndiscovery: https://x/${SECRET}`,
   `listen-client-urls: https://me:${SECRET}@10.0.0.1:2379`,
   `advertise-client-urls: "${SECRET}`,
-])('a secret in the config file of another etcd does not appear in the recorded facts: %s', (lines) => {
+])('a secret in the config file of another etcd does not appear in the recorded host data: %s', (lines) => {
   const config = { path: '/etc/etcd.yml', lines }
   const other = { pid: 9, unit: 'etcd-main.service', argv: ['etcd', '--config-file=/etc/etcd.yml'], config }
   const observed = changed({ 0: () => ({ foreignEtcd: [other] }) })

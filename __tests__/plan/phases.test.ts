@@ -10,7 +10,7 @@ import { blockedOf, readyOf } from './acts.js'
 import { options, planOf, situation } from './adopted/plain-world.js'
 import * as w from './world.js'
 
-describe('the intermediate state that a plan phase aims for', () => {
+describe('the intermediate target of one step of a multi-step run', () => {
   const [one, two, three] = w.members
   const request: Desired = {
     ...w.desired,
@@ -32,20 +32,20 @@ describe('the intermediate state that a plan phase aims for', () => {
   })
   const current = { ...w.desired, release: { ...w.desired.release, version: '3.5.30' } }
 
-  test('has the current value of each part that the phase does not own', () =>
+  test('keeps the current value of everything that the step does not change', () =>
     expect(targetFor(() => false, request, observed)).toEqual(current))
 
   test.each([
     ['members', { members: request.members, leaving: request.leaving, prune: true }],
     ['release', { release: request.release }],
     ['directories', { layout: request.layout, moveData: true }],
-  ] as const)('takes only the requested %s if the phase owns that part', (part, fields) =>
+  ] as const)('takes only the requested %s if the step changes that', (part, fields) =>
     expect(targetFor((one) => one === part, request, observed)).toEqual({ ...current, ...fields }),
   )
 })
 
-describe('before a new layout', () => {
-  test('members get TLS without the release and flags that were requested with it', () => {
+describe('the steps before layout: own is applied', () => {
+  test('enable TLS without the release and flags that were requested in the same run', () => {
     const release = { ...w.desired.release, version: '3.5.33' }
     const etcd = { ...w.desired.etcd, args: [{ name: 'max-txn-ops', value: '256' }] }
     const { target } = planRun(...situation({ ownLayout: true, tls: 'only', release, etcd }), options)
@@ -53,7 +53,7 @@ describe('before a new layout', () => {
     expect(target.ownLayout).toBeUndefined()
   })
 
-  test('a stopped member is started', () => {
+  test('start a stopped member', () => {
     const [asked, seen] = situation({ ownLayout: true }, { clients: 'https', peers: 'https' })
     const last = seen.hosts[2]!
     const service = { ...last.service, activeState: 'inactive', subState: 'dead', mainPid: 0 }
@@ -66,7 +66,7 @@ describe('before a new layout', () => {
   })
 })
 
-test('a finding has remedy "run" exactly if it advises a run', () => {
+test('the JSON report says if a refusal is fixed by another run, by hand or by waiting', () => {
   const refusal = blockedOf(planOf({ ownLayout: true }))
   expect(planJson(refusal).findings[0]).toMatchObject({ remedy: 'run', advice: { set: { layout: '' } } })
   expect(remedyOf({ kind: 'not-in-hosts' })).toBe('manual')

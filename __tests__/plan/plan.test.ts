@@ -18,7 +18,7 @@ import * as w from './world.js'
 
 const row = { id: '8e9e', name: '', peerUrls: ['https://10.0.0.9:2380'] }
 
-describe('subjectName', () => {
+describe('the subject of a refusal', () => {
   it.each<readonly [About, string]>([
     [aboutMembers('m1'), 'm1'],
     [aboutMembers('m1', 'm2'), 'm1, m2'],
@@ -29,12 +29,12 @@ describe('subjectName', () => {
     [ABOUT_CLUSTER, 'the cluster'],
     [{ kind: 'cluster-id' }, 'cluster id'],
     [aboutInput('version'), 'version'],
-  ])('%j', (about, name) => {
+  ])('is printed with the right name for %j', (about, name) => {
     expect(subjectName(about)).toBe(name)
   })
 })
 
-describe('the failure of a blocked plan', () => {
+describe('the error for a refused plan', () => {
   it('identifies a member that is down, but never treats the cluster as a member', () => {
     const failureOf = (about: About) =>
       blockedFailure(
@@ -47,7 +47,7 @@ describe('the failure of a blocked plan', () => {
   })
 })
 
-describe('planKind', () => {
+describe('the reported kind of a plan', () => {
   it.each<readonly [string, Observed, PlanKind, string]>([
     ['is bootstrap for blank hosts', w.freshWorld, 'bootstrap', 'bootstrap'],
     [

@@ -71,8 +71,8 @@ const CASES: readonly [name: string, world: Observed, stages: readonly string[]]
 const numbered = (members: readonly string[]): string =>
   [...new Set(members)].map((name) => [one, two, three].indexOf(name) + 1).join(' ')
 
-describe('the stages of a plan', () => {
-  it.each(CASES)('for %s', (_, world, stages) => {
+describe('the steps of a plan', () => {
+  it.each(CASES)('are the expected ones for %s', (_, world, stages) => {
     const plan = planOf(world)
     expect(findingsOf(plan)).toEqual([])
     expect(
@@ -80,7 +80,7 @@ describe('the stages of a plan', () => {
     ).toEqual(stages)
   })
 
-  it('follow the fixed stage order, each at most once', () => {
+  it('follow a fixed order, each at most once', () => {
     const contents = stageKindsOf('deploy')
     for (const [, world] of CASES) {
       const kinds = stagesOf(planOf(world)).map(({ kind }) => kind)
@@ -88,7 +88,7 @@ describe('the stages of a plan', () => {
     }
   })
 
-  it('explain what happens to an unconfirmed change', () => {
+  it('explain what happens to a change that an earlier run left unconfirmed', () => {
     const reasons = CASES.flatMap(([, world]) => stagesOf(planOf(world)))
       .filter(({ kind }) => kind === 'revert-leftovers')
       .flatMap(({ items }) => items.map(({ reason }) => reason))

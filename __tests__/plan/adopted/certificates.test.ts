@@ -61,10 +61,10 @@ const NOTHING = { pairs: [], renew: [], findings: [], notes: [], warnings: [] }
 const timeless = (texts: readonly string[]) =>
   texts.map((text) => text.replace(/in \d+ days, at [^,]+/, 'soon'))
 
-it('does not renew adopted certificates that are not due, even if it can sign', () =>
+it("a deploy does not renew an adopted cluster's certificates that are not due, even with the CA key", () =>
   expect(decide(SIGNS)).toEqual(NOTHING))
 
-it('only warns about a due certificate if the run cannot sign', () => {
+it('a deploy that cannot sign certificates only warns about an adopted certificate that is due', () => {
   const { warnings, ...rest } = decide(DUE, hostWith(), [], 'plan')
   expect({ ...rest, warnings: [] }).toEqual(NOTHING)
   expect(timeless(warnings)).toMatchInlineSnapshot(`
@@ -75,7 +75,7 @@ it('only warns about a due certificate if the run cannot sign', () => {
   `)
 })
 
-it('renews due certificates once, and keeps their subject, names, key type and usages', () => {
+it('a deploy renews due adopted certificates once, and keeps their subject, names, key type and usages', () => {
   const same = {
     subject: [
       ['O', 'them'],
@@ -96,14 +96,14 @@ it.each<[Partial<DesiredCertificates>, object]>([
   [{ sans: ['b'] }, { sans: { dns: ['a', 'b'] } }],
   [{ key: 'rsa-3072' }, { key: 'rsa-3072' }],
   [{ subject: [['CN', 'b']] }, { subject: [['CN', 'b']] }],
-])('renews adopted certificates for the input %j', (given, request) =>
+])("an adopted cluster's certificates are reissued to match the certificate input %j", (given, request) =>
   expect(decide({ ...SIGNS, ...given }).pairs).toMatchObject([{ request }, { request }]),
 )
 
-it('plans a requested certificate change without the CA key', () =>
+it('plan shows a requested change of adopted certificates without the CA key', () =>
   expect(decide({ sans: ['b'] }, hostWith(), [], 'plan').pairs).toHaveLength(2))
 
-it('warns about shared and world-readable keys, and gives each member its own key on request', () => {
+it('shared and world-readable keys cause a warning, and each member gets its own key on request', () => {
   const host = hostWith(PEER, undefined, undefined, '644')
   const others = [{ ...host, member: 'other' }]
   expect(decide(SIGNS, host, others).warnings.slice(0, 2)).toMatchInlineSnapshot(`
@@ -115,7 +115,7 @@ it('warns about shared and world-readable keys, and gives each member its own ke
   expect(decide({ ...SIGNS, mode: 'per-member' }, host, others).pairs).toHaveLength(2)
 })
 
-it('renews only the certificates of the given CA if server and peer CAs differ', () => {
+it('if server and peer CAs differ, a deploy renews only the certificates of the given CA', () => {
   const caPem = w.otherCa.certPem
   const host = hostWith(leaf('serverAuth,clientAuth', w.otherCa), caPem)
   const first = decide({ ...SIGNS, ...DUE }, host)
@@ -131,7 +131,7 @@ it('renews only the certificates of the given CA if server and peer CAs differ',
   })
 })
 
-it('refuses a CA rotation, and a requested certificate change that it cannot make', () => {
+it('a deploy to an adopted cluster refuses a CA rotation and impossible certificate changes', () => {
   const asked = { ...SIGNS, sans: ['b'] }
   const refused = [
     decide({ caPem: w.otherCa.certPem }),
@@ -149,14 +149,17 @@ it.each([
   ['peerKey', 'content', 'it has no PEM key in /peer.key'],
   ['peerKey', 'link', 'it depends on a link at /peer.key that users other than root can change'],
   ['peerKey', 'name-taken', 'is not a private directory owned by root; remove it'],
-] as const)('plans no renewal that the host would refuse: %s, %s', (file, obstacle, why) => {
-  const { files, ...rest } = hostWith()
-  const host = { ...rest, files: { ...files, [file]: { ...files[file], obstacle } } }
-  expect(decide({ ...SIGNS, ...DUE }, host)).toMatchObject({
-    pairs: [{ role: 'server' }],
-    warnings: [expect.stringContaining(why)],
-  })
-  expect(decide({ sans: ['b'] }, host, [], 'plan').findings).toMatchObject([
-    { kind: 'adopted-pair-not-renewable' },
-  ])
-})
+] as const)(
+  'an adopted peer certificate is not renewed if the file %s has a problem with its %s',
+  (file, obstacle, why) => {
+    const { files, ...rest } = hostWith()
+    const host = { ...rest, files: { ...files, [file]: { ...files[file], obstacle } } }
+    expect(decide({ ...SIGNS, ...DUE }, host)).toMatchObject({
+      pairs: [{ role: 'server' }],
+      warnings: [expect.stringContaining(why)],
+    })
+    expect(decide({ sans: ['b'] }, host, [], 'plan').findings).toMatchObject([
+      { kind: 'adopted-pair-not-renewable' },
+    ])
+  },
+)

@@ -147,7 +147,7 @@ describe('the restart operation after a manual edit of an adopted service', () =
     ['--snapshot-count', three({ line: `${LINE} --snapshot-count=7`, started: LINE })],
     ['ETCD_MAX_WALS', three({ added: 'ETCD_MAX_WALS=9' })],
     ['/etc/kv.yml', configured('max-wals: 9')],
-  ])('actionable advice: applies %s, as the refusal of a deploy advises', (edit, hosts) => {
+  ])('actionable advice: applies a change to %s, as a refused deploy advises', (edit, hosts) => {
     expect(findingsOf(planFor(hosts, UPGRADE))[0]?.next).toContain('the restart operation')
     expect(readyOf(restartOf(hosts).plan).notes?.toSorted()).toEqual(
       members.map(({ name }) => mentioning(name, edit)),
@@ -165,7 +165,7 @@ describe('the restart operation after a manual edit of an adopted service', () =
     expect(refused.map(({ problem }) => problem)).toEqual(members.map(() => mentioning(words)))
   })
 
-  test('verified success: checks the config file that it applied, unless a hook may have written another', () => {
+  test('verified success: verifies the config file that it applied, unless a hook may have written another', () => {
     const { inputs, observed, plan } = restartOf(configured())
     const checked = (beforeMember: string) =>
       adoptedFilesAfterStep(
@@ -177,7 +177,7 @@ describe('the restart operation after a manual edit of an adopted service', () =
   })
 })
 
-describe('the layout of a service', () => {
+describe('the detected layout (directories, user, binary) of an adopted etcd service', () => {
   test.each<[string, Service, object]>([
     ['its flags and variables', {}, { dataDir: '/srv/kv', caDir: '/tls', adopted: { clientPair: 'server' } }],
     ["this action's drop-in", { dropIn: DROP_IN }, { adopted: { program: OURS } }],
@@ -298,7 +298,7 @@ describe('an adopted cluster', () => {
     expect([later.files, later.upgrade?.to]).toEqual([undefined, '3.5.33'])
   })
 
-  test('has the same digest for 3.6 whether or not its member list must be completed', () => {
+  test('has the same plan digest for 3.6 whether or not its stored member lists need repair', () => {
     const [asked, seen] = situation(three({}), release('3.6.14'))
     const plans = [cluster.members, [], cluster.members.slice(1)].map((rows) =>
       readyOf(makePlan(asked, { ...seen, upgrade: { rows: [{ member: members[0]!.name, rows }] } }, { now })),
@@ -373,7 +373,7 @@ describe('whether to search for an adopted cluster after the hosts are first ins
 test.each<Service>([
   { line: `${LINE} --force-new-cluster` },
   { line: '/usr/bin/etcd --config-file=/etc/kv.yml', config: 'data-dir: /srv/kv\nforce-new-cluster: yes' },
-])('a member that still has force-new-cluster from a repair is not restarted (%#)', (made) => {
+])('an upgrade refuses to restart a member that still has force-new-cluster set (%#)', (made) => {
   expect(findingsOf(planFor(three(made), UPGRADE)).map(({ kind }) => kind)).toContain('force-flag-left')
   expect(readyOf(planFor(three(made))).stages).toEqual([])
 })

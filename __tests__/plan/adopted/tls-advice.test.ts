@@ -59,7 +59,7 @@ describe('local-http-listener with members that listen on every address', () => 
   })
 
   test.each(['a.example.com', 'localhost', '10.0.0.1 listen=0.0.0.0'])(
-    "is refused in this action's layout for %s",
+    "is refused in this action's own layout for the hosts line %s",
     (line) => {
       const one = membersIn(line)
       const plan = makePlan({ ...w.desired, ...inputs, members: one }, w.world(one.map(w.bareHost)), options)
@@ -87,7 +87,7 @@ describe('a single member with its peer URL on loopback', () => {
     ).toContainEqual(mentioning('add --peer-cert-allowed-cn=etcd ')))
 })
 
-test('an adopted member that binds only its own address is queried there until it listens on all addresses', () => {
+test('an adopted member is queried at its own address until it listens on all addresses', () => {
   const members = membersIn('10.0.0.1 listen=0.0.0.0')
   const detoursIf = (more: Record<string, string>) =>
     situation({ ownLayout: true, members }, { members, more })[0].members[0]!.detours

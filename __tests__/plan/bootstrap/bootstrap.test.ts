@@ -20,7 +20,7 @@ const started = (name: string): string => `bootstrap ${name}`
 const allSteps = (name: string): string[] =>
   ['create-user', 'install-release', 'place-certificates', 'write-unit'].map((kind) => `${kind} ${name}`)
 
-describe('a fresh bootstrap', () => {
+describe('the plan of a fresh bootstrap', () => {
   it('prepares each host in order, then starts all members at once', () => {
     expect(stepsOf(w.freshWorld)).toEqual([
       ...w.names.flatMap(allSteps),
@@ -68,7 +68,7 @@ describe('a fresh bootstrap', () => {
   })
 })
 
-describe('an unfinished bootstrap', () => {
+describe('the plan that resumes an unfinished bootstrap', () => {
   it('leaves running members alone, and starts the others', () => {
     expect(stepsOf(w.world(w.hostsOf(w.waitingHost, marked, marked)))).toEqual([
       ...[second, third].map(started),
@@ -104,7 +104,7 @@ describe('an unfinished bootstrap', () => {
     ])
   })
 
-  it('has no steps if all members run and only the marker files remain', () => {
+  it("has no member steps if all members run and only the bootstrap's marker files remain", () => {
     const done = w.but(w.runningHost, { bootstrapMarker: w.marker })
     expect(stepsOf(w.world(w.hostsOf(done, done, done), { cluster: w.cluster }))).toEqual([])
     expect(stepsOf(w.world(w.hostsOf(w.runningHost, done, w.runningHost), { cluster: w.cluster }))).toEqual(
@@ -132,7 +132,7 @@ const MIB = 1024 * 1024
 const bare = w.bareHost(w.members[0]!)
 const place = (of: DirectoryFact, change: Partial<DirectoryFact>): DirectoryFact => ({ ...of, ...change })
 
-describe('the bootstrap preflight', () => {
+describe('the host checks before a bootstrap', () => {
   const cases: readonly [name: string, change: Partial<HostObserved>, kind: string, ...facts: string[]][] = [
     ['no systemd', { init: 'openrc-init' }, 'no-systemd', 'openrc-init'],
     ['an architecture without etcd releases', { machine: 'riscv64' }, 'unsupported-architecture', 'riscv64'],
@@ -204,7 +204,7 @@ describe('the bootstrap preflight', () => {
       'x.service',
     ],
   ]
-  it.each(cases)('reports %s, and nothing else', (_, change, kind, ...facts) => {
+  it.each(cases)('report %s, and nothing else', (_, change, kind, ...facts) => {
     const found = bootstrapFindings(w.desired, w.world(w.hostsOf(w.bareHost, w.but(w.bareHost, change)))).map(
       told,
     )
@@ -212,7 +212,7 @@ describe('the bootstrap preflight', () => {
     expect(found[0]!.next).not.toBe('')
   })
 
-  it('has the expected wording for ports and directories in use', () =>
+  it('have the expected wording for ports and directories in use', () =>
     expectWording(
       'bootstrap',
       cases
@@ -233,11 +233,11 @@ describe('the bootstrap preflight', () => {
       { bootstrapMarker: w.marker, dataDir: place(bare.dataDir, { exists: true, empty: false }) },
     ],
   ]
-  it.each(fine)('accepts %s', (_, change) => {
+  it.each(fine)('accept %s', (_, change) => {
     expect(bootstrapFindings(w.desired, w.world(w.hostsOf(w.but(w.bareHost, change))))).toEqual([])
   })
 
-  it('checks wal-dir if it is set', () => {
+  it('check wal-dir if it is set', () => {
     const desired = { ...w.desired, layout: { ...w.desired.layout, walDir: '/wal' } }
     const full = w.but(w.bareHost, { walDir: place(bare.dataDir, { empty: false, availableBytes: MIB }) })
     expect(bootstrapFindings(desired, w.world(w.hostsOf(full))).map(told)).toEqual([
@@ -246,16 +246,16 @@ describe('the bootstrap preflight', () => {
     ])
   })
 
-  it('requires no space for binaries that are already installed', () => {
+  it('require no space for binaries that are already installed', () => {
     const full = w.but(w.readyHost, { binDir: place(bare.binDir, { availableBytes: 0 }) })
     expect(bootstrapFindings(w.desired, w.world(w.hostsOf(full)))).toEqual([])
   })
 
-  it('accepts the ports and data of a member that is already running', () => {
+  it('accept the ports and data of a member that is already running', () => {
     expect(bootstrapFindings(w.desired, w.world(w.hostsOf(w.waitingHost)))).toEqual([])
   })
 
-  it('reports both ends of each failed link, and no other links', async () => {
+  it('report both ends of each failed connection between hosts, and no others', async () => {
     const link = (outcome: Observed['links'][number]['outcome']) => ({
       from: w.names[0]!,
       to: w.names[2]!,
@@ -274,8 +274,8 @@ describe('the bootstrap preflight', () => {
   })
 })
 
-describe('makePlan', () => {
-  it('reports the findings of all hosts together', () => {
+describe('the planner', () => {
+  it('reports the problems of all hosts together', () => {
     const plan = makePlan(
       w.desired,
       w.world(
@@ -290,7 +290,7 @@ describe('makePlan', () => {
     ])
   })
 
-  it('does not require free ports, space or empty directories from a converged cluster', () => {
+  it('does not require free ports, space or empty directories from a cluster that matches the inputs', () => {
     const full = w.but(w.runningHost, {
       dataDir: place(w.runningHost(w.members[0]!).dataDir, { availableBytes: 0 }),
     })

@@ -161,7 +161,7 @@ describe('hosts that have lost their member data', () => {
   })
 })
 
-describe('an unfinished bootstrap that was about to be confirmed', () => {
+describe('a bootstrap that was interrupted in its final step', () => {
   const confirmed = w.but(w.runningHost, { bootstrapMarker: w.marker })
   it.each([
     ['the unit on one host already requires a WAL', hosts(confirmed, w.waitingHost, w.waitingHost)],
@@ -172,7 +172,7 @@ describe('an unfinished bootstrap that was about to be confirmed', () => {
     expect(actsOf(plan)).toEqual([])
   })
 
-  it('continues if it was confirmed on only some hosts', () => {
+  it('continues without a restart if that step was done on only some hosts', () => {
     const before = (member: Member): HostObserved => {
       const host = confirmed(member)
       const unit = w.readyHost(member).service.unit

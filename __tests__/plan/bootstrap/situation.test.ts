@@ -30,7 +30,7 @@ const oldUnit = w.butService(w.bareHost, {
 const hosts = w.hostsOf
 const answering: Observed['links'] = [{ from: w.names[0]!, to: w.names[1]!, outcome: 'reached', reason: '' }]
 
-describe('judgeSituation', () => {
+describe('classifying the hosts as blank, partly bootstrapped, a cluster or mixed', () => {
   const cases: readonly [name: string, observed: Observed, kind: string][] = [
     ['blank hosts are fresh', w.freshWorld, 'fresh'],
     [

@@ -47,7 +47,7 @@ describe('an adopted cluster whose CA was reissued', () => {
     )
   })
 
-  it('may keep the old copy beside the new one', () => {
+  it('gets no warning if its CA file has the expired copy beside the new one', () => {
     const { warnings = [] } = readyOf(planWith(adopted, caFile(expired + w.testCa.certPem)))
     expect(warnings.join()).not.toContain('reissued')
   })

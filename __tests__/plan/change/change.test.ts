@@ -15,8 +15,8 @@ import { type Change, changed, cluster, down, planOf, running, statuses, unit } 
 
 const [one, two, three] = w.names as [string, string, string]
 
-describe('a single difference on one member', () => {
-  it.each(MUTATIONS)('gets the expected steps: %s', (_, change, steps) => {
+describe('a deploy where one member differs from the inputs in one way', () => {
+  it.each(MUTATIONS)('plans the expected steps: %s', (_, change, steps) => {
     const plan = planOf(changed({ 1: change }))
     expect(findingsOf(plan)).toEqual([])
     expect(actsOf(plan).map(shortly)).toEqual(steps.map((step) => step.replace('@', two)))
@@ -44,7 +44,7 @@ describe('a single difference on one member', () => {
     )
   })
 
-  it('gets the same steps on any member, alone or combined with a difference on another member', () => {
+  it('plans the same steps for any member, also if another member differs too', () => {
     const index = fc.integer({ min: 0, max: 2 })
     fc.assert(
       fc.property(fc.constantFrom(...MUTATIONS), index, ([, change, steps], at) => {
@@ -77,7 +77,7 @@ describe('a single difference on one member', () => {
   })
 })
 
-describe('a converged cluster', () => {
+describe('a cluster that matches the inputs', () => {
   it('has nothing to change', () => {
     const plan = planOf(changed({}))
     expect(planKind(plan)).toBe('none')
@@ -94,13 +94,13 @@ describe('a converged cluster', () => {
     expect(planKind(planOf(changed({ 1: () => ({ foreignEtcd: newer }) })))).toBe('none')
   })
 
-  it('finishes its bootstrap if a marker file remains', () => {
+  it('finishes its bootstrap if a bootstrap marker file remains', () => {
     const plan = planOf(changed({ 2: () => ({ bootstrapMarker: w.marker }) }))
     expect(planKind(plan)).toBe('bootstrap')
     expect(stagesOf(plan).map(({ kind }) => kind)).toEqual(['verify', 'confirm'])
   })
 
-  it('gets an empty plan from makePlan too', () => {
+  it('gets an empty plan from the whole planner too', () => {
     expect(planKind(makePlan(w.desired, changed({}), { now: w.now }))).toBe('none')
   })
 })
@@ -112,7 +112,7 @@ describe('an upgrade', () => {
     ...more,
   })
 
-  it('takes a snapshot, stages everywhere, and restarts the leader last', () => {
+  it('takes a snapshot, uploads the new files to all hosts, and restarts the leader last', () => {
     const plan = planOf(running('3.6.11', '3.6.11', '3.6.11'))
     expect(actsOf(plan).map(shortly)).toEqual([
       `snapshot ${two}`,
@@ -154,7 +154,7 @@ describe('an upgrade', () => {
     ['auto', 'unit', false],
     ['never', 'release', false],
     ['auto', 'release', true],
-  ] as const)('with snapshot: %s and a changed %s takes a snapshot: %s', (when, what, taken) => {
+  ] as const)('with snapshot: %s and a changed %s, a snapshot is planned: %s', (when, what, taken) => {
     const desired = { ...w.desired, snapshot: { ...w.desired.snapshot, when } }
     const world = what === 'unit' ? changed({ 0: unit('Restart=always', 'Restart=no') }) : running('3.6.13')
     const plan = planOf(world, desired)
@@ -207,7 +207,7 @@ describe('a member list that differs from hosts', () => {
   })
 })
 
-describe('the files in a plan', () => {
+describe('the files that a plan changes', () => {
   it('are shown with a diff', () => {
     const { files } = readyOf(planOf(changed({ 1: unit('RestartSec=15', 'RestartSec=1') })))
     expect(files).toEqual([
@@ -228,7 +228,7 @@ describe('the files in a plan', () => {
   })
 })
 
-describe('diffLines', () => {
+describe('the line diff of a file in a plan', () => {
   it.each<[string, string, string[]]>([
     ['', '', []],
     ['a\n', 'a\n', []],
@@ -242,7 +242,7 @@ describe('diffLines', () => {
       ['-0', '+x', ' 1', ' 2', '...', ' 6', ' 7', '-8', '+y'],
     ],
     ['Environment=A=1\nx\n', 'x\n', ['-Environment=(not shown)', ' x']],
-  ])('%j to %j', (before, after, lines) => {
+  ])('shows the changes from %j to %j', (before, after, lines) => {
     expect(diffLines(before, after)).toEqual(lines)
   })
 

@@ -37,8 +37,8 @@ const restartAll = (count: number): Observed =>
     changed({ 0: unit('Restart=always', 'Restart=no'), 1: unit('Restart=always', 'Restart=no') }),
   )
 
-describe('a member that is down', () => {
-  it('is repaired before the others are touched, and no snapshot is taken there', () => {
+describe('a deploy while a member is down', () => {
+  it('repairs that member before it touches the others, and takes no snapshot there', () => {
     const rest = statuses(0).filter(({ member }) => member !== three)
     const world = changed(
       { 0: older, 1: older, 2: (host) => ({ ...older(host), ...down(host) }) },
@@ -53,13 +53,13 @@ describe('a member that is down', () => {
     ])
   })
 
-  it('is the only member restarted if nothing else differs', () => {
+  it('restarts only that member if nothing else differs', () => {
     const plan = planOf(changed({ 1: down }))
     expect(actsOf(plan).map(shortly)).toEqual([`staging ${two}`, `roll ${two} process`])
     expect(actsOf(plan)[1]).toMatchObject({ reason: 'etcd.service is failed (failed)', turn: 'first' })
   })
 
-  it('blocks restarts if a second member is down, because there is no quorum', () => {
+  it('refuses restarts if a second member is down, because there is no quorum', () => {
     const plan = planOf(changed({ 1: down, 2: down }, { cluster: undefined }))
     expect(plan.summary).toMatchInlineSnapshot(`"restarting members now is not safe"`)
     expect(findingsOf(plan)).toContainEqual({
@@ -71,7 +71,7 @@ describe('a member that is down', () => {
     })
   })
 
-  it('blocks restarts of the others even if its service runs, but not changes that need no restart', () => {
+  it('refuses to restart the others even if its service runs, but allows changes without a restart', () => {
     const findings = findingsOf(planOf(changed({ 0: older }, silent)))
     expect(findings).toMatchObject([{ kind: 'restart-while-member-down', member: three, down: true }])
     const why = [{ member: three, reason: '/opt/kube/bin/etcdctl: not found' }]
@@ -85,7 +85,7 @@ describe('a member that is down', () => {
     expect(planKind(planOf(changed({}, silent)))).toBe('none')
   })
 
-  it('cannot be identified if no member answers, so restarts are blocked', () => {
+  it('refuses restarts if no member answers, since it cannot tell which one is down', () => {
     expect(planKind(planOf(changed({ 0: older }, { cluster: undefined })))).toBe('blocked')
     // A new certificate needs no restart, and may be what brings the cluster back.
     expect(
@@ -131,7 +131,7 @@ const findingsOfLast = (states: Hosts) => {
   return findingsOf(makePlan(desired, observed, { now: w.now })).filter(({ member }) => member === last)
 }
 
-it('the findings that block restarts have the expected wording', () =>
+it('the refusals to restart members have the expected wording', () =>
   expectWording('quorum', [
     ...findingsOfLast(['healthy', 'damaged', 'otherCa']),
     ...findingsOf(planOf(changed({ 1: down, 2: down }, { cluster: undefined }))),

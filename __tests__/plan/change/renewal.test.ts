@@ -139,13 +139,13 @@ describe('the renewal of a certificate that peers still accept', () => {
     expect(planJson(readyOf(planOf(changed({}, seen(1)), moreNames))).first).toBeUndefined()
   })
 
-  it('is refused if a clock is wrong, and the finding identifies the host', () => {
+  it('is refused if a clock is wrong, and the error identifies the host', () => {
     const plan = planOf(changed({ 1: () => ({ clockSkewMs: -2 * HOUR }) }), moreNames)
     expect(findingsOf(plan)).toContainEqual(finding('clock-skew', two, '120 min', 'behind'))
   })
 })
 
-describe('isCutOff', () => {
+describe("whether peers reject a member's certificate (isCutOff)", () => {
   const hosts = w.convergedWorld.hosts
   const [host] = hosts as [HostObserved]
   it.each<[string, Partial<HostObserved>, Date, number, boolean]>([

@@ -45,7 +45,7 @@ const runningWith = (versions: readonly string[], index: number, change: Change)
   return { ...observed, hosts, cluster: { ...cluster, statuses: answers } }
 }
 
-describe('stop-after', () => {
+describe('a deploy in stages with stop-after', () => {
   it.each<[Limit, readonly string[], readonly string[], readonly string[]]>([
     [0, [OLD, OLD, OLD], [], [one, two, three]],
     [0, ['3.5.16', '3.5.16', '3.5.16'], [], [one, two, three]],
@@ -60,14 +60,17 @@ describe('stop-after', () => {
     [3, [NEW, NEW, OLD], [three], []],
     [99, [NEW, OLD, OLD], [two, three], []],
     [undefined, [NEW, NEW, OLD], [three], []],
-  ])('%s on %j restarts %j and leaves %j', (limit, versions, restarts, remaining) => {
-    const plan = readyOf(planOf(running(...versions), asking(limit)))
-    expect(restarted(plan)).toEqual(restarts)
-    expect(plan.remaining ?? []).toEqual(remaining)
-    expect(plan.stages.length > 0).toBe(restarts.length > 0)
-  })
+  ])(
+    'with the limit %s and member versions %j restarts %j and leaves %j for later',
+    (limit, versions, restarts, remaining) => {
+      const plan = readyOf(planOf(running(...versions), asking(limit)))
+      expect(restarted(plan)).toEqual(restarts)
+      expect(plan.remaining ?? []).toEqual(remaining)
+      expect(plan.stages.length > 0).toBe(restarts.length > 0)
+    },
+  )
 
-  it('summarizes a stage, and a repeated stage', () => {
+  it('reports in its summary which members are left, also when run again', () => {
     const summaryOn = (...versions: string[]) => planOf(running(...versions), asking(1)).summary
     expect([summaryOn(OLD, OLD, OLD), summaryOn(NEW, OLD, OLD)]).toMatchInlineSnapshot(`
       [
@@ -77,19 +80,19 @@ describe('stop-after', () => {
     `)
   })
 
-  it('writes the release and the unit only to the members of the stage', () => {
+  it('writes the release and the unit only to the members within the limit', () => {
     const plan = readyOf(planOf(running(OLD, OLD, OLD), asking(1, NEW, withArgs('max-txn-ops', '256'))))
     expect(membersIn(plan.stages, 'fetch', 'staging', 'correct', 'tools')).toEqual([one, one])
     expect(plan.files?.map(({ member }) => member)).toEqual([one])
   })
 
-  it.each([NEW, '3.5.34'])('notes a downgrade from %s only for the members of the stage', (newer) => {
+  it.each([NEW, '3.5.34'])('mentions a downgrade from %s only for the members within the limit', (newer) => {
     const { notes = [], remaining } = readyOf(planOf(running(newer, newer, OLD), asking('all-but-one', OLD)))
     expect(remaining).toEqual([two])
     expect(notes.filter((note) => note.includes('downgraded'))).toEqual([mentioning(`${one} is downgraded`)])
   })
 
-  it('stages a change of settings alone', () => {
+  it('also limits a change of settings without an upgrade', () => {
     const plan = planOf(changed({}), asking(1, '', withArgs('max-txn-ops', '256')))
     expect([restarted(plan), readyOf(plan).remaining]).toEqual([[one], [two, three]])
   })
@@ -100,12 +103,12 @@ describe('stop-after', () => {
     expect([restarted(plan), readyOf(plan).remaining]).toEqual([[three], [one]])
   })
 
-  it('saves raft snapshots only in the last stage, when all members run 3.6', () => {
+  it('forces raft snapshots only in the last stage, when all members run 3.6', () => {
     expect(kindsIn(planOf(running(NEW, OLD, OLD), asking(2)))).not.toContain('late-save-snapshots')
     expect(kindsIn(planOf(running(NEW, NEW, OLD), asking(3)))).toContain('late-save-snapshots')
   })
 
-  it('does not let a stage enable authentication beside members on 3.4', () => {
+  it('does not enable authentication while some members stay on 3.4', () => {
     const observed = {
       ...running('3.4.23', '3.4.23', '3.4.23'),
       users: NOBODY,
@@ -119,7 +122,7 @@ describe('stop-after', () => {
   it('does not limit a bootstrap', () =>
     expect(planOf(w.freshWorld, asking(1))).toEqual(planOf(w.freshWorld, w.desired)))
 
-  it('warns that it keeps a member from returning to the old version', () => {
+  it('warns if the limit keeps a member from returning to the old version', () => {
     const { stages, warnings } = readyOf(planOf(running(NEW, OLD, OLD), asking(1, OLD)))
     expect(stages).toEqual([])
     expect(warnings).toContainEqual(mentioning(one, 'newer version', 'without stop-after'))
@@ -134,11 +137,11 @@ describe('stop-after', () => {
   })
 })
 
-describe('a stopped member in a staged rollout', () => {
+describe('a stopped member in a deploy with stop-after', () => {
   it('is the first to get the change', () =>
     expect(restarted(planOf(runningWith([OLD, OLD, OLD], 2, down), asking(1)))).toEqual([three]))
 
-  it('is started without using up the limit if it has the change', () => {
+  it('is started, and does not count toward the limit, if it already has the change', () => {
     const plan = planOf(runningWith([NEW, OLD, NEW], 2, down), asking(2))
     expect([restarted(plan), readyOf(plan).remaining]).toEqual([[three], [two]])
   })
@@ -154,14 +157,14 @@ describe('a stopped member in a staged rollout', () => {
   })
 })
 
-describe("the engine's task for a stage", () => {
+describe('the rolling restart of a deploy with stop-after', () => {
   const taskFor = (build: typeof rollTask, observed: Observed, asked: Desired) => {
     const { plan, target } = planRun(asked, observed, NOW)
     const { members, minorUpgrade } = build({ desired: target, observed, plan: readyOf(plan) })
     return { minorUpgrade, members: members.map(({ version, roll }) => [version, roll]) }
   }
 
-  it('expects held members on their old version, and has no point of no return', () =>
+  it('expects held-back members on their old version, and can still be rolled back', () =>
     expect(taskFor(rollTask, running(NEW, OLD, OLD), asking(2))).toEqual({
       minorUpgrade: false,
       members: [
@@ -171,10 +174,10 @@ describe("the engine's task for a stage", () => {
       ],
     }))
 
-  it('has the point of no return in the last stage', () =>
+  it('is an irreversible minor upgrade once it includes the last member', () =>
     expect(taskFor(rollTask, running(NEW, NEW, OLD), asking(3)).minorUpgrade).toBe(true))
 
-  it('rolls back the files that an interrupted run has left on a held member', () => {
+  it('rolls back the files that an interrupted run has left on a held-back member', () => {
     const swapped: Change = (host) => ({ binaries: runs(NEW)(host).binaries!, unconfirmed: true })
     const { members } = taskFor(leftoversTask, runningWith([NEW, NEW, OLD], 2, swapped), asking(2))
     expect(members[2]).toEqual([OLD, true])
@@ -193,7 +196,7 @@ describe("the engine's task for a stage", () => {
     }))
 })
 
-describe('the digest of a stage', () => {
+describe('the plan digest of a deploy with stop-after', () => {
   const observed = running(OLD, OLD, OLD)
 
   it('differs for each value of stop-after', () => {
@@ -210,9 +213,9 @@ describe('the digest of a stage', () => {
   })
 })
 
-describe('a deploy without version between stages', () => {
+describe('a deploy without version after stop-after left mixed versions', () => {
   it.each([[[NEW, OLD, OLD]], [[NEW, NEW, OLD]], [['3.5.30', OLD, OLD]]])(
-    'changes nothing on %j, and reports the versions',
+    'changes nothing on members with %j, and reports the versions',
     (versions) => {
       const plan = readyOf(planOf(running(...versions), asking(undefined, '')))
       expect(plan.stages).toEqual([])
@@ -237,7 +240,7 @@ describe('a deploy without version between stages', () => {
     ))
 })
 
-it('a backup between stages reports the versions', () => {
+it('a backup reports the versions if stop-after left them mixed', () => {
   const answers = statuses(0, [NEW, OLD, OLD]).map((status) => ({
     ...status,
     raft: { term: '2', index: '40' },
@@ -248,7 +251,7 @@ it('a backup between stages reports the versions', () => {
   ])
 })
 
-describe('a staged run with several steps', () => {
+describe('a deploy with stop-after and several steps', () => {
   /** Applies every step of a run to the model, and checks that the plan has announced the remaining members. */
   const deploy = async (model: Model, asked: Desired): Promise<Model> => {
     const announced = readyOf(planOf(look(model, asked), asked)).remaining
@@ -292,7 +295,7 @@ describe('a staged run with several steps', () => {
     ])
   })
 
-  it('adds no step if etcd-args asks for the value of the temporary flag', async () => {
+  it("adds no step to reset snapshot-count if etcd-args asks for the upgrade's temporary value", async () => {
     const before = asking(undefined, OLD, withArgs('snapshot-count', '10'))
     const model = await deploy(await clusterBefore({ size: [3, 3], runs: OLD }), before)
     const plan = readyOf(planOf(look(model, before), asking(1, NEW, before)))
@@ -300,7 +303,7 @@ describe('a staged run with several steps', () => {
   })
 
   it.each(['flags', 'variables', 'config file', 'bash -c'] as const)(
-    'removes the temporary flag from adopted members that use %s',
+    "removes the upgrade's temporary snapshot-count from adopted members that use %s",
     (form) => {
       const inputs = { release: asking(1).release, stopAfter: 1 }
       const { steps } = readyOf(planForPlainCluster(inputs, { form, runs: '3.5.16' }))
@@ -308,7 +311,7 @@ describe('a staged run with several steps', () => {
     },
   )
 
-  it('removes the temporary flag that clears v2 requests from the log before the stage', () => {
+  it('clears v2 requests from the log of all members before the limited upgrade', () => {
     const v2 = w.names.map(
       (member) => ({ member, kind: 'found', reason: 'detected custom v2 content in WAL records' }) as const,
     )
@@ -400,7 +403,7 @@ describe('stop-after is refused', () => {
     expect(findingsOf(await plan())).toEqual([expect.objectContaining({ kind, problem: mentioning(fact) })]),
   )
 
-  it('with advice that leads to a staged run of the first minor version', () => {
+  it('for an upgrade across two minor versions, with advice that works for the first one', () => {
     const observed = running('3.4.23', '3.4.23', '3.4.23')
     const version = findingsOf(planOf(observed, asking(1)))[0]!.advice!.set!['version']
     expect(restarted(planOf(observed, asking(1, version)))).toEqual([one])
@@ -409,6 +412,6 @@ describe('stop-after is refused', () => {
   it('unless the limit includes every member', async () =>
     expect((await planFor({ size: [3, 3], ca: true }, 3)).kind).toBe('ready'))
 
-  it('with these messages', async () =>
+  it('with the expected wording', async () =>
     expectWording('rollout', (await Promise.all(CASES.map(([, plan]) => plan()))).flatMap(findingsOf)))
 })

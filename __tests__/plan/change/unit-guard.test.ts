@@ -18,7 +18,7 @@ it.each([
     `(none) -> ${GUARD}, so that a member which has lost its disk does not bootstrap an empty cluster`,
   ],
   ['is removed', guarded, bare, `${GUARD} -> (none), until the host holds a member again`],
-])('the plan explains why the WAL check of a unit %s', (_, has, wanted, said) => {
+])("the plan explains why a unit's AssertPathExists line for the WAL %s", (_, has, wanted, said) => {
   const host = w.runningHost(member)
   const unit = { ...host, service: { ...host.service, unit: { ...host.service.unit!, text: has } } }
   expect(unitDifferences(w.desired.layout, unit, wanted, { isBootstrap: false })).toEqual([
@@ -31,7 +31,7 @@ it.each([
   ['644', 'etcd', true],
   ['644', 'root', false],
   ['600', 'root', false],
-])('a unit with mode %s and owner %s causes no change (warning: %s)', (mode, owner, isWarned) => {
+])('a unit file with mode %s and owner %s is left unchanged (plan warns: %s)', (mode, owner, isWarned) => {
   const plan = planOf(
     changed({ 1: ({ service }) => ({ service: { ...service, unit: { ...service.unit!, mode, owner } } }) }),
   )

@@ -60,13 +60,16 @@ test.each<[problem: string, change: Partial<HostObserved>, command: RegExp, call
       ['echo', `allow perm=any all : dir=${path}/`],
     ],
   ],
-])('the advice for %s passes the path as one argument', (_, change, command, calls) => {
-  const host = { ...bare, ...change }
-  const findings = checkHost({
-    desired: w.desired,
-    observed: w.world([host]),
-    host,
-    works: new Set(['bootstrap', 'install']),
-  })
-  expect(findings.map(({ next }) => callsOf(command.exec(next)![1]!))).toEqual([calls])
-})
+])(
+  'the shell command that is advised for %s passes the path as one argument',
+  (_, change, command, calls) => {
+    const host = { ...bare, ...change }
+    const findings = checkHost({
+      desired: w.desired,
+      observed: w.world([host]),
+      host,
+      works: new Set(['bootstrap', 'install']),
+    })
+    expect(findings.map(({ next }) => callsOf(command.exec(next)![1]!))).toEqual([calls])
+  },
+)

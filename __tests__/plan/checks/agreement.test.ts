@@ -155,7 +155,7 @@ describe('a change to a running cluster', () => {
 })
 
 describe('plan and deploy', () => {
-  it('produce the same plan for random host faults', () => {
+  it('produce the same plan for random host problems', () => {
     const faults = fc.constantFrom<Change>(
       ...[restart, renewal, correction, full, off],
       ...[() => ({ userExists: false }), () => ({ init: 'init' }), () => ({ hasMemberData: false })],

@@ -130,14 +130,19 @@ const FAULTS: readonly [
 ]
 
 describe('the host checks', () => {
-  it.each(FAULTS)('block only the affected kinds of work for %s', (_, change, [kind, ...facts], stops) => {
-    for (const work of WORKS) {
-      const found = checkHost(asked(work, change))
-      expect(found, work).toMatchObject(stops.includes(work) ? [{ kind, problem: mentioning(...facts) }] : [])
-    }
-  })
+  it.each(FAULTS)(
+    'block only the kinds of work that are affected by %s',
+    (_, change, [kind, ...facts], stops) => {
+      for (const work of WORKS) {
+        const found = checkHost(asked(work, change))
+        expect(found, work).toMatchObject(
+          stops.includes(work) ? [{ kind, problem: mentioning(...facts) }] : [],
+        )
+      }
+    },
+  )
 
-  it('accept an unfinished service user only for a bootstrap, which completes it', () => {
+  it('accept a half-created service user only for a bootstrap, which completes it', () => {
     const account = { uid: '998', nameOfUid: 'etcd', groupExists: false, isUnfinished: true } as const
     const kindsFor = (work: Work) =>
       checkHost(asked(work, () => ({ userExists: true, account }))).map(({ kind }) => kind)
@@ -186,7 +191,7 @@ describe('the host checks', () => {
     },
   )
 
-  it('pass a healthy host, and give advice with every finding', () => {
+  it('pass a healthy host, and give advice with every problem', () => {
     for (const work of WORKS) expect(checkHost(asked(work, () => ({})))).toEqual([])
     for (const [, change, , [work]] of FAULTS)
       for (const { next } of checkHost(asked(work!, change))) expect(next).not.toBe('')
@@ -204,7 +209,7 @@ describe('the host checks', () => {
   })
 })
 
-describe('a parent directory that other users can change', () => {
+describe("a parent of etcd's directories that other users can modify", () => {
   const WORKS: readonly Work[] = ['bootstrap', 'restart', 'install', 'renew', 'correct']
   const [member] = w.members
   const exposed = (change: Partial<ExposedFact> = {}): ExposedFact => ({
@@ -220,7 +225,7 @@ describe('a parent directory that other users can change', () => {
     return checkHost(of).filter(({ kind }) => kind === 'unsafe-directory')
   }
 
-  it.each(WORKS)('blocks the work "%s"', (work) => {
+  it.each(WORKS)('blocks work of the kind "%s"', (work) => {
     expect(find([exposed()], work)).toEqual([
       {
         kind: 'unsafe-directory',
@@ -230,7 +235,7 @@ describe('a parent directory that other users can change', () => {
     ])
   })
 
-  it('has the expected wording for its finding', () =>
+  it('has the expected wording for its refusal', () =>
     expectWording(
       'unsafe-directory',
       [

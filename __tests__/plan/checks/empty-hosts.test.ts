@@ -18,19 +18,19 @@ const onFirstHost = (observed: Observed): Observed => ({
   links: [],
 })
 
-describe('hosts with empty items', () => {
+describe('a hosts input with empty items', () => {
   it.each<[string, Observed, Partial<Desired>]>([
     ['create a cluster without them', onFirstHost(w.freshWorld), { members: first }],
     [`remove ${w.names[1]}, ${w.names[2]}`, onFirstHost(worldOf(rows)), { members: first, prune: true }],
     [`remove ${w.names[2]}`, worldOf(rows), { members: w.members.slice(0, 2), leaving: third }],
-  ])('refuses a deploy that would %s', (effect, observed, inputs) => {
+  ])('blocks a deploy that would %s', (effect, observed, inputs) => {
     readyOf(planOf(observed, inputs))
     const plan = planOf(observed, { ...inputs, emptyHosts })
     expect(plan.summary).toBe(`hosts has empty items, and this run would ${effect}`)
     expect(findingsOf(plan)).toEqual(REFUSAL)
   })
 
-  it('refuses a restore, which creates a cluster', () =>
+  it('blocks a restore, which creates a cluster', () =>
     expect(findingsOf(planRestore(situation({ desired: { emptyHosts } }), proven, w.now))).toEqual(REFUSAL))
 
   it.each<[string, Observed]>([

@@ -138,7 +138,7 @@ describe('the check for an environment in which etcd would not start', () => {
     expect(environmentFindings(w.desired, w.members[0]!, host)).toEqual([])
   })
 
-  it('has the expected wording for its findings', () => {
+  it('has the expected wording for its refusals', () => {
     const member = w.members[0]!
     return expectWording(
       'environment',
@@ -270,27 +270,27 @@ describe.each([
   ['initial-cluster-state', false],
   ['initial-cluster-token', false],
   ['initial-advertise-peer-urls', false],
-])('--%s matters to a member with data: %s', (flag, matters) => {
+])('a leftover --%s, which is reported on a member with data: %s', (flag, matters) => {
   const member = w.members[0]!
   const host = w.runningHost(member)
   const argv = [...host.process!.argv, `--${flag}=0`]
   const dropIn = having(row('start', argv.map((word) => `"${word}"`).join(' ')))
   const reports = matters ? 1 : 0
 
-  it('on the command line of its process', () => {
+  it('is checked on the command line of its process', () => {
     expect(flagChanges(argv, wantedUnit(w.desired, member), { isBootstrap: false })).toHaveLength(reports)
   })
 
-  it('in a drop-in', () => {
+  it('is checked in a drop-in', () => {
     expect(environmentFindings(w.desired, member, { ...host, ...dropIn })).toHaveLength(reports)
   })
 
-  it('as a variable', () => {
+  it('is checked as an environment variable', () => {
     const observed = changed({ 0: () => having(row('process', `${variableForFlag(flag)}=0`)) })
     expect(environmentRemarks(w.desired, observed).warnings).toHaveLength(reports)
   })
 
-  it('and always matters in a drop-in on a host without data', () => {
+  it('is always reported in a drop-in on a host without data', () => {
     expect(environmentFindings(w.desired, member, { ...w.bareHost(member), ...dropIn })).toHaveLength(1)
   })
 })

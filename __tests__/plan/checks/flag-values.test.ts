@@ -9,7 +9,7 @@ import * as w from '../world.js'
 const etcd = { ...w.desired.etcd, args: [{ name: 'heartbeat-interval', value: '500' }] }
 const forAll = (...facts: string[]) => w.names.map((name) => finding('flag-value-rejected', name, ...facts))
 
-describe('in the layout of this action', () => {
+describe("the check of flag values in this action's own layout", () => {
   it.each([
     ['a bootstrap', w.world(w.hostsOf(w.bareHost, w.bareHost, w.bareHost))],
     ['a restart', changed({})],
@@ -19,7 +19,7 @@ describe('in the layout of this action', () => {
     ),
   )
 
-  it('uses the variables of each host', () => {
+  it('takes the ETCD_* variables of each host into account', () => {
     const timeout = (ms: number) => () => ({
       environment: {
         given: [{ kind: 'manager' as const, text: `ETCD_ELECTION_TIMEOUT=${ms}`, hidden: false }],
@@ -33,23 +33,30 @@ describe('in the layout of this action', () => {
   })
 })
 
-describe.each(['flags', 'variables', 'config file'] as const)('an adopted cluster with %s', (form) => {
-  const planWith = (more: Record<string, string>) => makePlan(...situation({ etcd }, { form, more }), options)
+describe.each(['flags', 'variables', 'config file'] as const)(
+  'the check of flag values for an adopted cluster with %s',
+  (form) => {
+    const planWith = (more: Record<string, string>) =>
+      makePlan(...situation({ etcd }, { form, more }), options)
 
-  it('refuses a flag that conflicts with an existing setting', () =>
-    expect(findingsOf(planWith({ 'election-timeout': '2000' }))).toEqual(forAll('2000 ms')))
+    it('refuses a flag that conflicts with an existing setting', () =>
+      expect(findingsOf(planWith({ 'election-timeout': '2000' }))).toEqual(forAll('2000 ms')))
 
-  it('accepts a flag that an existing setting allows', () =>
-    expect(readyOf(planWith({ 'election-timeout': '5000' })).stages).not.toEqual([]))
+    it('accepts a flag that an existing setting allows', () =>
+      expect(readyOf(planWith({ 'election-timeout': '5000' })).stages).not.toEqual([]))
 
-  it('does not object to a value with which the members are running', () =>
-    expect(readyOf(planWith({ 'election-timeout': '5000', 'log-level': 'custom' })).stages).not.toEqual([]))
+    it('does not object to a value with which the members are running', () =>
+      expect(readyOf(planWith({ 'election-timeout': '5000', 'log-level': 'custom' })).stages).not.toEqual([]))
 
-  it('refuses an upgrade only if the new release rejects an existing value', () => {
-    const { release } = w.desired
-    const plan = makePlan(...situation({ release }, { form, more: { 'v2-deprecation': 'not-yet' } }), options)
-    expect(findingsOf(plan).filter(({ kind }) => kind === 'flag-value-rejected')).toEqual(
-      form === 'config file' ? [] : forAll('not-yet', 'removed'),
-    )
-  })
-})
+    it('refuses an upgrade only if the new release rejects an existing value', () => {
+      const { release } = w.desired
+      const plan = makePlan(
+        ...situation({ release }, { form, more: { 'v2-deprecation': 'not-yet' } }),
+        options,
+      )
+      expect(findingsOf(plan).filter(({ kind }) => kind === 'flag-value-rejected')).toEqual(
+        form === 'config file' ? [] : forAll('not-yet', 'removed'),
+      )
+    })
+  },
+)

@@ -139,7 +139,7 @@ describe('member data that does not belong to the running cluster', () => {
     expect(blockedFailure(blockedOf(plan)).facts.state).toBe(describeStateBeforeStep())
   })
 
-  it('has the expected wording for its findings', () =>
+  it('has the expected wording for its refusals', () =>
     expectWording(
       'identity',
       REFUSED.flatMap(([, change, more]) =>

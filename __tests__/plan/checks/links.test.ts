@@ -78,7 +78,7 @@ describe('a member without a live connection to another one', () => {
     // The others may have lost their connections to it at its last restart.
     const world = changed({ 0: both(rejected, rolls), 1: linked(2), 2: linked(0, 1) })
 
-    it('gets a finding with that address', async () => {
+    it('is reported with that address', async () => {
       const findings = findingsOf(planOf(world))
       expect(findings).toEqual([finding('source-address-rejected', w.names[0]!, from)])
       expect(findings[0]?.next).toEqual(mentioning(from, 'certificate-sans'))

@@ -188,13 +188,13 @@ const CASES: readonly (readonly [string, Case, string, readonly Work[]])[] = [
   ],
 ]
 
-describe('the host requirements', () => {
+describe('the checks of host requirements', () => {
   it.each(CASES)('block exactly the affected work on a host with %s', (_, given, kind, stops) => {
     const kinds = WORKS.map((work) => [work, found(work, given).map((finding) => finding.kind)])
     expect(kinds).toEqual(WORKS.map((work) => [work, stops.includes(work) ? [kind] : []]))
   })
 
-  it('have the expected wording for each finding', () =>
+  it('have the expected wording for each unmet requirement', () =>
     expectWording(
       'needs',
       CASES.flatMap(([, given, , stops]) => stops.flatMap((work) => found(work, given))),
@@ -202,7 +202,7 @@ describe('the host requirements', () => {
 
   const programs = [...new Set(PROGRAM_NEEDS.flatMap((need) => need.programs))].sort()
 
-  it('list the same programs as the script that gathers facts', () => {
+  it('list the same programs as the script that inspects hosts', () => {
     expect(readShell('facts/offers.sh')).toContain(`for program in ${programs.join(' ')}; do`)
   })
 

@@ -185,7 +185,7 @@ describe('the clock check', () => {
   })
 })
 
-describe('the note about unsuitable storage', () => {
+describe("the plan's note about unsuitable storage", () => {
   it.each([
     ['ext4', []],
     ['overlay', []],
@@ -195,14 +195,14 @@ describe('the note about unsuitable storage', () => {
     ['nfs4', ['over a network']],
     ['cifs', ['over a network']],
     ['fuse.sshfs', ['over a network']],
-  ])('for the file system type %s', (type, says) => {
+  ])('appears only for memory and network file systems: %s', (type, says) => {
     const host = w.runningHost(member!)
     const on = { ...host, dataDir: { ...host.dataDir, mount: mount({ type }) } }
     expect(storageNotes(on, w.desired.layout)).toEqual(says.map((text) => expect.stringContaining(text)))
   })
 })
 
-it('requires the free space for a new member that docs/hosts.md states', () => {
+it('the free space that a new member needs is what docs/hosts.md states', () => {
   const bare = w.bareHost(member!)
   const host = { ...bare, dataDir: { ...bare.dataDir, availableBytes: MIB, mount: mount({ device: '8:9' }) } }
   const found = checkHost({

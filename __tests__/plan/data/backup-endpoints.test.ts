@@ -18,7 +18,7 @@ describe('the plan of a backup from endpoints', () => {
     ['a voter instead of a learner', withStatus(1, { isLearner: true }), 2, 0],
     ['the leader, if no other serves', down(good, 1, 2), 0, 2],
     ['a follower even during a NOSPACE alarm', withAlarms({ memberId: IDS[1]!, alarm: 'NOSPACE' }), 1, 1],
-  ])('selects %s', (_, answers, source, warnings) => {
+  ])('takes the snapshot from %s', (_, answers, source, warnings) => {
     const plan = planOf(answers)
     if (plan.kind !== 'ready') throw new Error(plan.summary)
     expect([membersIn(plan.stages, 'snapshot'), plan.warnings?.length ?? 0]).toEqual([

@@ -44,7 +44,7 @@ const withOld = (observed: Observed, ...old: readonly number[]): Observed => {
 }
 const on = (member: string | undefined, reason: string) => [{ kind: 'snapshot', items: [{ member, reason }] }]
 
-describe('planBackup', () => {
+describe('the plan of a backup', () => {
   it.each<readonly [string, Observed, string | undefined, string]>([
     ['the first follower', world({}), second, 'it is a follower'],
     [
@@ -207,7 +207,7 @@ describe('planBackup', () => {
     ['3.4.23', [mentioning('3.4.23', '3.4.27')]],
     ['3.5.9', [mentioning('3.5.9', '3.5.10')]],
     ['3.5.10', undefined],
-  ])('warns if a restore cannot use the running version (%s)', (version, warnings) => {
+  ])('warns only if a restore cannot use the running version (%s)', (version, warnings) => {
     const statuses = answering(0).map((status) => ({ ...status, version }))
     expect(readyOf(plan(world({ statuses }))).warnings).toEqual(warnings)
   })

@@ -175,7 +175,7 @@ describe('a plan to recover a full database', () => {
   it.each<[Sizes, string]>([
     [[7000, 7000], 'only once the alarm NOSPACE is raised; run the diagnose operation'],
     [[7000, 5000], 'defrag-threshold: 10% 1MiB'],
-  ])('gives advice near the quota, before the alarm is raised (%j MiB)', (sizes, advice) =>
+  ])('only gives advice near the quota, before NOSPACE is raised (database sizes %j MiB)', (sizes, advice) =>
     expect(readyOf(planOf(holding([sizes, sizes, [7000, 100]]), recovering)).warnings).toEqual([
       expect.stringMatching(new RegExp(`^${one}, ${two}: .*80 %.*${advice}`)),
     ]),

@@ -125,9 +125,11 @@ describe('the plan of destroy', () => {
     ['destroy-shared-data', plan({}, { sharers: [{ owner: 'main.service', isInUse: true }] })],
     ['destroy-shared-data', plan({}, { unit: '', sharers: [{ owner: 'main.service', isInUse: false }] })],
   ] as const
-  it.each(REFUSED)('is refused as %s (%#)', (kind, made) => expect(findingsIn(made)[0]?.kind).toBe(kind))
+  it.each(REFUSED)('is refused with the problem kind %s (%#)', (kind, made) =>
+    expect(findingsIn(made)[0]?.kind).toBe(kind),
+  )
 
-  it('advises the ID for gone-members if the name is in hosts', () =>
+  it("advises a member ID for gone-members if the member's name is also in hosts", () =>
     expect(findingsIn(plan(movedAs(rows[0]!.name), LOST))[0]?.next).toContain('add a0 to gone-members'))
 
   it.each([
@@ -162,7 +164,7 @@ describe('the plan of destroy', () => {
       clientEffects: [expect.stringMatching(/b\.service .* not started again/)],
     }))
 
-  it('has the expected wording for its findings', () =>
+  it('has the expected wording for its refusals', () =>
     expectWording('destroy', [
       ...REFUSED.slice(2).flatMap(([, made]) => findingsIn(made)),
       service('--data-dir=/') as Finding,
@@ -191,5 +193,5 @@ describe('the plan of destroy', () => {
     `))
 })
 
-it('destroy has a different digest for deleting the data than for setting it aside', () =>
+it('destroy has a different plan digest for deleting the data than for renaming it', () =>
   expect(digestFor(plan({}, {}, { removeData: true }), w.desired)).not.toBe(digestFor(plan(), w.desired)))

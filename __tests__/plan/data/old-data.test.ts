@@ -24,11 +24,11 @@ it.each([
   ['member.kept-a1-20261201T030000Z.part', false],
   ['member.moved-20261301T030000Z', false],
   ['member', false],
-])('%s was set aside by this action: %s', (text, isOurs) =>
+])('the path %s is recognized as old data that this action renamed: %s', (text, isOurs) =>
   expect(setAsideFolderIn(text) !== '').toBe(isOurs),
 )
 
-describe('the choice of old data for a restore', () => {
+describe('the choice of a renamed old data directory as the source of a restore', () => {
   const [a, b] = [copy('a', 1), copy('b', 1, { index: '10' })]
   const others = [copy('b', 2, { index: '99' }), copy('c', 1, { index: '99', clusterId: 'c2' })]
   const log = copy('a', 3, { index: '' })
@@ -57,7 +57,7 @@ describe('data preservation: remove-old-data', () => {
     planOldDataRemoval({ removeOldDataMs: 7 * DAY_MS }, { ...observed, ...change })
   const onHost = (facts: object) => ({ hosts: [{ ...seen.hosts[0]!, ...facts }] })
 
-  it('deletes only data older than the limit, and only on request', () => {
+  it('deletes only data older than the given age, and only on request', () => {
     expect(plan({})).toMatchObject({ removals: [{ member: 'a', paths: [old.path] }], warnings: [] })
     expect(planOldDataRemoval({}, observed).removals).toEqual([])
     expect(plan({ oldData: { ...listing, services: {} } }).removals).toEqual([])
@@ -88,7 +88,7 @@ describe('data preservation: remove-old-data', () => {
   })
 })
 
-describe('the directories that are searched for old data', () => {
+describe('the directories that are searched for old, renamed member data', () => {
   const etcd = (serviceName: string, dataDir: string, enabled = true): EtcdCandidate => ({
     owner: serviceName,
     serviceName,
@@ -99,12 +99,12 @@ describe('the directories that are searched for old data', () => {
   const inInputs = `${w.desired.layout.dataDir}/member`
   const beside = (...others: EtcdCandidate[]) => oldDataPlaces(w.desired.layout, own, [own, ...others])
 
-  it('include the directory of the inputs only on a host without another etcd', () => {
+  it('include the requested data-dir only on a host without another etcd', () => {
     expect(beside().folders).toContain(inInputs)
     expect(beside(etcd('etcd', '/m')).folders).toEqual(['/e/member', '/e/member/wal'])
   })
 
-  it("are foreign if another service has them, except for the member's former unit", () => {
+  it("count as foreign if another service uses them, except for the member's former unit", () => {
     expect(beside(etcd('etcd', '/e')).foreign).toContain('/e/member')
     expect(beside(etcd('etcd', '/e', false)).foreign).toEqual([])
   })

@@ -29,7 +29,7 @@ describe('a member that matches the inputs', () => {
   })
 })
 
-describe('a single changed fact on a host', () => {
+describe("a single deviation from the inputs on a member's host", () => {
   const wanted = wantedUnit(w.desired, second)
   const binaries = { ...running.binaries, etcd: { sha256: 'aa', version: '3.5.16' } }
   const without = (label: FileLabel): Partial<HostObserved> => w.files({ [label]: undefined })(running)
@@ -206,7 +206,7 @@ describe('a changed input', () => {
   })
 })
 
-describe('the action planned for a member that differs from the inputs', () => {
+describe('the fix for a member that differs from the inputs', () => {
   const dead = {
     process: undefined,
     service: { ...running.service, activeState: 'failed', subState: 'failed' },
@@ -256,7 +256,7 @@ describe('the action planned for a member that differs from the inputs', () => {
     ['cluster', 'a comment', unit(`# mine\n${wantedUnit(w.desired, second)}`), ['unit nothing']],
     ['cluster', 'no user', { userExists: false }, []],
   ]
-  it.each(cases)('in the phase %s, for %s', (phase, _, change, removedBy) => {
+  it.each(cases)('is the expected one in the phase "%s", for %s', (phase, _, change, removedBy) => {
     const told = differences(change, w.desired, w.now, phase).map((of) => `${of.aspect} ${of.removedBy}`)
     expect([...new Set(told)].sort()).toEqual([...removedBy].sort())
   })

@@ -86,42 +86,45 @@ const WORK: Record<UnfinishedWork, { marker: Change; stage: string; refusedBy?: 
   'stopped-dependents': { marker: service({ notedDependents: ['app.service'] }), stage: 'resume' },
 }
 
-describe.each(Object.keys(WORK) as UnfinishedWork[])('unfinished work: %s', (kind) => {
-  const { marker, stage, refusedBy = [] } = WORK[kind]
-  const observed = serving(marker)
-  const inputs = { cancelRestore: true } as const
+describe.each(Object.keys(WORK) as UnfinishedWork[])(
+  'an interrupted run that left work unfinished (%s)',
+  (kind) => {
+    const { marker, stage, refusedBy = [] } = WORK[kind]
+    const observed = serving(marker)
+    const inputs = { cancelRestore: true } as const
 
-  it.each(refusedBy)('blocks %s, which advises another run', (operation) => {
-    expect(findingsIn(decide(asking(operation), observed)!)).toMatchObject([
-      { about: { names: [w.names[1]] }, advice: { set: expect.anything() as unknown } },
-    ])
-  })
-
-  if (kind === 'restore' || kind === 'authentication-switch')
-    it('can be finished by a deploy while the database is full', () => {
-      const alarmed = { ...observed, cluster: full }
-      const stages = stagesOf(decide(asking('deploy', '', inputs), alarmed)!)
-      expect(stages[0]?.kind).toBe(stage)
-      expect(() => mustBeWithoutAlarms(alarmed, { stages })).not.toThrow()
+    it.each(refusedBy)('blocks the %s operation, with advice on what to run', (operation) => {
+      expect(findingsIn(decide(asking(operation), observed)!)).toMatchObject([
+        { about: { names: [w.names[1]] }, advice: { set: expect.anything() as unknown } },
+      ])
     })
 
-  it.each(ALL.filter((one) => !refusedBy.includes(one)))('does not block %s', (operation) => {
-    const plan = decide(asking(operation, clusterId, inputs), observed)
-    expect(kindsOf(plan)).toEqual([])
-    // Logins are verified only for declared users (plan/users/users.test.ts).
-    if (plan === undefined || kind === 'user-change') return
-    const isFinished = stagesOf(plan).some((planned) => planned.kind === stage)
-    expect(isFinished ? 'finish' : 'proceed').toBe(GUARDS[operation].work[kind])
-  })
+    if (kind === 'restore' || kind === 'authentication-switch')
+      it('can be finished by a deploy while the database is full', () => {
+        const alarmed = { ...observed, cluster: full }
+        const stages = stagesOf(decide(asking('deploy', '', inputs), alarmed)!)
+        expect(stages[0]?.kind).toBe(stage)
+        expect(() => mustBeWithoutAlarms(alarmed, { stages })).not.toThrow()
+      })
 
-  it.each(ALL.filter((one) => GUARDS[one].identity === 'guard'))(
-    'does not let %s act on an unexpected cluster',
-    (operation) =>
-      expect(kindsOf(decide(asking(operation, 'abc', inputs), observed))).toEqual(['unexpected-cluster']),
-  )
-})
+    it.each(ALL.filter((one) => !refusedBy.includes(one)))('does not block the %s operation', (operation) => {
+      const plan = decide(asking(operation, clusterId, inputs), observed)
+      expect(kindsOf(plan)).toEqual([])
+      // Logins are verified only for declared users (plan/users/users.test.ts).
+      if (plan === undefined || kind === 'user-change') return
+      const isFinished = stagesOf(plan).some((planned) => planned.kind === stage)
+      expect(isFinished ? 'finish' : 'proceed').toBe(GUARDS[operation].work[kind])
+    })
 
-it('the refusals for unfinished work have the expected wording and their released finding kinds', () =>
+    it.each(ALL.filter((one) => GUARDS[one].identity === 'guard'))(
+      'does not let the %s operation skip the expect-cluster-id check',
+      (operation) =>
+        expect(kindsOf(decide(asking(operation, 'abc', inputs), observed))).toEqual(['unexpected-cluster']),
+    )
+  },
+)
+
+it('the refusals for unfinished work keep their wording and their released problem kinds', () =>
   expectWording(
     'guards',
     (['defrag', 'restore'] as const).flatMap((operation) =>
@@ -169,7 +172,7 @@ describe('expect-cluster-id', () => {
     expect(kindsOf(decide(asking(operation, 'abc', more), observed))).toEqual(['unexpected-cluster'])
   })
 
-  it('may be the old or the new ID of a committed restore, but no other', () => {
+  it('may be the old or the new cluster ID when a restore is resumed, but no other', () => {
     const committed = record('committed')
     const kindsFor = (id: string) => {
       const hosts = interrupted(['committed', 'committed', 'committed'], { desired: asking('restore', id) })
@@ -182,7 +185,7 @@ describe('expect-cluster-id', () => {
     ])
   })
 
-  it('must match a committed restore to blank hosts', () => {
+  it('must match when a restore to blank hosts is resumed', () => {
     const kindsFor = (id: string) => {
       const hosts = interrupted(['committed', 'committed', 'committed'], {
         confirm: '',
@@ -195,7 +198,7 @@ describe('expect-cluster-id', () => {
   })
 
   it.each([{ unprovenSwitch: 'def' }, { moving: true, unconfirmed: true }] as const)(
-    'protects the unfinished work of one wrongly listed host: %o',
+    "is checked before finishing another cluster's interrupted work on one listed host: %o",
     (marker) => {
       const observed = serving(() => ({ ...marker, dataOf: { ...dataOf, clusterId: 'def' } }))
       const { member } = observed.hosts.find((host) => host.dataOf?.clusterId === 'def')!

@@ -48,12 +48,15 @@ it.each<[string, EtcdCandidate, GivenPlaces, boolean]>([
   ['another name than the given one', main, { serviceName: 'second', peerPort: 2390 }, false],
   ['an enabled unit', { ...stopped('etcd', 2380), enabled: true }, { peerPort: 2390 }, true],
   ['only an unused unit', stopped('etcd', 2380), { peerPort: 2390 }, false],
-])('the selection when no etcd has the requested port and a cluster has %s', (_, etcd, given, isMeant) => {
-  const request = { ...desired, etcd: { ...desired.etcd, ...given } }
-  expect(chooseClusterAtOtherPorts([{ member, etcds: [etcd] }], given, request)?.kind).toBe(
-    isMeant ? 'found' : undefined,
-  )
-})
+])(
+  'if no etcd has the requested ports, the search decides whether to select a cluster with %s',
+  (_, etcd, given, isMeant) => {
+    const request = { ...desired, etcd: { ...desired.etcd, ...given } }
+    expect(chooseClusterAtOtherPorts([{ member, etcds: [etcd] }], given, request)?.kind).toBe(
+      isMeant ? 'found' : undefined,
+    )
+  },
+)
 
 describe('the selection of a cluster on the hosts', () => {
   it.each<[string, EtcdCandidate[], GivenPlaces, string]>([
@@ -132,12 +135,12 @@ describe('the selection of a cluster on the hosts', () => {
     ['http://10.0.0.1:9000', 'http://10.0.0.1:9000'],
     ['https://127.0.0.1:9000', undefined],
     ['http://10.0.0.9:9000', undefined],
-  ])('for the metrics URL "%s" reads the metrics at %s', (url, expected) => {
+  ])('uses only a reachable plain HTTP URL: --listen-metrics-urls="%s" gives %s', (url, expected) => {
     expect(metricsUrlOf(member, running('main', 2380, `--listen-metrics-urls=${url}`))).toBe(expected)
   })
 })
 
-describe('layoutInUnits', () => {
+describe("locating the cluster from this action's unit, without a host search", () => {
   const layout = {
     ...desired.layout,
     binDir: '/b',
@@ -161,7 +164,7 @@ describe('layoutInUnits', () => {
   ])('%s', (_, text, expected) => expect(layoutInUnits(desired, [{ member, unit: text }])).toEqual(expected))
 })
 
-describe('the member list', () => {
+describe('the member list of a discovered cluster', () => {
   const list = (...names: string[]) =>
     names.map((name, index) => ({
       id: String(index),
@@ -184,7 +187,7 @@ describe('the member list', () => {
     [list('a', 'b'), []],
     [list('a'), ['etcd-10.0.0.2 (https://10.0.0.2:2380) is not in the member list']],
     [list('a', 'b', 'c'), ['c (https://10.0.0.3:2380) is not in hosts']],
-  ])('is compared with hosts, case %#', (listed, expected) => {
+  ])('is compared with hosts, and members missing on either side are reported (%#)', (listed, expected) => {
     expect(listMismatches(desired.members, listed)).toEqual(expected)
   })
 })

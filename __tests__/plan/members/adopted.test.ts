@@ -96,26 +96,27 @@ it.each([
   ['a.b.example.pem', 'c.example.pem', `${third.name}.example.pem`],
   ['10.0.0.1.pem', '10.0.0.2.pem', '10.0.0.3.pem'],
   [first.name, 'other', third.name],
-])('if existing members use %s and %s, a new member uses %s', (text, second, expected) =>
-  expect(renamedForMember(text, second, first, third)).toBe(expected),
+])(
+  "if existing members have files named %s and %s, a new member's file is named %s",
+  (text, second, expected) => expect(renamedForMember(text, second, first, third)).toBe(expected),
 )
 
 it.each([
   ['', 'rebuild it by hand, because its unit does not report'],
   ['\nType=notify', `deploy with force-new-cluster: ${first.name}`],
-])('after a lost quorum, the advice for a unit that ends in %j is to %s', (more, advice) => {
+])('after a lost quorum, the advice for an adopted unit that ends in %j is to %s', (more, advice) => {
   const options = findings(plan(withoutQuorum(stopped(more), lost(), lost())))
   expect(options.find(({ kind }) => kind === 'option-force-new-cluster')?.next).toContain(advice)
 })
 
-it('refuses to add members to an adopted member whose peer port is on loopback and cannot be opened', () => {
+it('no member is added to an adopted member whose peer port is on loopback and cannot be opened', () => {
   const local = { ...first, peerUrl: 'https://localhost:2380' }
   const observed = worldOf([{ ...rows[0]!, peerUrls: [local.peerUrl] }], theirs(), w.bareHost, w.bareHost)
   const kinds = findings(plan(observed, { members: [local, ...w.members.slice(1)] })).map(({ kind }) => kind)
   expect(kinds).toContain('peer-url-is-local')
 })
 
-describe('a member whose host reaches the new one from another address', () => {
+describe('an adopted member that connects to a new member from another source address', () => {
   const CHECKS = ' --peer-trusted-ca-file /pki/ca.crt'
   const ELSEWHERE = { to: third.address, from: '10.9.0.1' }
   const planWith = (model: Build, ...routes: (typeof ELSEWHERE)[]) =>
@@ -123,7 +124,7 @@ describe('a member whose host reaches the new one from another address', () => {
   const advice = (planned: Plan) =>
     findings(planned).flatMap(({ kind, next }) => (kind === 'source-address-not-in-certificate' ? next : []))
 
-  it('must first get that address from its own tool', async () => {
+  it('must first have that address added to its certificate by the tool that installed it', async () => {
     expect(advice(planWith(theirs(CHECKS), ELSEWHERE))).toEqual([
       'first have the tool that set it up add 10.9.0.1 to its certificate',
     ])
@@ -186,7 +187,7 @@ describe('a blank host added to an adopted cluster', () => {
       [['fd00::3'], 'https://[fd00::3]:2379,https://127.0.0.1:2379', ['fd00::3'], false],
       [['127.0.1.1'], 'https://0.0.0.0:2379', [], true],
       [[], 'https://0.0.0.0:2379', [], true],
-    ])('that resolves to %j there, listens at %s', (addresses, listens, ips, isWarned) =>
+    ])('that resolves to %j on that host, listens at %s', (addresses, listens, ips, isWarned) =>
       expect(added(...addresses)).toEqual({ listens, ips, isWarned }),
     )
   })
@@ -195,7 +196,7 @@ describe('a blank host added to an adopted cluster', () => {
     expect(toldBy(plan(adding(), { mode: 'plan', certificates: withoutKey }))).toContain('join: 3'))
 })
 
-it('replaces a lost member using its existing unit, without a new release or certificate', () => {
+it('a lost adopted member is replaced using its existing unit, without a new release or certificate', () => {
   const planned = ready(plan(listing(lost()), { certificates: withoutKey }))
   expect(toldBy(planned)).toEqual([
     'snapshot: 1',
@@ -209,7 +210,7 @@ it('replaces a lost member using its existing unit, without a new release or cer
   })
 })
 
-it("causes warnings that the other tool's inventory is out of date", () => {
+it("a membership change in an adopted cluster warns that the other tool's inventory is outdated", () => {
   const leaves = { members: w.members.slice(0, 2), leaving: [third] }
   const plans = [plan(adding()), plan(listing(w.bareHost)), plan(listing(theirs()), leaves)]
   expect(plans.flatMap((planned) => ready(planned).warnings)).toMatchInlineSnapshot(`
@@ -226,7 +227,7 @@ it.each<[Partial<Layout>, boolean]>([
   [{ serviceName: first.name }, true],
   [{}, false],
 ])(
-  "causes a warning if it would get a path or service name that contains another member's name: %j",
+  'a new adopted member causes a warning only if it inherits a path or service named after another: %j',
   (places, isWarned) => {
     const named: Build = (member) => {
       const host = theirs()(member)
@@ -247,7 +248,7 @@ it.each([
     '2 3',
   ],
   ['only members that have data', withoutQuorum(lost(), stopped(), stopped()), '2 3'],
-])('starts the stopped members of an adopted cluster: %s', (_, observed, started) =>
+])('a deploy starts the stopped members of an adopted cluster: %s', (_, observed, started) =>
   expect(toldBy(plan(observed))).toEqual([`start: ${started}`]),
 )
 
@@ -319,7 +320,7 @@ describe('a membership change in an adopted cluster', () => {
   ]
 
   it.each(CASES.map((row) => [row[0], row[1], row] as const))(
-    'is refused as %s, mentioning "%s"',
+    'is refused with the problem kind %s, mentioning "%s"',
     (kind, fact, [, , observed, more]) =>
       expect(findings(plan(observed, more))).toContainEqual(
         expect.objectContaining({ kind, problem: mentioning(fact) }),

@@ -30,7 +30,7 @@ const worldIn = (dataDir: string, walDir: string, hasMemberData = false) => {
 }
 const [DATA, WAL] = ['/var/lib/etcd', '/var/lib/etcd/member/wal']
 
-describe('a data move', () => {
+describe('a move of member data to other directories', () => {
   it.each<
     [
       name: string,

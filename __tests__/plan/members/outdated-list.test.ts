@@ -24,7 +24,7 @@ const withOld = (world: Observed, ...old: readonly number[]): Observed => ({
 const THREE = worldOf(rows, w.runningHost)
 const REPAIR_2 = ['snapshot: 1', 'take-out: 2', 'make-ready: 2, cleared', 'join: 2']
 
-it('defrag advises the deploy that repairs a member with an outdated list', () => {
+it('defrag advises a deploy to repair a member with an outdated member list', () => {
   const [refusal] = findingsOf(planOf(withOld(THREE, 2), { operation: 'defrag' }))
   expect(refusal).toMatchObject({ kind: 'old-members', advice: { set: { operation: 'deploy' } } })
   expect(toldBy(planOf(withOld(THREE, 2), { operation: 'deploy' }))).toEqual(expect.arrayContaining(REPAIR_2))
@@ -69,11 +69,14 @@ describe('a member that uses an outdated member list', () => {
       worldOf([...rows.slice(0, 2), unstarted(2)], stopped()),
       ['snapshot: 1', 'make-ready: 3', 'join: 3'],
     ],
-  ])('waits for the member that an earlier run began to repair, which %s', (_, world, stages) => {
-    const plan = planOf(withOld(world, 2))
-    expect(toldBy(plan)).toEqual([...stages, 'late-save-snapshots: 1 2 3'])
-    expect(readyOf(plan).summary).toContain('which an earlier run began to repair')
-  })
+  ])(
+    'waits until the repair that an earlier run began is finished for a member that %s',
+    (_, world, stages) => {
+      const plan = planOf(withOld(world, 2))
+      expect(toldBy(plan)).toEqual([...stages, 'late-save-snapshots: 1 2 3'])
+      expect(readyOf(plan).summary).toContain('which an earlier run began to repair')
+    },
+  )
 
   it('cannot be repaired if no member has the current list', async () => {
     const plan = planOf(withOld(THREE, 1, 2, 3))
@@ -125,7 +128,7 @@ describe('a member that uses an outdated member list', () => {
   })
 })
 
-it('does not replace a member whose list would be outdated only after a restart, or is unknown', () => {
+it('a member is not replaced if its member list is unknown, or outdated only after a restart', () => {
   const snapshot = { raft: OLD.now, listed: RIGHT.now }
   for (const raftMembers of [{ ...RIGHT, snapshot }, undefined]) {
     const hosts = THREE.hosts.map((host) => (raftMembers ? { ...host, raftMembers } : host))

@@ -117,7 +117,7 @@ const CASES: readonly [name: string, world: Observed, more: Partial<Desired>, st
 ]
 
 describe('the plan that makes the member list match hosts', () => {
-  it.each(CASES)('has the expected stages for %s', (_, world, more, stages) => {
+  it.each(CASES)('has the expected steps for %s', (_, world, more, stages) => {
     const plan = planOf(world, more)
     expect(findingsOf(plan)).toEqual([])
     expect(toldBy(plan).map((line) => line.replace(': old', ': 9'))).toEqual(stages)

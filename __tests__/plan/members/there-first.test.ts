@@ -70,7 +70,7 @@ describe.each(Object.entries(BETWEEN))(
   },
 )
 
-it('missing links to a member that already listens at its listed address block a membership change', () => {
+it('a membership change is refused if peers cannot connect to a member at its listed address', () => {
   const plan = planOf(worldWith({ ...serving(three, one, two) }, w.bareHost(memberAt('10.0.0.4'))), {
     members: [...w.members, memberAt('10.0.0.4')],
   })

@@ -28,7 +28,7 @@ import {
 } from './interrupted.js'
 import { rows, stopped, worldOf } from './worlds.js'
 
-describe('unfinished work first: a run finishes interrupted work before any new request', () => {
+describe('unfinished work first: a run after an interrupted membership change or data move', () => {
   it('promotes a learner in its old directory, and then moves its data with the others', () => {
     const plan = readyOf(planFor(inFolder(NEW), POINTS['learner runs']))
     expect(outline(plan)).toBe('join 3, relocate 123')
@@ -45,7 +45,7 @@ describe('unfinished work first: a run finishes interrupted work before any new 
     expect(outline(planFor(inFolder(OLD), POINTS['one moved']))).toBe('relocate 3')
   })
 
-  it('plans no further than the resolution of a recorded, unconfirmed move', () => {
+  it('plans only to resolve an unconfirmed data move, and leaves the rest for later', () => {
     const plan = readyOf(planFor(base, POINTS['move on record']))
     expect(outline(plan)).toBe('revert-leftovers 3')
     expect(plan.openEnd).toBeDefined()
@@ -72,7 +72,7 @@ describe('an existing member directory at the destination of a data move', () =>
     ])
   })
 
-  it("is treated as the member's data after a move that left no record", () => {
+  it("is treated as the member's data after a move that left no marker file", () => {
     const { third, plan } = planWith(stopped())
     expect(outline(plan({ ...third, hasMemberData: true, dataOf: own }))).toBe('relocate 123')
   })
@@ -114,13 +114,13 @@ describe('a host whose member has left the cluster', () => {
     expect(outline(planFor(base, world))).toBe('join 3')
   })
 
-  it('is the only finding if its unit still has data in another directory', () => {
+  it('is refused, with only that problem, if its unit still has data in another directory', () => {
     const plan = planFor(base, left(before({ dataDir: '/srv/etcd' }), stopped(own)))
     expect(findingsOf(plan)).toEqual([advice('other-etcd', three.name, 'mv /srv/etcd/member')])
   })
 })
 
-describe('actionable advice: a lost disk while the members do not trust the new CA', () => {
+describe('actionable advice: a deploy with a lost disk and a new CA that the members do not trust yet', () => {
   const lost = worldOf(rows, w.bareHost)
 
   it('is refused with two alternatives, and both work', async () => {
@@ -145,7 +145,7 @@ describe('a restored cluster of one member, and a host that returns with the old
     ['runs', disabled(stopped()), w.but(w.waitingHost, { dataOf: former, bootstrapMarker: undefined })],
     ['is stopped', disabled(stopped()), stopped(former)],
     ['is listed beside a new host', w.bareHost, stopped(former)],
-  ])('reports only that host, which %s', (_, second, third) => {
+  ])('causes a refusal only for that host if it %s', (_, second, third) => {
     const plan = restored(second, third)
     expect(plan.summary).not.toContain('quorum')
     expect(findingsOf(plan)).toEqual([finding('data-of-other-cluster', three.name, 'c0ffee')])
@@ -154,7 +154,7 @@ describe('a restored cluster of one member, and a host that returns with the old
     ])
   })
 
-  it('grows again once that data is set aside', () => {
+  it('grows again once that data is moved away', () => {
     expect(outline(restored(disabled(stopped()), disabled(stopped())))).toBe('join 23')
   })
 })

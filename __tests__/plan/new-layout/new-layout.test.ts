@@ -131,7 +131,7 @@ it('layout: own keeps flags, listeners and priority, adds no tuning, and later r
 it.each([
   ['EnvironmentFile=/etc/etcd.env', true],
   ['Environment=GOGC=50', false],
-])('layout: own removes a drop-in with %s: %s', (dropIn, isRemoved) => {
+])('layout: own removes a drop-in that contains %s: %s', (dropIn, isRemoved) => {
   expect(readyOf(planFor({ dropIn })).stages.at(-1)?.items[0]?.reason.includes('a.conf is removed')).toBe(
     isRemoved,
   )
@@ -175,12 +175,12 @@ const OBSTACLES: readonly (readonly [string, Case])[] = [
   ['layout-with-unlike-members', { last: { clientPort: 443 } }],
 ]
 
-it.each(OBSTACLES)('layout: own is refused as %s', (kind, made) => {
+it.each(OBSTACLES)('layout: own is refused with the problem kind %s', (kind, made) => {
   expect([...new Set(findingsOf(planFor(made)).map((finding) => finding.kind))]).toEqual([kind])
 })
 
 it.each(['events', 'renamed'])(
-  'with service-name: %s, advises a run that selects the same cluster',
+  'layout: own on mixed versions with service-name: %s advises a run that selects the same cluster',
   (serviceName) => {
     const plan = planFor({
       versions: [RUNS, RUNS, '3.5.16'],

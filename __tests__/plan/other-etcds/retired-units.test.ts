@@ -25,13 +25,13 @@ const replacedBy = (shared: Partial<typeof OTHER_CLUSTER>, unit: Partial<Dormant
 }
 
 it.each([{ dataDir }, { caDir }, { peerUrl: member.peerUrl }])(
-  'a new member replaces a retired unit that shares %o with it',
+  'a new member replaces the unit of a removed member that shares %o with it',
   (shared) => {
     expect(replacedBy(shared)).toEqual(['etcd.service'])
   },
 )
 
-it('a new member keeps the retired unit of another cluster', () => {
+it('a new member keeps the unit of a removed member of another cluster', () => {
   expect(replacedBy({})).toEqual([])
 })
 

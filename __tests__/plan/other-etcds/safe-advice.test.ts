@@ -55,8 +55,8 @@ const LAYOUTS = [
   { ...w.desired, layout: { ...w.desired.layout, serviceName: 'etcd-two', serviceUser: 'other' } },
 ]
 
-describe('advice never stops a running etcd or deletes its data', () => {
-  it('for random host states and inputs', { timeout: 120_000 }, () => {
+describe('the check that error advice never stops a running etcd or deletes its data', () => {
+  it('passes for random host states and inputs', { timeout: 120_000 }, () => {
     let [seen, elsewhere] = [0, 0]
     fc.assert(
       fc.property(
@@ -86,7 +86,7 @@ describe('advice never stops a running etcd or deletes its data', () => {
     expect(elsewhere).toBeGreaterThan(12)
   })
 
-  it('and the pattern that checks this matches earlier unsafe advice', () => {
+  it('detects known examples of unsafe advice', () => {
     for (const text of [
       'stop that etcd and move the directory away',
       'stop and remove that etcd if nobody needs it, or choose another host',

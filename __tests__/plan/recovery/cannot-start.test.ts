@@ -66,7 +66,7 @@ describe('members that have their data but cannot start', () => {
     )
   })
 
-  it('may start at a new address if that restores the quorum', () => {
+  it('are not refused for a lost address once hosts lists the new one', () => {
     const [member] = w.members as [(typeof w.members)[number]]
     const host = { ...stopped(member), addresses: ['10.9.9.9'] }
     const row = w.cluster.members[0]!

@@ -71,7 +71,7 @@ describe('a database that is ahead of its WAL', () => {
   it.each([
     ['122', true],
     ['125', false],
-  ])('and a rebuild from another member whose WAL ends at index %s (blocked: %s)', (index, blocks) => {
+  ])('blocks force-new-cluster from another member whose WAL ends at index %s: %s', (index, blocks) => {
     const five = [...members, ...['a', 'b'].map((id) => ({ ...members[2]!, id, name: id, peerUrls: [] }))]
     const data = [ahead, offlineData(1, '3', index)].map((entry) => ({ ...entry, members: five }))
     const asked = { ...w.desired, force: { ...force, member: two, gone: ['a', 'b'] } }
@@ -92,7 +92,7 @@ describe('force-new-cluster with conflicting member lists on disk', () => {
     expect(forced(left(w.hostsOf(stopped, lost, lost), alone)).kind).toBe('ready')
   })
 
-  it('is refused if there is a quorum when possible members are counted', () => {
+  it('is refused if there is a quorum when members of uncertain membership are counted', () => {
     const unclear = { members: members.slice(0, 1), perhaps: members.slice(1) }
     const all = [0, 1].map((index) => offlineData(index, '3', '120', unclear))
     expect(findingsOf(forced(left(w.hostsOf(stopped, stopped, lost), ...all)))).toContainEqual(
@@ -100,7 +100,7 @@ describe('force-new-cluster with conflicting member lists on disk', () => {
     )
   })
 
-  it('treats possible members as members that may return', () => {
+  it('is refused because members of uncertain membership may return', () => {
     const desired = { ...w.desired, members: w.members.slice(0, 1) }
     const alone = { members: members.slice(0, 1), perhaps: members.slice(1) }
     const seen = left(w.hostsOf(stopped).slice(0, 1), offlineData(0, '3', '120', alone))

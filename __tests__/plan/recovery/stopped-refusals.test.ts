@@ -136,7 +136,7 @@ describe('stopped members are not started', () => {
     )
   })
 
-  it('if a unit is masked while the others serve, which is the only finding', () => {
+  it('if a unit is masked while the others serve, and reports only that', () => {
     const observed = w.world(w.hostsOf(w.runningHost, w.runningHost, masked), { cluster: w.cluster })
     expect(findingsOf(planOf(observed))).toEqual([finding('unit-masked', three)])
   })
@@ -159,7 +159,7 @@ describe('stopped members are not started', () => {
     expect(plan.summary).toMatchInlineSnapshot(`"cluster-state is new, but there is a cluster already"`)
   })
 
-  it('by a backup, whose advice has the expected wording', () => {
+  it("and the backup operation's advice for them has the expected wording", () => {
     const findings = findingsOf(planOf(world(stopped, stopped, stopped), { operation: 'backup' }))
     expect(findings.find(({ member }) => member === one)?.next).toMatchInlineSnapshot(
       `"the deploy operation starts it with its data"`,

@@ -37,8 +37,8 @@ const flagsIn = (advice: string): readonly EtcdFlag[] =>
   [...advice.matchAll(/--([a-z\d-]+)=([^\s;]+)/g)].map(([, name = '', value = '']) => ({ name, value }))
 const versionsOf = (plan: Plan) => readyOf(plan).steps?.map(({ version }) => version)
 
-describe('v2 requests in the raft log', () => {
-  it.each([IN_WAL, IN_BOTH])('are cleared by a step on the running release (%s)', (reason) => {
+describe('v2 API requests in the raft log that block an upgrade to 3.6', () => {
+  it.each([IN_WAL, IN_BOTH])('are cleared first by a restart with a low snapshot-count (%s)', (reason) => {
     const plan = makePlan(asking('3.6.14'), withV2Data(all('3.5.33'), reason), options)
     expect(versionsOf(plan)).toEqual(['3.5.33', '3.6.14'])
     const [first, second] = stepsIn(readyOf(plan))
@@ -48,12 +48,12 @@ describe('v2 requests in the raft log', () => {
     expect(plan.summary).toMatch(/restart 3 of 3 members, one at a time; then upgrade to 3\.6\.14/)
   })
 
-  it('are cleared before a path to 3.7', () => {
+  it('are also cleared before an upgrade to 3.7', () => {
     const plan = makePlan(asking('3.7.1'), withV2Data(all('3.5.33'), IN_WAL), options)
     expect(versionsOf(plan)).toEqual(['3.5.33', '3.6.15', '3.7.1'])
   })
 
-  it('need no archive of the running release', () => {
+  it('are cleared without an archive of the running release', () => {
     const asked = asking('3.6.14', [], {
       ...w.desired,
       release: { ...w.desired.release, archive: 'etcd.tar.gz' },
@@ -63,7 +63,7 @@ describe('v2 requests in the raft log', () => {
     expect(new Set(fetched.map(({ version }) => version))).toEqual(new Set(['3.6.14']))
   })
 
-  it('are refused without another restart if that step saved no raft snapshot', () => {
+  it('cause a refusal, not another restart, if clearing them saved no raft snapshot', () => {
     const [asked, observed] = afterStep([asking('3.6.14'), withV2Data(all('3.5.33'), IN_WAL)])
     expect(adviceOf(makePlan(asked, withV2Data(observed, IN_WAL), options))).toMatch(
       /^write more than 10 keys/,
@@ -71,7 +71,7 @@ describe('v2 requests in the raft log', () => {
     expect(readyOf(makePlan(asked, observed, options)).upgrade?.to).toBe('3.6.14')
   })
 
-  it('do not roll back a member that already runs 3.6, but the advised deploy does', () => {
+  it('are cleared after the advised deploy rolls back a member that already runs 3.6', () => {
     const mixed = withV2Data(running('3.5.33', '3.6.14', '3.5.33'), IN_WAL)
     const [, version = ''] =
       /first deploy (\S+)$/.exec(adviceOf(makePlan(asking('3.6.14'), mixed, options))) ?? []
@@ -142,11 +142,11 @@ it.each([
   ['100', 0],
   // etcd uses its default for 0.
   ['0', 0],
-])('health checks and plans warn of --snapshot-count=%s %i times', (value, times) => {
+])('--snapshot-count=%s causes %i warnings about a low value', (value, times) => {
   expect(settingWarnings([{ name: 'snapshot-count', value }])).toHaveLength(times)
 })
 
-it('advises a 3.7 release that can read the log of 3.5', () => {
+it('a plan for 3.7.1 advises a later release that can read the log of 3.5', () => {
   const notesFor = (version: string) =>
     readyOf(makePlan(asking(version), all('3.6.14'), options)).notes?.join('\n') ?? ''
   const [, version = ''] = /set version to (\S+) or later/.exec(notesFor('3.7.1')) ?? []

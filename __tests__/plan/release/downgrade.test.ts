@@ -73,7 +73,9 @@ describe('allow-downgrade', () => {
     [V37, V36, `${V36} snapshot enable-downgrade roll end-downgrade late-save-snapshots`],
     [V36, V36, V36],
     [V36, '3.6.11', '3.6.11 snapshot roll'],
-  ])('takes %s to %s', (from, version, expected) => expect(outline(all(from), back(version))).toBe(expected))
+  ])('plans the expected steps from %s to %s', (from, version, expected) =>
+    expect(outline(all(from), back(version))).toBe(expected),
+  )
 
   it('does not warn about a stale version, and notes that 3.6 snapshots need 3.6 to restore', () => {
     const { warnings = [], notes, summary } = readyOf(planOf(all(V36), back()))
@@ -142,7 +144,7 @@ describe('allow-downgrade', () => {
   it.each([
     [V36, '3.5.16'],
     [V37, V35],
-  ])('if already set, is not advised again, nor is staying on %s', (from, version) => {
+  ])('is not advised again if already set, nor is staying on etcd %s', (from, version) => {
     const { next } = refusalOf(planOf(all(from), back(version)))[0]!
     expect(next).not.toMatch(/allow-downgrade|leave it out/)
   })
@@ -165,7 +167,7 @@ describe('allow-downgrade', () => {
   })
 })
 
-describe('unfinished work first: an interrupted downgrade is finished or cancelled', () => {
+describe('unfinished work first: an interrupted downgrade', () => {
   it.each<[point: string, world: Observed, same: string, earlier: string, omitted: string]>([
     ['if it stopped before the downgrade was enabled', noted(all(V36)), WHOLE_WAY, CANCELLED, CANCELLED],
     [
@@ -202,7 +204,7 @@ describe('unfinished work first: an interrupted downgrade is finished or cancell
     expect([back(), to(V36), to('')].map((asked) => outline(world, asked))).toEqual(expected),
   )
 
-  it('even if an unconfirmed change has installed the older binaries', () => {
+  it('starts with a rollback if an unconfirmed change has installed the older binaries', () => {
     const world = noted(all(V36, ENABLED))
     const { binaries } = all(V35).hosts[1]!
     const swapped = {
@@ -213,15 +215,15 @@ describe('unfinished work first: an interrupted downgrade is finished or cancell
       expect(readyOf(planOf(swapped, asked)).stages[0]?.kind).toBe('revert-leftovers')
   })
 
-  it('but a downgrade that a run left enabled does not replace allow-downgrade', () =>
+  it('that left the downgrade enabled still needs allow-downgrade to continue', () =>
     expect(outline(noted(all(V36, ENABLED)), to(V35))).toBe('refused: release-unreachable'))
 
-  it('and its approval stays valid until a member has been downgraded', () => {
+  it('keeps its approved plan digest valid until a member has been downgraded', () => {
     const digestOf = (world: Observed) => digestFor(planOf(world, back()), { ...w.desired, ...back() })
     expect(digestOf(noted(all(V36, ENABLED)))).toBe(digestOf(all(V36)))
   })
 
-  it('and is cancelled before a lost member is replaced, after which the run continues', () => {
+  it('is cancelled before a lost member is replaced, after which the run continues', () => {
     const joined = (version: string) => `${version} cancel-downgrade snapshot join`
     const halfWay = noted(thirdDown(on([V35, V36, V36], ENABLED), false))
     expect(outline(halfWay, back())).toBe(`${joined(V35)}; ${THE_REST}`)

@@ -44,7 +44,7 @@ const three = (
 }
 const warningsOf = (plan: Plan): string => readyOf(plan).warnings?.join('\n') ?? ''
 
-describe('members of etcd 3.6 save raft snapshots', () => {
+describe('a plan makes etcd 3.6 members save a raft snapshot with the current member list', () => {
   it.each<[string, Observed, readonly string[]]>([
     ['not if their snapshots have the current member list', three([RIGHT]), []],
     ['not if their snapshots are unknown', three([{}]), []],
@@ -72,7 +72,7 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     expect(toldBy(planOf(world))).toEqual(stages)
   })
 
-  it.each(['3.5.30', '3.7.1'])('not with %s', (version) => {
+  it.each(['3.5.30', '3.7.1'])('not on etcd %s', (version) => {
     const world = three([UNTIL_RESTART], { version })
     const told = toldBy(planOf(world, { release: { ...w.desired.release, version } }))
     expect(told.filter((line) => line.includes('save'))).toEqual([])
@@ -108,11 +108,11 @@ describe('members of etcd 3.6 save raft snapshots', () => {
     ['old-members', three([OLD_ALREADY, RIGHT])],
     ['mixed-minors', three([RIGHT], { version: '3.5.33' })],
     ['downgrade-enabled', three([RIGHT], { downgradeTo: '3.5.0' })],
-  ])('not if %s prevents it', (kind, world) => {
+  ])('not if the problem %s prevents it', (kind, world) => {
     expect(snapshotObstacle(w.desired, world)?.kind).toBe(kind)
   })
 
-  it('or restarts are refused if they cannot', async () => {
+  it('or refuses restarts if the members cannot save one', async () => {
     const refused = [{ members: w.names, user: 'etcd', reason: 'etcdserver: permission denied' }]
     const world = { ...three([UNTIL_RESTART]), refused }
     const desired = { ...w.desired, ...RESTARTS }

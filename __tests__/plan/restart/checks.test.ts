@@ -37,7 +37,7 @@ const variable =
     },
   })
 
-describe('settings that were edited by hand', () => {
+describe('the restart operation after settings were edited by hand', () => {
   const edited = (change: Change) => changed({ 1: change })
 
   it.each<[string, Change, string]>([
@@ -48,7 +48,7 @@ describe('settings that were edited by hand', () => {
       unit('--listen-client-urls=', '--listen-client-urls=https://10.9.9.9:2379,'),
       '10.9.9.9',
     ],
-  ])('%s is applied, is shown in the plan, and changes the digest', (_, change, words) => {
+  ])('applies %s, shows it in the plan, and changes the plan digest', (_, change, words) => {
     const plan = planFor(RESTART, {}, edited(change))
     expect(turnsOf(plan)).toEqual([two, three, one])
     expect(readyOf(plan).notes).toEqual([mentioning(two, words)])
@@ -56,7 +56,7 @@ describe('settings that were edited by hand', () => {
     expect(digestFor(plan, RESTART)).not.toBe(digestFor(planFor(RESTART), RESTART))
   })
 
-  it('a quota is applied unless the database would fill it', () => {
+  it('applies a lower quota unless the database would fill it', () => {
     const withSize = (dbSize: number) => {
       const sized = { ...cluster, statuses: statuses().map((status) => ({ ...status, dbSize })) }
       const lowered = unit('--quota-backend-bytes=8589934592', '--quota-backend-bytes=1000000')
@@ -70,7 +70,7 @@ describe('settings that were edited by hand', () => {
     ['its unit', service({ needsReload: true })],
     ['its binary', installed('3.6.15')],
   ])(
-    'verified success: a member that an unfinished run has restarted has another turn if %s is newer',
+    'verified success: restarts a member again after an interrupted run if %s has changed since',
     (_, change) => {
       expect(turnsOf(planFor(RESTART, { 1: noted() }, edited(change)))).toEqual([two, three, one])
       expect(turnsOf(planFor(ALWAYS, { 1: noted() }, edited(change)))).toEqual([three, one])
@@ -182,7 +182,7 @@ describe('the checks before a restart or reboot', () => {
     expect(certifiedIn(readyOf(planFor(w.desired, {}, changed({ 1: broken }))).stages)).toEqual([two])
   })
 
-  it('have the expected wording for each finding', () =>
+  it('have the expected wording for each problem', () =>
     expectWording(
       'restarts',
       FAULTS.flatMap(([, change, boot]) => findingsFor(ALWAYS, change, boot)),
@@ -196,7 +196,7 @@ describe('the checks before a restart or reboot', () => {
     expect(findingsFor(RESTART, forced)).toEqual([finding('force-flag-left', two)])
   })
 
-  it('list findings in the order of hosts, whichever member leads', () =>
+  it('list problems in the order of hosts, whichever member leads', () =>
     expect(findingsOf(planFor(ALWAYS, { 0: { runsAction: true }, 1: { missing: ['/a'] } }))).toEqual([
       finding('runs-the-action', one),
       finding('file-missing', two),

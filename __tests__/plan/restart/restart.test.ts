@@ -24,7 +24,7 @@ import {
   EVENTS,
 } from './restart.fixture.js'
 
-describe('the members selected for a restart or reboot, with the first member as leader', () => {
+describe('the plan of a restart or reboot', () => {
   it.each<[string, Desired, Boots, readonly string[]]>([
     ['restart selects all members, the leader last', RESTART, {}, [two, three, one]],
     ['reboot-when: always selects all hosts', ALWAYS, {}, [two, three, one]],
@@ -80,10 +80,10 @@ describe('the members selected for a restart or reboot, with the first member as
     ],
   ])('%s', (_, desired, boots, turns) => expect(turnsOf(planFor(desired, boots))).toEqual(turns))
 
-  it('idempotence: nothing is planned if no host needs a reboot, despite an old progress marker', () =>
+  it('idempotence: is empty if no host needs a reboot, despite an old progress marker file', () =>
     expect(stagesOf(planFor(NEEDED, { 0: noted({ ageMs: 720 * HOUR_MS, isOpen: true }) }))).toEqual([]))
 
-  it('unfinished work first: the last turn is finished, although no member is left', () => {
+  it("unfinished work first: finishes the last member's interrupted step, even if no other member is left", () => {
     const plan = planFor(ALWAYS, { 0: noted({ isOpen: true }), 1: noted(), 2: noted() })
     expect(stagesOf(plan).map(({ kind, items }) => [kind, items.length])).toEqual([
       ['finish-turns', 1],
@@ -92,13 +92,13 @@ describe('the members selected for a restart or reboot, with the first member as
     ])
   })
 
-  it('verified success: a host whose need for a reboot is unknown is reported', () =>
+  it('verified success: warns about a host whose need for a reboot is unknown', () =>
     expect(planFor(NEEDED, { 1: CANNOT_TELL })).toMatchObject({
       summary: mentioning('nothing to change', two, 'cannot tell'),
       warnings: [mentioning(two, 'no kernel in /boot', 'reboot-when')],
     }))
 
-  it('the digest depends on the hosts and the operation, but not on the leader', () => {
+  it('has a digest that depends on the hosts and the operation, but not on the leader', () => {
     const digest = (desired: Desired, boots: Boots, leader = 0) =>
       digestFor(
         planFor(desired, boots, changed({}, { cluster: { ...cluster, statuses: statuses(leader) } })),
@@ -145,7 +145,7 @@ it('the plan of a reboot lists the other services that stop', () => {
   `)
 })
 
-describe('service continuity: a service beside etcd', () => {
+describe('service continuity: another service on an etcd host', () => {
   const unit = 'patroni.service'
   const byHand = { 1: { ...NEEDS, services: [{ unit, start: 'manual' }] } } as const
   const left = (state: string, ageMs = HOUR_MS) => ({
@@ -169,7 +169,7 @@ describe('service continuity: a service beside etcd', () => {
     ['an hour ago', NEEDED, left('inactive')],
     ['a month ago, even with after-member', STARTING, left('failed', 720 * HOUR_MS)],
     ['with no host left to reboot', NEEDED, { 1: left('failed')[1] }],
-  ])('that a reboot took down blocks further runs: %s', (_, desired, boots) =>
+  ])('that stayed down after a reboot blocks further reboots: %s', (_, desired, boots) =>
     expect(findingsOf(planFor(desired, boots))).toMatchObject([
       { kind: 'service-down', next: mentioning('start', '/var/lib/etcd-deploy/etcd/reboot-without') },
     ]),

@@ -70,10 +70,12 @@ describe('a frozen member', () => {
     ])
   })
 
-  it.each(['deploy', 'reboot', 'defrag'] as const)('makes %s advise restart', (operation) =>
-    expect(findingsOf(planFor(operation, observing({ 2: suspended }, three)))).toEqual([
-      advice('member-down', three, 'the restart operation'),
-    ]),
+  it.each(['deploy', 'reboot', 'defrag'] as const)(
+    'makes the %s operation advise the restart operation',
+    (operation) =>
+      expect(findingsOf(planFor(operation, observing({ 2: suspended }, three)))).toEqual([
+        advice('member-down', three, 'the restart operation'),
+      ]),
   )
 
   it('only gets a warning from deploy if it may answer again', () =>
@@ -82,12 +84,12 @@ describe('a frozen member', () => {
     ))
 })
 
-describe('a member that could not start again', () => {
+describe('a running member that could not start again', () => {
   it.each<[string, Change]>([
     ['data-missing', withoutDatabase],
     ['no-inodes', ({ dataDir }) => ({ dataDir: { ...dataDir, availableInodes: 0 } })],
     ['not-writable', ({ dataDir }) => ({ dataDir: { ...dataDir, writable: false } })],
-  ])('is not stopped: %s', (kind, change) => {
+  ])('is not stopped by a restart, reboot or deploy: %s', (kind, change) => {
     const observed = observing({ 1: change })
     const etcd = { ...w.desired.etcd, args: [{ name: 'snapshot-count', value: '11' }] }
     const roll = makePlan({ ...w.desired, etcd }, observed, { now: w.now })

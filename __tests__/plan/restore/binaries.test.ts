@@ -11,8 +11,11 @@ it.each<[runs: string, minor: string, taken: string, asked: string, opens: strin
   ['3.6.14', '3.7', '3.7.1', '3.6.14', '3.7.1'],
   ['3.6.14', '3.7', '3.7.1', '3.7.2', '3.7.2'],
   ['3.6.14', '3.7', '', '', '3.7.3'],
-])('on %s, a snapshot of %j (%j) with version %j is opened by %s', (runs, minor, release, version, opens) => {
-  const desired = { release: { ...w.desired.release, version } }
-  const programs = programsToOpen(desired, running(runs, runs, runs), w.names[0]!, { minor, release })
-  expect(programs === 'installed' ? programs : programs.version).toBe(opens)
-})
+])(
+  'on etcd %s, a snapshot from %j (%j) with the version input %j is opened by the binaries: %s',
+  (runs, minor, release, version, opens) => {
+    const desired = { release: { ...w.desired.release, version } }
+    const programs = programsToOpen(desired, running(runs, runs, runs), w.names[0]!, { minor, release })
+    expect(programs === 'installed' ? programs : programs.version).toBe(opens)
+  },
+)

@@ -100,7 +100,7 @@ describe('cancel-restore', () => {
       (host: Host): Host =>
       (member) => ({ ...host(member), addresses: [member.address, inSecondNetwork(member.address)] })
 
-    it('identifies hosts without a record by their addresses in hosts', () =>
+    it('identifies hosts without a restore marker file by their addresses in hosts', () =>
       expect(planFor([OLD, ASIDE, OLD], { cancelRestore: true, members }).kind).toBe('ready'))
 
     it('identifies hosts by the addresses on their interfaces, even blank hosts', () =>
@@ -163,15 +163,18 @@ describe('cancel-restore', () => {
     expect(plan({ ...w.desired, cancelRestore: true })).toEqual(plan(w.desired))
   })
 
-  describe.each(['deploy', 'backup', 'defrag'] as const)('is advised by a refused %s', (operation) => {
-    it.each([
-      ['while nothing is committed', ASIDE, true],
-      ['but not after a commit', COMMITTED, false],
-    ])('%s', (_, third, isAdvised) => {
-      const findings = findingsIn(planFor([ASIDE, ASIDE, third], { operation }))
-      expect(findings.map(({ kind, next }) => [kind, next.includes('cancel-restore')])).toEqual([
-        ['restore-unfinished', isAdvised],
-      ])
-    })
-  })
+  describe.each(['deploy', 'backup', 'defrag'] as const)(
+    'is advised when an unfinished restore blocks %s',
+    (operation) => {
+      it.each([
+        ['while nothing is committed', ASIDE, true],
+        ['but not after a commit', COMMITTED, false],
+      ])('%s', (_, third, isAdvised) => {
+        const findings = findingsIn(planFor([ASIDE, ASIDE, third], { operation }))
+        expect(findings.map(({ kind, next }) => [kind, next.includes('cancel-restore')])).toEqual([
+          ['restore-unfinished', isAdvised],
+        ])
+      })
+    },
+  )
 })

@@ -33,7 +33,7 @@ const LATEST = { kind: 'latest' } as const
 const at = (time: string) => ({ kind: 'time', time }) as const
 const named = (name: string) => ({ kind: 'name', name }) as const
 
-describe('chooseSnapshot', () => {
+describe('the choice of a snapshot file for a restore', () => {
   it.each([
     [LATEST, NEW],
     [at('2026-01-02T00:00:00Z'), NEW],
@@ -41,7 +41,7 @@ describe('chooseSnapshot', () => {
     [named(NEW.name), NEW],
     [named(OTHER.name), OTHER],
     [named('mine.db'), BY_HAND],
-  ])('%j, in any order of the files', (from, chosen) => {
+  ])('finds the file for %j, in any order of the files', (from, chosen) => {
     for (const files of [FILES, FILES.toReversed()])
       expect(chooseSnapshot(files, { from, clusterId: 'c1', dir })).toBe(chosen)
   })
@@ -55,7 +55,7 @@ describe('chooseSnapshot', () => {
     [at('2025-12-31T00:00:00Z'), 'c1', 'of cluster c1 from 2025-12-31T00:00:00Z or earlier'],
     [named('lates'), 'c1', 'lates is neither a file on this machine nor in /backups on any host'],
     [named('cron.db'), 'c1', '2 hosts have a file cron.db'],
-  ])('refuses %j for cluster "%s"', (from, clusterId, why) => {
+  ])('fails with the reason for the request %j and cluster "%s"', (from, clusterId, why) => {
     expect(() => chooseSnapshot(FILES, { from, clusterId, dir })).toThrow(why)
   })
 
@@ -104,7 +104,7 @@ describe('the choice of a snapshot for a cluster without data', () => {
   })
 })
 
-describe('requireRecentSnapshot', () => {
+describe('the check that a recent snapshot exists', () => {
   const wanted = { clusterId: 'c1', dir, maxAgeMs: 26 * 3_600_000, now: '2026-01-03T02:00:00Z' }
 
   it('accepts a snapshot exactly at the age limit', () =>

@@ -119,7 +119,7 @@ describe('the plan of a restore', () => {
     [undefined, 'keep', []],
     [undefined, 'revoke', ['restore-has-other-inputs']],
     ['revoke', 'keep', ['restore-has-other-inputs']],
-  ])('committed with restore-leases %s and resumed with %s has the findings %j', (first, second, kinds) => {
+  ])('begun with restore-leases %s and resumed with %s reports the problems %j', (first, second, kinds) => {
     const committed = { ...record('committed'), ...newRestoreRecord(asking(first), proven, 'token') }
     const plan = planRestOfRestore(
       asking(second, interrupted(['committed', 'begun', 'begun'])),

@@ -98,7 +98,7 @@ describe('the plan of restore-keys', () => {
     ['a prefix without keys', own[0], ['no-such-keys']],
     ['more than the quota', own[1], ['keys-exceed-quota']],
     ['another ID in confirm', own[2], ['confirm-mismatch']],
-  ])('has the expected stages or findings for %s', (_, made, expected) =>
+  ])('has the expected steps or refusals for %s', (_, made, expected) =>
     expect(kinds(made)).toEqual(expected),
   )
 
@@ -134,7 +134,7 @@ describe('the plan of restore-keys', () => {
       ])
   })
 
-  it('has the expected wording for its findings', () =>
+  it('has the expected wording for its refusals', () =>
     expectWording(
       'restore-keys',
       [...own, unclear].flatMap((made) => (made.kind === 'blocked' ? made.findings : [])),

@@ -5,7 +5,7 @@ import { planRestore } from '../../../src/plan/restore/restore.js'
 import * as w from '../world.js'
 import { type Changes, contents, interrupted, OLD_ID, proven, situation } from './fixtures.js'
 
-describe('the check for old members that are not in hosts', () => {
+describe("a restore's check for old members that are not in hosts", () => {
   it("considers the snapshot's members only if a blank host was one of them", () => {
     const blank = situation({ all: w.bareHost, desired: { members: w.members.slice(0, 1) } })
     expect(oldMembersNotInHosts(blank, w.cluster.members).map(({ name }) => name)).toEqual(w.names.slice(1))

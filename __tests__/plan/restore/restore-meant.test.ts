@@ -33,7 +33,7 @@ import {
 const kinds = (findings: readonly Pick<Finding, 'kind'>[]) => findings.map(({ kind }) => kind)
 const HOUR = 3_600_000
 
-describe('whether a restore repeats a finished one', () => {
+describe('whether a restore only repeats one that has already finished', () => {
   const { confirm: _, ...ofEarlierRelease } = record('done')
   const ON_BLANK = { ...ofEarlierRelease, oldClusterId: '' }
   it.each<[string, RestoreRecord, string, number, boolean, boolean]>([
@@ -68,7 +68,7 @@ describe('whether a restore repeats a finished one', () => {
   })
 })
 
-describe('another etcd service on the host of a restore', () => {
+describe('another etcd service on a host, when a restore is planned,', () => {
   const other = (dataDir: string, peerPort: number, enabled = true): Partial<HostObserved> => {
     const urls = `--listen-peer-urls=https://10.0.0.1:${peerPort} --listen-client-urls=https://10.0.0.1:${peerPort - 1}`
     const unitText = `[Service]\nExecStart=/usr/bin/etcd --data-dir=${dataDir} ${urls}\n`
@@ -153,7 +153,7 @@ describe('a destroyed cluster', () => {
   it.each([
     ['restore', { ...layout, serviceName: 'etcd' }],
     ['deploy', w.desired.layout],
-  ] as const)('provides the paths for a restore, but not for a deploy (%s)', (operation, expected) =>
+  ] as const)('provides its former paths to a restore, but not to a deploy (%s)', (operation, expected) =>
     expect(fillUnsetInputs(asking(operation), situation({ all }).observed).layout).toEqual(expected),
   )
 
@@ -214,7 +214,7 @@ describe('a problem that keeps a deploy from starting a member', () => {
   })
 })
 
-describe('a snapshot without keys', () => {
+describe('a restore from a snapshot without keys', () => {
   const named = {
     ...situation(),
     asked: { ...situation().asked, from: { kind: 'name', name: 'etcd.db' } },

@@ -43,7 +43,7 @@ const outsider = (name: string, answers: boolean) => ({
   ranOnHosts: false,
 })
 
-describe('the revision of a restore', () => {
+describe('the revision after a restore', () => {
   it.each([
     ['40', '', '1000000000'],
     ['40', '7', '1000000000'],
@@ -76,7 +76,7 @@ describe('the plan of a restore', () => {
       WITH_FILES,
     ],
     ['blank hosts', { all: w.bareHost, confirm: '' }, `fetch ${WITH_FILES}`],
-  ])('has the expected stages for %s', (_, changes, stages) => {
+  ])('has the expected steps for %s', (_, changes, stages) => {
     expect([
       ...identityFindings(situation(changes)),
       ...preflightFindings(situation(changes), snapshot, w.now),
@@ -185,7 +185,7 @@ describe('a restore that an earlier run began', () => {
     [['open', 'done', 'open'], { all: restored }, ''],
     [['done', 'done', 'done'], { all: restored, confirm: shared.clusterId }, 'begins'],
     [['done', 'done', 'done'], {}, 'begins'],
-  ])('continues from the phases %j (case %#)', (phases, more, stages) =>
+  ])('continues with the right steps if the hosts had reached the phases %j (%#)', (phases, more, stages) =>
     expect(next(interrupted(phases, more))).toBe(stages),
   )
 
@@ -297,7 +297,7 @@ describe('a restore is refused', () => {
       ),
     ],
   ]
-  it.each(CASES)('with %s (case %#)', (kind, findings) =>
+  it.each(CASES)('with the problem kind %s (%#)', (kind, findings) =>
     expect([...new Set(findings.map((one) => one.kind))]).toEqual([kind]),
   )
   it('with the expected wording', () =>

@@ -51,7 +51,7 @@ const planned = (asked: Desired, observed: Observed) => {
   }
 }
 
-describe("a member's step that an interrupted rolling operation left unfinished", () => {
+describe("a member's pending after-member hook or soak time from an interrupted run", () => {
   it('is finished before the remaining members are restarted', () => {
     const { stages, finished, turnWarnings } = planned(
       HOOKS,
@@ -97,8 +97,8 @@ describe("a member's step that an interrupted rolling operation left unfinished"
   })
 })
 
-describe('a run without after-member', () => {
-  it('only warns of a drained member', () => {
+describe('a run without after-member, following an interrupted run with hooks,', () => {
+  it('only warns about a member that before-member has drained', () => {
     const { stages, turnWarnings } = planned(w.desired, withMarker(changed({})))
     expect(stages).toEqual([])
     expect(turnWarnings).toMatchInlineSnapshot(`
@@ -108,11 +108,11 @@ describe('a run without after-member', () => {
     `)
   })
 
-  it('completes the soak of a drained member', () => {
+  it('completes the soak time of a drained member', () => {
     expect(planned(w.desired, withMarker(changed({}), { needsSoak: true })).finished).toEqual([two])
   })
 
-  it('ends the turn of a member that was never drained', () => {
+  it('finishes, with a warning, the step of a member that was never drained', () => {
     const { finished, turnWarnings } = planned(w.desired, withMarker(changed({}), { mayBeDrained: false }))
     expect(finished).toEqual([two])
     expect(turnWarnings).toMatchInlineSnapshot(`

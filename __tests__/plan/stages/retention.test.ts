@@ -45,7 +45,7 @@ const asking = (operation: Desired['operation'], count?: number): Desired => ({
 })
 const [backup, deploy] = [asking('backup'), asking('deploy')]
 
-describe('planRetention', () => {
+describe('snapshot retention', () => {
   it.each<readonly [string, Desired, Observed, readonly number[]]>([
     ['a backup keeps 5 by default', backup, holding(days(1, 6)), [1, 2]],
     ['a deploy deletes no backup by default', deploy, holding(days(1, 9, { takenBy: 'backup' })), []],
@@ -131,7 +131,7 @@ describe('planRetention', () => {
     expect(deletes.map(({ path }) => Number(path))).toEqual(deleted)
   })
 
-  it('records the number again with its original time, so that it outlasts the older snapshots', () => {
+  it('records the number to keep again with its original time, so that it outlasts older snapshots', () => {
     expect(planRetention(deploy, holding(days(3, 4, given(2))), here).keeps).toEqual(given(2).keep)
   })
 

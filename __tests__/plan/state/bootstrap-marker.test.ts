@@ -13,7 +13,7 @@ const withVersion = (version: string) => ({ ...w.desired, release: { ...w.desire
 const CLUSTER =
   'initial-cluster=etcd-10.0.0.1=https://10.0.0.1:2380,etcd-10.0.0.2=https://10.0.0.2:2380,etcd-10.0.0.3=https://10.0.0.3:2380'
 
-describe('a bootstrap marker', () => {
+describe('the marker file of an unfinished bootstrap', () => {
   it('has one line each for the token, the members and the version', () => {
     expect(w.marker).toBe(`initial-cluster-token=etcd-cluster-0\n${CLUSTER}\nversion=3.6.14\n`)
     expect(describeMarker(w.marker)).toBe(`initial-cluster-token=etcd-cluster-0 ${CLUSTER} version=3.6.14`)
@@ -43,7 +43,7 @@ describe('a bootstrap marker', () => {
   ])('with the text %j has the version %s', (text, version) => expect(versionInMarker(text)).toBe(version))
 })
 
-describe('the token of an unfinished bootstrap', () => {
+describe('the cluster token of an unfinished bootstrap', () => {
   type Host = readonly [token: string | undefined, hasMemberData: boolean]
   const of = (...hosts: readonly Host[]) =>
     begunToken(
@@ -92,7 +92,7 @@ describe('the token of an unfinished bootstrap', () => {
     ['is ignored if it would inject text into a unit', [['a --b %n', true]], undefined],
   ])('%s', (_, hosts, token) => expect(of(...hosts)).toBe(token))
 
-  it('is ignored if the marker lists other members', () => {
+  it('is ignored if the marker file lists other members', () => {
     const host = { bootstrapMarker: w.otherMarker, hasMemberData: true }
     expect(begunToken(w.desired, [host])).toBeUndefined()
   })

@@ -43,14 +43,16 @@ const deletedBy = ({ stages }: Pick<ReadyPlan, 'stages'>): readonly string[] =>
       : []
   })
 
-describe('an approval survives housekeeping, and limits the deletions', () => {
+describe('an approved plan stays valid when housekeeping changes, and deletes no more than it showed', () => {
   it.each<[string, Housekeeping, Housekeeping, readonly string[]]>([
     ['the snapshot moves to a host with backups', { snapshots: [2] }, { snapshots: [2], leader: 2 }, []],
     ['a backup fills the host', { snapshots: [0, 1] }, { snapshots: [0, 2] }, []],
     ['more snapshots are due', { snapshots: [0, 2] }, { snapshots: [0, 4] }, ['/snapshots/1.db']],
     ['fewer snapshots are due', { snapshots: [0, 900] }, { snapshots: [0, 2] }, ['/snapshots/1.db']],
     ['other databases are busy', { busy: [0], snapshots: [0, 50] }, { busy: [1, 2] }, []],
-  ])('if %s', (_, then, now, deleted) => expect(deletedBy(applied(upgrade, then, now).plan)).toEqual(deleted))
+  ])('of the snapshots if %s', (_, then, now, deleted) =>
+    expect(deletedBy(applied(upgrade, then, now).plan)).toEqual(deleted),
+  )
 
   it.each<[string, Housekeeping, Housekeeping, readonly string[]]>([
     ['nothing changes', { oldData: [1, 2] }, { oldData: [1, 2] }, ['/old/1', '/old/2']],
@@ -61,7 +63,7 @@ describe('an approval survives housekeeping, and limits the deletions', () => {
     expect(deletedBy(applied(backup, then, now).plan)).toEqual(deleted),
   )
 
-  it('shows only the deletions that remain, in a report that replays', () => {
+  it('and the report lists only the remaining deletions', () => {
     const { progress } = applied(backup, { oldData: [5] }, { oldData: [5], today: 20, snapshots: [0, 3] })
     const shown = progress.plan as ReadyPlan
     expect(shown.stages.map(({ kind }) => kind)).toEqual(['snapshot'])
@@ -74,7 +76,7 @@ describe('an approval survives housekeeping, and limits the deletions', () => {
     )
   })
 
-  it('but does not survive another value of remove-old-data', () => {
+  it('but is invalid for another value of remove-old-data', () => {
     const observed = clusterWith({ oldData: [1, 5] })
     const expectPlan = digestOf(backup, observed)
     expect(() => decide({ ...backup, removeOldDataMs: 1, expectPlan }, observed)).toThrow('the inputs differ')
@@ -123,7 +125,7 @@ describe('a run in which several steps take a snapshot', () => {
   })
 })
 
-describe('a digest that 1.1.0 has printed', () => {
+describe('a plan digest that etcd-deploy 1.1.0 has printed', () => {
   const NO_DELETION = '1329330691fa8621798b4536184db33d2a960edcc3a98952eb2c07cc1eb24570'
   const TWO_DELETIONS = '8ab7378cfcad2e7396b11857043594b4aae0a8b17607fa07382a80b25a30a7ca'
   const TWO_DELETIONS_TWO_BUSY = 'dd076743217e5ecac77e168990173d3ca10aa8b91ba98996d8c23283d134fca2'
@@ -155,7 +157,7 @@ describe('a digest that 1.1.0 has printed', () => {
   it('does not approve other work', () =>
     expect(countDeletions(NO_DELETION, upgrade, running('3.6.13', '3.6.13', '3.6.13'))).toBeUndefined())
 
-  it('is refused without trying every number of deletions for every subset of seven members', () => {
+  it('is checked with a bounded number of hashes for seven members', () => {
     const rows = Array.from({ length: 7 }, (_, index) => ({ member: `m${index}`, rows: [] }))
     const observed = clusterWith({})
     const plan = readyOf(makePlan(upgrade, observed, { now: w.now }))
@@ -167,7 +169,7 @@ describe('a digest that 1.1.0 has printed', () => {
   })
 })
 
-describe('a plan digest that does not match the current plan', () => {
+describe('the error for an expect-plan digest that does not match the current plan', () => {
   const before = running('3.6.13', '3.6.13', '3.6.13')
   const halfway = running('3.6.14', '3.6.13', '3.6.13')
   const approved = digestOf(upgrade, before)
@@ -193,7 +195,7 @@ describe('a plan digest that does not match the current plan', () => {
   const causeOf = (...given: Parameters<typeof refusal>): string =>
     refusal(...given).why!.split('; this plan has')[0]!
 
-  it('has 64 hexadecimal digits, and its error has a kind that programs can match', () => {
+  it('has a kind that programs can match, and the digest has 64 hexadecimal digits', () => {
     expect(approved).toMatch(/^[0-9a-f]{64}$/)
     expect(refusal(approved, halfway).kinds).toEqual(['plan-not-approved'])
   })

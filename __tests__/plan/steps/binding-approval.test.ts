@@ -52,13 +52,13 @@ describe('the plan of a whole run', () => {
     [{ size: [3, 3], directory: true, port: true }, 'relocate, roll'],
     [{ size: [3, 5], runs: '3.4.23' }, 'join, roll, roll'],
     [{ size: [5, 3], ca: true }, 'remove, roll, certificates, roll'],
-  ])('for %j has the steps: %s', async (wishes, steps) => {
+  ])('for the requested changes %j has the steps: %s', async (wishes, steps) => {
     const plan = await planOf(wishes)
     expect(outline(plan)).toBe(steps)
     expect(readyOf(plan).openEnd).toBeUndefined()
   })
 
-  it('is printed step by step, and keeps the fields of schema 3', async () => {
+  it('is printed step by step, and keeps the fields of JSON schema version 3', async () => {
     const plan = shownPlan(await planOf(GROWING))
     expect(planLines(plan).filter((line) => /^ {2}(?:Restarts|\d)/.test(line))).toEqual([
       '  Restarts in all 3 steps: etcd-10.0.0.1 (2 times), etcd-10.0.0.2, etcd-10.0.0.3',
@@ -96,7 +96,7 @@ describe('the plan of a whole run', () => {
     [['stopped', 'stopped', 'stopped'], 'start'],
     [['healthy', 'healthy', 'wiped'], 'join'],
   ] as const)(
-    'repairs %j even if the later steps are impossible, and says that it is not the whole run',
+    'repairs members that are %j even if later steps are impossible, and says that it is partial',
     (states, steps) => {
       const { desired, observed } = worldOf(states)
       const plan = makePlan({ ...desired, release: { ...desired.release, version: '3.4.23' } }, observed, {
@@ -112,7 +112,7 @@ describe('the plan of a whole run', () => {
 
 describe('two requested changes in one run', () => {
   it.each<Wishes>([{ size: [5, 3] }, { size: [1, 3] }, { size: [3, 3], port: true }])(
-    '%j with another directory is refused only for the missing move-data',
+    '%j together with a new data directory is refused only because move-data is missing',
     async (wishes) => {
       const { moveData, ...asked } = inputsFor({ ...wishes, directory: true })
       const findings = findingsOf(await planOf(wishes, asked))

@@ -252,15 +252,18 @@ describe('removing an intermediate CA', () => {
     ['pause', { ca: one + root.certPem }],
     ['finish', { ca: one + root.certPem }],
     ['finish', { ca: young + one + root.certPem, leaf: 'young' }],
-  ])('promises to lock out its clients only if its root is removed too (%s, %#)', (rotation, state) => {
-    const promise = /CN=plan.* (are rejected|locks out all)/
-    const withRoot = said(rotation, young + root.certPem, state)
-    expect(withRoot).not.toMatch(promise)
-    expect(withRoot).toContain(
-      'removing CN=plan does not lock out its clients, because members accept every CA below CN=root; to lock them out, set ca-cert to a new intermediate CA alone, without CN=root, and deploy with ca-rotation: finish',
-    )
-    const withoutRoot = said(rotation, young, state)
-    expect(withoutRoot).toMatch(promise)
-    expect(withoutRoot).not.toContain('does not lock out')
-  })
+  ])(
+    'is said to lock out its clients only if its root is removed too (ca-rotation: %s, %#)',
+    (rotation, state) => {
+      const promise = /CN=plan.* (are rejected|locks out all)/
+      const withRoot = said(rotation, young + root.certPem, state)
+      expect(withRoot).not.toMatch(promise)
+      expect(withRoot).toContain(
+        'removing CN=plan does not lock out its clients, because members accept every CA below CN=root; to lock them out, set ca-cert to a new intermediate CA alone, without CN=root, and deploy with ca-rotation: finish',
+      )
+      const withoutRoot = said(rotation, young, state)
+      expect(withoutRoot).toMatch(promise)
+      expect(withoutRoot).not.toContain('does not lock out')
+    },
+  )
 })

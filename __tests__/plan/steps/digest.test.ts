@@ -147,7 +147,7 @@ describe('the inputs for certificates', () => {
     expect(digestOf(running('3.6.13'), asking({ days: 400 }))).toBe(digestOf(running('3.6.13'))))
 })
 
-it('accepts the digests that 2ecca42e gave to an empty plan, an upgrade and a new unit', () => {
+it('plan digests from commit 2ecca42e still approve an empty plan, an upgrade and a unit change', () => {
   const desired: Desired = { ...w.desired, snapshot: { ...w.desired.snapshot, isKeepOmitted: true } }
   // The test CA is new in each run.
   const withoutCa = { ...desired, certificates: { ...desired.certificates, caPem: '' } }
@@ -167,7 +167,7 @@ it('accepts the digests that 2ecca42e gave to an empty plan, an upgrade and a ne
   }
 })
 
-it('the approval of a resumed restore covers listen= and snapshot, but not a lost host', () => {
+it('the approval of a resumed restore depends on listen= and snapshot, but not on a lost host', () => {
   const members = w.desired.members.map((member) => ({ ...member, listen: ['0.0.0.0'] }))
   const approved = settingsDigest({ ...w.desired, members })
   const snapshot = { ...w.desired.snapshot, when: 'always' } as const

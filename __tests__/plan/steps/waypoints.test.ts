@@ -48,7 +48,7 @@ describe('the upgrade path to a release', () => {
     [['3.4.23'], '3.6.2', ['3.6.2']],
     [['3.7.1'], '3.5.33', ['3.5.33']],
     [['3.6.14', '3.5.25'], '3.6.14', ['3.6.14']],
-  ])('from %j to %s: %j', (from, version, way) => {
+  ])('from %j to %s is %j', (from, version, way) => {
     const [one = '', two = one, three = one] = from
     expect(versionsTo(version, running(one, two, three))).toEqual(way)
   })
@@ -86,12 +86,14 @@ describe('the upgrade path to a release', () => {
     ['3.7.3', ['10', '10', undefined]],
     ['3.7.4', ['10', undefined, undefined]],
     ['3.6.15', ['10', undefined]],
-  ])('lowers snapshot-count if the next release cannot start on old log entries: to %s', (version, counts) =>
-    expect(
-      waypointsTo(to(version), all('3.5.16'), w.now).map(
-        ({ etcd }) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value,
-      ),
-    ).toEqual(counts),
+  ])(
+    'lowers snapshot-count before each release that cannot start on old log entries (target %s)',
+    (version, counts) =>
+      expect(
+        waypointsTo(to(version), all('3.5.16'), w.now).map(
+          ({ etcd }) => etcd.args.find(({ name }) => name === 'snapshot-count')?.value,
+        ),
+      ).toEqual(counts),
   )
 })
 

@@ -52,7 +52,7 @@ const expectKept = (hosts: readonly HostObserved[], given: Texts, expected: Text
     leftOut: [],
   })
 
-describe('omitted inputs', () => {
+describe('inputs that a deploy omits', () => {
   it.each<Texts>([
     {},
     { hosts: '10.0.0.1 name=a\n10.0.0.2 name=b\n10.0.0.3' },
@@ -84,9 +84,12 @@ describe('omitted inputs', () => {
     ['certificate-sans', 'lb.example', 'none'],
     ['hardening', 'false', 'true'],
     ['peer-port', '7001', '2380'],
-  ])('%s returns from %s to the default if it is set to %s', async (input, before, word) => {
-    expectKept(await deployed({ [input]: before }), { [input]: word }, {})
-  })
+  ])(
+    'differ from an explicit reset: %s returns from %s to the default if it is set to %s',
+    async (input, before, word) => {
+      expectKept(await deployed({ [input]: before }), { [input]: word }, {})
+    },
+  )
 
   it('give a new cluster the defaults', () =>
     expect(fillUnsetInputs(asked(), w.freshWorld)).toEqual({
@@ -219,11 +222,14 @@ describe('other clusters of this action on the same hosts', () => {
     [{}, [SECOND, { 'service-name': 'a' }], 'a'],
     [{ 'client-port': '22379' }, [SECOND, THIRD], 'c'],
     [{ 'service-name': 'etcd' }, [SECOND], undefined],
-  ])('the inputs %j among the clusters %j select the service %s', (given, clusters, service) => {
-    expect(otherServiceMeant(asked(given), running(...clusters))).toBe(service)
-  })
+  ])(
+    'are told apart: the inputs %j among the clusters %j select the service %s',
+    (given, clusters, service) => {
+      expect(otherServiceMeant(asked(given), running(...clusters))).toBe(service)
+    },
+  )
 
-  it('are renamed only at their own ports', () => {
+  it('get a new service name only if the inputs give their ports', () => {
     expect(
       peerPortOfServiceToRename(asked({ 'service-name': 'c', 'client-port': '12379' }), running(SECOND)),
     ).toBe(12380)

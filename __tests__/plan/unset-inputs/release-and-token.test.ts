@@ -198,7 +198,7 @@ describe('an unsafe flag that may be kept but not added', () => {
 `)
   })
 
-  it('is reported together with the other findings that block a bootstrap', () => {
+  it('is reported together with the other problems that block a bootstrap', () => {
     const [first, ...others] = w.members.map(w.readyHost)
     const world = w.world([{ ...first!, init: 'openrc' }, ...others])
     const alone = findingsOf(plan(world)).length

@@ -73,7 +73,7 @@ describe('a bootstrap without version', () => {
     expect(logLines).toEqual([line])
   })
 
-  it('is refused if the markers have different versions', async () => {
+  it("is refused if the hosts' bootstrap marker files have different versions", async () => {
     const { plan } = planned(w.world(w.hostsOf(waiting('3.5.33'), waiting('3.5.30'), marked('3.5.30'))))
     expect(planKind(plan)).toBe('blocked')
     expect(findingsOf(plan)).toEqual(
@@ -84,7 +84,7 @@ describe('a bootstrap without version', () => {
     await expectWording('release-begun', findingsOf(plan))
   })
 
-  it.each(['3.5.33', '3.6.14', '3.9.99'])('is not inferred if version is set to %s', (version) => {
+  it.each(['3.5.33', '3.6.14', '3.9.99'])('is not assumed if version is set to %s', (version) => {
     const { target: desired, logLines } = planned(w.freshWorld, asking(version))
     expect(desired.release).toEqual({ ...w.desired.release, version })
     expect(logLines).toEqual([])

@@ -33,7 +33,7 @@ const warningsOf = (plan: Plan): string =>
 describe.each([
   ['with', ON],
   ['without', {}],
-])('certificates, %s the input authentication', (_, input) => {
+])('the planned certificates, %s the authentication input,', (_, input) => {
   const renamed = withCertificates({ subject: [['CN', 'other']] })
 
   it.each<[string, Partial<Desired>, UsersSeen, string[]]>([
@@ -123,7 +123,7 @@ describe('a deploy that does not manage users', () => {
   })
 })
 
-describe('connected clients', () => {
+describe("the plan's warnings about connected clients", () => {
   it.each<[string, UsersSeen, boolean]>([
     ['readwrite: /b/', withApp(true), true],
     ['readwrite: /app/a/', withApp(true), true],
@@ -138,13 +138,13 @@ describe('connected clients', () => {
     ["read: '*'", withApp(true, { roles: ['root'] }), false],
     ['root: true', withApp(true), false],
     ['read: /b/', withApp(false), false],
-  ])('open watches get a warning only if read access is lost (%#: %s)', (rights, users, warns) =>
+  ])('cover open watches only if read access is lost (%#: %s)', (rights, users, warns) =>
     expect(
       /from app, but watches.*restart/.test(warningsOf(planOf(world(users), asking(`app: { ${rights} }`)))),
     ).toBe(warns),
   )
 
-  it('open watches get a warning when authentication is enabled, unless the cluster is new', () => {
+  it('cover open watches when authentication is enabled, unless the cluster is new', () => {
     expect(warningsOf(planOf(world(NOBODY), asking(APP, ON)))).toContain('watches that were opened')
     expect(warningsOf(planOf(w.freshWorld, asking(APP, ON)))).not.toContain('watches that were opened')
   })
@@ -153,7 +153,7 @@ describe('connected clients', () => {
     ['read: /app/', 'read on /app/, and loses write on /app/'],
     ['write: /app/', 'write on /app/, and loses read on /app/'],
     ['read: /app/, write: /', 'write on /, read on /app/'],
-  ])('the plan lists what is lost when readwrite becomes %s', (rights, text) =>
+  ])('list the lost permissions when readwrite becomes %s', (rights, text) =>
     expect(planLines(planOf(world(withApp(true)), asking(`app: { ${rights} }`)))).toContain(
       `  ~ change the user app: it gets ${text}`,
     ),
@@ -164,7 +164,7 @@ describe('connected clients', () => {
     ['jwt,priv-key=/a,sign-method=RS256', withApp(true), false],
     ['jwt,priv-key=/a,sign-method=RS256', seen(false), false],
     ['simple', seen(true), false],
-  ])('only JWT tokens are invalidated by a new user (%#)', (value, users, isInvalidated) => {
+  ])('say that a new user invalidates tokens only if they are JWT (%#)', (value, users, isInvalidated) => {
     const etcd = { ...w.desired.etcd, args: [{ name: 'auth-token', value }] }
     const text = planLines(planOf(world(users), asking(APP, { etcd }))).join('\n')
     expect(/clients will notice: .*tokens of all users/.test(text)).toBe(isInvalidated)

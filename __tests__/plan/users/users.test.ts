@@ -187,7 +187,7 @@ describe('the planned changes to users and authentication', () => {
   })
 })
 
-describe("the members' CN, whose permissions the JSON gateway gives to its callers", () => {
+describe("the members' certificate CN as an etcd user, whose permissions JSON gateway callers get,", () => {
   const same = withApp(true, { password: 'same' })
   const withEtcd = (more: Partial<Desired['etcd']>) => ({ ...ON, etcd: { ...w.desired.etcd, ...more } })
   const noGateway = withEtcd({ args: [{ name: 'enable-grpc-gateway', value: 'false' }] })
@@ -266,7 +266,7 @@ describe("the members' CN, whose permissions the JSON gateway gives to its calle
 })
 
 it.each(['Patroni from before', 'a gRPC client'])(
-  'the warning "%s" appears only when authentication is enabled with password users',
+  'the warning that starts with "%s" appears only when authentication is being enabled with password users',
   (start) => {
     const warns = (desired: Desired, users: UsersSeen) =>
       readyOf(planOf(world(users), desired)).warnings?.some((one) => one.startsWith(start)) === true
@@ -331,7 +331,7 @@ describe('the approval of a plan with users', () => {
   const blind = decide(asking(WITH_PASSWORD, { ...LOGIN, mode: 'plan' }), closed())
 
   it.each(['same', 'different', 'none'] as const)(
-    'made without the passwords is valid if the current password is %s',
+    "made without the passwords stays valid if the user's current password is: %s",
     (password) => {
       const deploy = () =>
         decide(asking(WITH_PASSWORD, { ...LOGIN, expectPlan: blind }), closed({ password }))
@@ -376,7 +376,7 @@ describe('a change of users', () => {
     ['users-unread', asking(APP), changed({}, { usersUnread: 'no answer within 20 s' })],
   ]
 
-  it.each(CASES)('is refused as %s', (kind, desired, observed) =>
+  it.each(CASES)('is refused with the problem kind %s', (kind, desired, observed) =>
     expect(new Set(findingsOf(planOf(observed, desired)).map((found) => found.kind))).toEqual(
       new Set([kind]),
     ),
@@ -409,7 +409,7 @@ it.each([
     'a: { readwrite: /a/ }\nb: { read: /b/ }',
     ['may use its keys', 'not read /b/etcd-deploy-trial', 'not write /b/etcd-deploy-trial'],
   ],
-])('the permission tests for the users %j', (text, expected) => {
+])('the expected read and write tests verify the permissions of the users %j', (text, expected) => {
   const users = declared(text)
   expect(
     trialsOf(users[0]!, users).map(({ isAllowed, what }) => `${isAllowed ? 'may' : 'not'} ${what}`),

@@ -23,7 +23,7 @@ const stagesOf = (words: string): readonly Stage[] =>
     return { kind, items: [{ member, act, reason: '' }] } as Stage
   })
 
-describe('units that depend on etcd', () => {
+describe('systemd units that depend on etcd', () => {
   const hosts = [{ member: 'a', service: { dependents: ['patroni.service'] } }]
 
   it.each([
@@ -36,14 +36,14 @@ describe('units that depend on etcd', () => {
     ['restore-stop:a restore-open:a verify:b', 'not started again'],
     ['remove:a retire:a', 'not started again'],
     ['shut-down:a', 'not started again'],
-  ])('are listed in the plan for the stages %s', (stages, fate) =>
+  ])('are listed in a plan with the steps %s', (stages, fate) =>
     expect(dependentEffects(stagesOf(stages), hosts)).toEqual([
       expect.stringMatching(new RegExp(`^a: patroni.service .*${fate}`)),
     ]),
   )
 
   it.each(['roll:b', 'certificates:a', 'defragment:a', 'start:a'])(
-    'are not listed in the plan for the stages %s',
+    'are not listed in a plan with the steps %s',
     (stages) => expect(dependentEffects(stagesOf(stages), hosts)).toEqual([]),
   )
 
@@ -68,7 +68,7 @@ describe('units that depend on etcd', () => {
     ['shut-down:a', [], 0],
     ['start:b', [], 0],
   ])(
-    'that stay down after %s cause a warning, unless they are recorded in %j',
+    'that stay down after the steps %s cause a warning, unless the run will start them (%j)',
     (stages, notedDependents, warnings) => {
       const service = { idleDependents: ['patroni.service'], notedDependents }
       expect(idleDependentWarnings(stagesOf(stages), [{ member: 'a', service }])).toEqual(

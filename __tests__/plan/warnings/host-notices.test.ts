@@ -9,7 +9,7 @@ import { digestFor } from '../digest.fixture.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
 
-describe('a health baseline that an earlier run has left', () => {
+describe("a host's health from before a restart, saved by an interrupted run,", () => {
   const healthBaselineFile = '/var/lib/etcd-deploy/etcd/health-before'
   const plain = running('3.6.13', '3.6.13', '3.6.13')
   const host = plain.hosts[1]!
@@ -38,7 +38,7 @@ describe('a health baseline that an earlier run has left', () => {
     ['remove roll', 0],
     ['join roll', 0],
     ['certificates defragment start', 0],
-  ])('gives the stages "%s" %i warnings', (kinds, count) => {
+  ])('causes, in a plan with the steps "%s", %i warnings', (kinds, count) => {
     const stages = kinds
       .split(' ')
       .map((kind) => ({ kind, items: [{ member: host.member, reason: '' }] }) as Stage)

@@ -79,7 +79,7 @@ describe('a patch upgrade that makes authentication stricter', () => {
   })
 })
 
-it('lists the changes of each release in the step that installs it', () => {
+it('an upgrade plan lists the behavior changes of each release in the step that installs it', () => {
   const plan = readyOf(makePlan(w.desired, running('3.4.23', '3.4.23', '3.4.23'), { now: w.now }))
   expect(stepsIn(plan).map(({ clientEffects }) => clientEffects)).toEqual([
     [expect.stringContaining('etcd_debugging_mvcc_db_total_size_in_bytes')],

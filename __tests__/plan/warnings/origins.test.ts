@@ -40,7 +40,7 @@ const planned = (asked: Desired, observed: Observed, origins?: Record<string, st
 const named = (asked: Desired, observed: Observed, origins = ALL): readonly string[] =>
   (planned(asked, observed, origins).notes ?? []).filter((note) => / comes? from | is not set$/.test(note))
 
-describe('the note on where an input came from', () => {
+describe("the plan's note on which file and line an input came from", () => {
   const { certificates } = w.desired
   it.each([
     ['version', w.desired, running('3.6.13', '3.6.13', '3.6.13')],

@@ -121,11 +121,11 @@ it.each([
   ['ignores a database far below the default quota', GIB, [], false],
   ['treats a quota of 0 as the default', 1.7 * GIB, ['--quota-backend-bytes=0'], true],
   ['ignores a database without a quota', 99 * GIB, ['--quota-backend-bytes=-1'], false],
-])('fullDatabases %s', (_, dbSize, flags, full) => {
+])('the check for nearly full databases %s', (_, dbSize, flags, full) => {
   expect(fullOf(dbSize, ...flags)).toEqual(full ? ['a'] : [])
 })
 
-it('fullDatabases uses a quota that is set by a variable', () => {
+it('the check for nearly full databases uses a quota that is set by a variable', () => {
   const text = `ETCD_QUOTA_BACKEND_BYTES=${GIB}`
   const environment = { given: [], process: [{ kind: 'process', text, hidden: false }] }
   const hosts = [{ member: 'a', process: { argv: ['etcd'] }, environment } as unknown as HostObserved]

@@ -36,7 +36,7 @@ it.each<[string, Desired]>([
   ['without a sandbox', withEtcd({ ...SAFE.etcd, hardening: false })],
   ['home directories', { ...SAFE, layout: { ...SAFE.layout, dataDir: '/home/etcd/data' } }],
 ])(
-  'the warning "%s" appears once, even if the input is omitted, until the weakness is removed',
+  'the security warning "%s" appears once, even if the input is omitted, until its cause is removed',
   (says, weak) => {
     expect(warnings(SAFE, weak)).toEqual([mentioning(...w.names, says)])
     expect(warnings(weak, { ...SAFE, leftOut: KEPT_INPUTS })).toEqual([mentioning(...w.names, says)])
@@ -44,13 +44,13 @@ it.each<[string, Desired]>([
   },
 )
 
-it('warns about a risky flag only if the members will have it after the run', () => {
+it('a plan warns about a risky flag only if the members will have it after the run', () => {
   const weak = withEtcd({ ...SAFE.etcd, args: [{ name: 'max-wals', value: '0' }] })
   expect(warnings(SAFE, weak)).toEqual([mentioning('--max-wals=0 keeps all old files')])
   expect(warnings(weak, SAFE)).toEqual([])
 })
 
-it('does not warn about metrics on loopback or with TLS', () => {
+it('a plan does not warn about metrics on loopback or with TLS', () => {
   const metricsUrls = ['https://0.0.0.0:9979', 'http://127.0.0.1:9980', 'http://[::1]:9981']
   expect(warnings(SAFE, withEtcd({ ...SAFE.etcd, metricsUrls }))).toEqual([])
 })
@@ -60,7 +60,7 @@ it.each<[string, Record<string, string>, number]>([
   ['for peers', { 'peer-auto-tls': 'true', 'cert-file': '/a.crt' }, 1],
   ['when a certificate overrides it', { 'auto-tls': 'true', 'cert-file': '/a.crt' }, 0],
   ['when it is disabled', { 'auto-tls': 'false' }, 0],
-])('has the expected warning for auto-tls %s', (_, settings, warned) => {
+])('a plan has the expected warning for auto-tls %s', (_, settings, warned) => {
   const flags = Object.entries(settings).map(([name, value]) => ({ name, value }))
   expect(settingWarnings(flags).filter((text) => text.includes('its own certificates'))).toHaveLength(warned)
 })
