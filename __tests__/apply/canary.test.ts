@@ -74,7 +74,7 @@ const begin = async (options: CanaryOptions): Promise<Canary> => {
 const puts = (member: { readonly puts: number } | undefined, count: number): Promise<void> =>
   vi.waitFor(() => expect(member?.puts ?? 0).toBeGreaterThanOrEqual(count), 10_000)
 
-describe('the write canary', () => {
+describe('the write probe that runs during a rolling restart', () => {
   it('writes one key through one member, and leaves nothing behind', async () => {
     const { endpoints, members, keys, leases, state } = cluster(3)
     const canary = await begin({ endpoints })
@@ -216,7 +216,7 @@ const played = (list: readonly Event[]): { gaps: WriteGaps; now: number; times: 
 const widest = (times: readonly number[]): number =>
   Math.max(0, ...times.slice(1).map((time, index) => time - (times[index] ?? 0)))
 
-describe("gaps between the canary's writes", () => {
+describe("gaps between the write probe's successful writes", () => {
   it('the longest gap is the maximum interval between acknowledgements, including the open interval', () => {
     fc.assert(
       fc.property(events, fc.integer({ min: 0, max: 5000 }), (list, openMs) => {
@@ -253,7 +253,7 @@ describe("gaps between the canary's writes", () => {
     expect(writeGapSoFar(gaps, 510)).toEqual({ longestMs: 500, failed: 1 })
   })
 
-  it("the longest gap of a member's turn is tracked separately, including gaps open at its start or end", () => {
+  it("the longest gap during each member's restart is tracked separately, including overlapping gaps", () => {
     let gaps = withAcknowledgedWrite(withAcknowledgedWrite(newWriteGaps(0), 500), 600)
     expect(longestGapInTurn(gaps, 650)).toBe(500)
     gaps = withAcknowledgedWrite(withTurnGapReset(gaps), 900)
@@ -269,6 +269,6 @@ it.each([
   [5, undefined, 42],
   [9, undefined, 75],
   [9, 2000, 25],
-])('with %i members and max-write-gap %s, the canary writes every %i ms', (size, maxWriteGapMs, ms) =>
+])('with %i members and max-write-gap %s, the write probe writes every %i ms', (size, maxWriteGapMs, ms) =>
   expect(canaryInterval({ members: Array(size), roll: { maxWriteGapMs } } as never)).toBe(ms),
 )

@@ -61,18 +61,18 @@ const recorded = async (
 }
 
 describe.each(Object.entries(WORLDS))(
-  'planned changes only: nothing is done outside of the stages of %s',
+  'planned changes only: applying a plan does nothing outside its steps, for %s',
   (_, world) => {
     const stages = stagesBeforeReplan(stagesOf(planRun(desired, world, { now: w.now }).plan))
 
-    it('running all stages together executes the same commands as running each stage alone', async () => {
+    it('running all steps together executes the same commands as running each step alone', async () => {
       expect(stages).not.toEqual([])
       const alone = await Promise.all(stages.map((stage) => recorded(world, () => [stage])))
       expect(await recorded(world)).toEqual(alone.flat().sort())
       expect(await recorded(world, () => [])).toEqual([])
     })
 
-    it('a stage does not touch a member that has no item in it', async () => {
+    it('a step does not touch a member that it does not list', async () => {
       for (const stage of stages) {
         // These stages pass the whole plan to the engine, not only their items.
         if (stage.kind === 'roll' || stage.kind === 'revert-leftovers') continue
@@ -87,8 +87,8 @@ describe.each(Object.entries(WORLDS))(
   },
 )
 
-describe('carryOut', () => {
-  it('calls markChanged for stages that change hosts, but not for read-only or bookkeeping stages', async () => {
+describe('applying a plan', () => {
+  it('marks the run as changed for steps that change hosts, but not for read-only or bookkeeping steps', async () => {
     const touched = async (world: Observed, kinds: readonly StageKind[]): Promise<number> => {
       let times = 0
       const markChanged = () => void times++
@@ -101,7 +101,7 @@ describe('carryOut', () => {
     expect(await touched(waiting, ['prepare', 'guard'])).toBe(0)
   })
 
-  it('removes the staged files from all hosts if a cancel prevents a stage from starting', async () => {
+  it('removes the uploaded files from all hosts if a cancel prevents a step from starting', async () => {
     const { ran, context } = hostsThat()
     const staging: Stage = { kind: 'staging', items: [{ member: w.names[0]!, parts: ['unit'], reason: '' }] }
     const reason = new Error('the run was cancelled')
@@ -111,7 +111,7 @@ describe('carryOut', () => {
     expect(ran).toEqual(w.names.map((name) => `${name}: remove the files staged for the member`))
   })
 
-  it('groups the stages into titled sections of the log', async () => {
+  it('groups the steps into titled sections of the log', async () => {
     const titles: string[] = []
     const part = <T>(title: string, work: () => Promise<T>): Promise<T> => {
       titles.push(title)

@@ -33,7 +33,7 @@ const stage = async (
   return { trials, log: said.join('\n') }
 }
 
-describe("the trial of a member's key and certificate before its restart", () => {
+describe("the test of whether etcd accepts a member's key and certificate before its restart", () => {
   it.each<[Restarted[], number]>([
     [['unit', 'process'], 0],
     [['release'], 1],
@@ -43,7 +43,7 @@ describe("the trial of a member's key and certificate before its restart", () =>
     expect((await stage(parts, [ACCEPTED])).trials).toHaveLength(times)
   })
 
-  it('uses the certificate that an earlier stage renewed, with the key on the host', async () => {
+  it('uses the certificate that an earlier step renewed, with the key on the host', async () => {
     const { trials } = await stage(
       ['release'],
       [ACCEPTED],

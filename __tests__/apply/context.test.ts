@@ -11,7 +11,7 @@ const stages: readonly Stage[] = [
   { kind: 'roll', items: [{ member: third, parts: ['unit'], reason: 'as asked' }] },
 ]
 
-describe('the engine task for a rolling change', () => {
+describe('the task that a plan hands to the rolling restart', () => {
   it('marks the members that the plan restarts and the members left unconfirmed', () => {
     const { members, act } = rollTask({ desired: w.desired, observed, plan: { stages } })
     expect(members.map(({ name, roll, unconfirmed }) => [name, roll, unconfirmed])).toEqual([
@@ -43,7 +43,7 @@ describe('the engine task for a rolling change', () => {
   })
 })
 
-it('the engine task for a renewal does not require the version observed before a rolling change', () => {
+it('a certificate renewal does not require the version that members ran before an earlier restart', () => {
   const renewals = [
     { member: first, reason: 'it is due', cutOff: true },
     { member: second, reason: 'it is due' },
@@ -56,7 +56,7 @@ it('the engine task for a renewal does not require the version observed before a
   ])
 })
 
-describe('the engine task for a membership change', () => {
+describe('the health requirements during a membership change', () => {
   const { members, release } = w.desired
   const versions = (act: 'join' | 'remove', secondRuns: string) => {
     const statuses = members.map(({ name }, at) => ({
@@ -70,10 +70,10 @@ describe('the engine task for a membership change', () => {
     return task.members.map(({ version }) => version)
   }
 
-  it('requires the common version from every member', () =>
+  it('include the common version for every member', () =>
     expect(versions('join', release.version)).toEqual(members.map(() => release.version)))
 
-  it('requires a version only from the new member during a partial upgrade or downgrade', () => {
+  it('include a version only for the new member during a partial upgrade or downgrade', () => {
     expect(versions('join', '3.7.1')).toEqual(['', '', release.version])
     expect(versions('remove', '3.7.1')).toEqual(['', '', ''])
   })

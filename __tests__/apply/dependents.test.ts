@@ -34,7 +34,7 @@ const afterFailedRun = (stateAfterStart: string) => {
   return { cluster, roll, calls }
 }
 
-describe('a dependent unit that an earlier run left down', () => {
+describe('a systemd unit that depends on etcd and that an earlier run left down', () => {
   it('blocks the next member and its hooks, and the error explains how to continue', async () => {
     const { roll, calls } = afterFailedRun('failed')
     const { message, facts } = await failureOf(roll('etcd-1', 'etcd-2'))

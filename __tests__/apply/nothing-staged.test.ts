@@ -24,7 +24,7 @@ const sites = () => {
 const { signal } = new AbortController()
 const reason = new Error('the run was cancelled')
 
-describe('staged files', () => {
+describe('files that were uploaded for a change but not yet installed', () => {
   it('are kept if the work succeeds', async () => {
     const { ran, cleanupSites } = sites()
     await clearStagedOnFailure({ cleanupSites, signal }, () => Promise.resolve())

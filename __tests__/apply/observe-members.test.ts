@@ -53,7 +53,7 @@ const withoutEtcdctl = (member: string) =>
   })
 const never = (): Promise<CommandResult> => new Promise(() => undefined)
 
-describe('observeOverSsh', () => {
+describe("polling the cluster's health over SSH", () => {
   it('asks each host for the status of its own member, and only one host for the member list', async () => {
     const hosts = names.map((name) => host(name))
     const view = await observe(hosts)
@@ -215,7 +215,7 @@ describe('observeOverSsh', () => {
       'no no no',
       undefined,
     ],
-  ])('gives the alarms %s', async (_, alarms, ready, told) => {
+  ])('using the JSON gateways, %s', async (_, alarms, ready, told) => {
     const hosts = await Promise.all(
       names.map(async (name, index) => {
         const server = createServer((_request, response) => {

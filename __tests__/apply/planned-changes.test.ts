@@ -184,7 +184,7 @@ const importsOf = (path: string): readonly string[] =>
     ([, names = '']) => names.split(',').map((name) => name.trim().split(' as ')[0] ?? ''),
   )
 
-describe('planned changes only: only stage executors use functions that write to hosts', () => {
+describe('planned changes only: only the code that applies a plan may write to hosts', () => {
   it('every function of src/host/ that runs a host command is classified in this file', () => {
     const found = files.filter((path) => path.startsWith('host/')).flatMap((path) => runningIn(textOf(path)))
     expect(found.toSorted()).toEqual([...WRITES, ...READS, ...MARKS, ...USERS_OWN].toSorted())

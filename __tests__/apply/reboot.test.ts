@@ -64,7 +64,7 @@ const rebooting = (moments: Moment[], { code = 0, timeoutMs = 60_000, cancelsAt 
   }
 }
 
-describe('a reboot', () => {
+describe('rebooting a host', () => {
   it('uses the old connection while it answers, and takes the lock again before the boot has finished', async () => {
     const { done, events } = rebooting([OLD, AWAY, BACK, BOOTING, UP])
     await done
@@ -93,11 +93,11 @@ describe('a reboot', () => {
     expect(await rebooting([BACK, rejected, UP]).failure()).toBe(rejected.facts)
   })
 
-  it('is not waited for if the host refuses it', async () => {
+  it('does not wait if the host refuses the reboot', async () => {
     const { failure, events } = rebooting([OLD], { code: 24 })
     expect([(await failure())?.why, events]).toEqual(['Operation inhibited', []])
   })
 
-  it('is not waited for after a cancel', async () =>
+  it('does not wait after a cancel', async () =>
     expect(await rebooting([AWAY], { cancelsAt: 3 }).failure()).toMatchObject({ what: 'it is rebooting' }))
 })

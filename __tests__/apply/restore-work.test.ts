@@ -5,7 +5,7 @@ import { withAllScopes } from '../../src/apply/restore-work.js'
 it.each([
   [['a', 'b'], 'open a, open b, work a+b, close a, close b, resolved'],
   [['broken', 'b'], 'open b, close b, rejected'],
-])('withAllScopes closes all scopes of %j before it settles', async (items, expected) => {
+])('a restore releases all per-host resources of %j before it returns or fails', async (items, expected) => {
   const events: string[] = []
   const scope = async (item: string, inside: (value: string) => Promise<void>): Promise<void> => {
     if (item === 'broken') throw new Error(item)

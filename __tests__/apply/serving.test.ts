@@ -25,7 +25,7 @@ const corrected = async (before: Site['openTcp'], after: Site['openTcp']): Promi
 const no = (kind: OpenFailure['kind']) => () => Promise.reject(new OpenFailure(kind, 'open failed'))
 const broken = () => Promise.reject(new Error('alert internal error'))
 
-describe('the connection check around a host correction', () => {
+describe('the connection check around a host fix that needs no restart', () => {
   it('passes if the member still accepts connections', async () => {
     const { openTcp } = await serving()
     expect(await corrected(openTcp, openTcp)).toBe(true)
@@ -34,7 +34,7 @@ describe('the connection check around a host correction', () => {
   it.each([
     ['aborts TLS handshakes', broken],
     ['no longer listens', no('refused')],
-  ])('stops the run if the member %s after the correction', async (_name, after) => {
+  ])('stops the run if the member %s after the fix', async (_name, after) => {
     const { openTcp } = await serving()
     await expect(corrected(openTcp, after)).rejects.toThrow(
       /no new connections since .*: .*; it was not restarted, and no host after it was corrected/,

@@ -31,7 +31,7 @@ it.each([
   },
 )
 
-describe('memberListEditor', () => {
+describe('changing the member list with etcdctl', () => {
   const PEER = 'https://10.0.0.4:2380'
   const row = (id: number, more = {}) => ({
     ID: id,

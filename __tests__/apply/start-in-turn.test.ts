@@ -33,7 +33,9 @@ describe('members that start together', () => {
     ['--feature-gates=A=false,InitialCorruptCheck=true', 'start wait start wait start'],
     ['--experimental-initial-corrupt-check=False', 'start start start'],
     ['--feature-gates=InitialCorruptCheck=false', 'start start start'],
-  ])('with %s: %s', async (flag, expected) => expect(await order(flag)).toBe(expected))
+  ])('with the flag %s do so in the order: %s', async (flag, expected) =>
+    expect(await order(flag)).toBe(expected),
+  )
 
   it('start one at a time if only one host has a unit with the corruption check, which the others copy', async () => {
     const onFirst = (context: ApplyContext, flag: string) => ({

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { failureOf, setUp } from './rolling.fixture.js'
 
-it('attributes a failure to the member that is unhealthy, not to the member that was about to restart', async () => {
+it('a rolling change blames the unhealthy member, not the member that was about to restart', async () => {
   const { go, run, cluster } = setUp(['good', 'good', 'good'])
   const swap = async (member: string) => {
     await run.world.swap(member)

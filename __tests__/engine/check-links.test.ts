@@ -37,7 +37,7 @@ interface Case {
   readonly missed: string
 }
 
-describe('judgeLinks', () => {
+describe('the peer connection check of a rolling change', () => {
   it.each<[string, Case]>([
     ['passes if all peer links are up', { links: 'a>bc b>ac c>ab', missed: '' }],
     ['reports a link that is down in one direction', { links: 'a>bc b>a c>ab', missed: 'b>c' }],
@@ -117,7 +117,7 @@ describe('judgeLinks', () => {
   })
 })
 
-it('the cluster health gate fails if the members cannot all reach each other', () => {
+it('the cluster health check fails if the members cannot all reach each other', () => {
   const want = { task: taskOf('3.5.30'), ids: IDS, done: NAMES, except: [] }
   expect(judgeCluster(viewWith('a>bc b>ac c>ab'), want).ok).toBe(true)
   const verdict = judgeCluster(viewWith('a>bc b>a c>ab'), want)

@@ -42,12 +42,15 @@ const rolling = (version: string) => {
 }
 
 describe('a member that crashes after its upgrade and is running again', () => {
-  it.each(['after etcd-3', 'before etcd-1'])('keeps the last member on the old minor (%s)', async (call) => {
-    const { crash, after, go, versions } = rolling('3.6.14')
-    const { facts } = await failureOf(go(after(call, crash)))
-    expect(facts).toMatchObject({ kinds: ['crashed-since-change'], member: 'etcd-2' })
-    expect(versions()).toEqual([OLD, '3.6.14', '3.6.14'])
-  })
+  it.each(['after etcd-3', 'before etcd-1'])(
+    'stops the run before the last member leaves the old minor version (crash %s)',
+    async (call) => {
+      const { crash, after, go, versions } = rolling('3.6.14')
+      const { facts } = await failureOf(go(after(call, crash)))
+      expect(facts).toMatchObject({ kinds: ['crashed-since-change'], member: 'etcd-2' })
+      expect(versions()).toEqual([OLD, '3.6.14', '3.6.14'])
+    },
+  )
 
   it('stops a patch upgrade before the next member', async () => {
     const { crash, after, go } = rolling('3.5.30')
@@ -107,7 +110,7 @@ describe('a member that crashes after its upgrade and is running again', () => {
   })
 })
 
-it('does not treat a reboot of an upgraded member as a crash', async () => {
+it('a rolling upgrade does not treat a reboot of an upgraded member as a crash', async () => {
   const { cluster, first, after, go } = rolling('3.6.14')
   const reboot = (): void => {
     switchOff(cluster, first)
@@ -117,13 +120,13 @@ it('does not treat a reboot of an upgraded member as a crash', async () => {
   expect((await go(after('after etcd-3', reboot))).rolled).toHaveLength(3)
 })
 
-it('ignores a crash on the old version', async () => {
+it('a rolling upgrade ignores a crash on the old version', async () => {
   const { crash, go } = rolling('3.6.14')
   crash()
   expect((await go({})).rolled).toHaveLength(3)
 })
 
-describe('a member that somebody has restarted, which resets the counter of systemd', () => {
+describe("an upgraded member that somebody restarted by hand, resetting systemd's restart counter,", () => {
   const restarted = (hasCrashed: NonNullable<ClusterDriver['hasCrashed']>) => {
     const { cluster, first, after, go } = rolling('3.6.14')
     const restart = (): void => {

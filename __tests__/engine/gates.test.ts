@@ -164,7 +164,7 @@ const CASES: readonly Case[] = [
   },
 ]
 
-describe('judgeCluster', () => {
+describe('the cluster health check between restarts', () => {
   it('passes a healthy cluster', () => expect(judgeCluster(viewOf(), WANT)).toEqual({ ok: true }))
 
   it('ignores the health and the rollback timer of the member being changed', () =>
@@ -243,7 +243,7 @@ const hash = (member: string, value = '1', compactRevision = '5') => ({
 })
 const cIsNewer = viewOf([memberOf('c', { status: statusOf('c', { version: '3.6.14' }) })])
 
-describe('judgeSameData', () => {
+describe("the comparison of the members' data hashes", () => {
   it.each([
     { name: 'equal hashes', view: viewOf(), hashes: [hash('a'), hash('b'), hash('c')] },
     {
@@ -270,7 +270,7 @@ describe('judgeSameData', () => {
     }))
 })
 
-describe('judgeMember', () => {
+describe('the health check of a restarted member', () => {
   const WANT: MemberRequirements = {
     name: 'b',
     clusterId: 'c1',

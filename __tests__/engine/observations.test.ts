@@ -12,8 +12,8 @@ const counted = async (members: number, hooks = false) => {
   return { looks: looks.length, asked: looks.reduce((sum, { closely = 0 }) => sum + closely, 0) }
 }
 
-describe('observations during a rolling change', () => {
-  it('have a constant number and a constant number of host queries per member, whatever the cluster size', async () => {
+describe('health polls during a rolling change', () => {
+  it('cost a constant number of polls and host queries per member, whatever the cluster size', async () => {
     const [three, five, nine] = [await counted(3), await counted(5), await counted(9)]
     const each = (name: keyof typeof three) => (five[name] - three[name]) / 2
     for (const name of ['looks', 'asked'] as const) {
@@ -35,7 +35,7 @@ describe('observations during a rolling change', () => {
     ['disarm', 600, ['observe', 'observe', 'observe']],
     ['hashKv', 0, ['arm']],
     ['hashKv', 600, ['observe']],
-  ] as const)('are reused after a call only if it was fast (%s, %i ms)', async (call, ms, next) => {
+  ] as const)('are reused after the call %s only if it was fast (%i ms)', async (call, ms, next) => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'], '3.5.30', false)
     const slowly = async (first: string, second: never) => {
       cluster.advance(ms)
@@ -112,7 +112,7 @@ describe('observations during a rolling change', () => {
       2 ** 29,
       'one by one',
     ],
-  ])('lead to hashing %s', async (_name, dbSizeInUse, pace) => {
+  ])('are followed by hashing the data %s', async (_name, dbSizeInUse, pace) => {
     const { go, run } = setUp(['good', 'good', 'good'])
     const observe: ClusterDriver['observe'] = async (closely) => {
       const view = await run.world.observe(closely)

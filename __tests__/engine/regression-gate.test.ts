@@ -35,7 +35,7 @@ const gated = (read: (host: Host, now: number) => HostReading, version?: string)
   return { cluster, run, roll, markers, warnings }
 }
 
-describe('a client port that closes during a roll', () => {
+describe('a client port that stops accepting connections during a rolling change', () => {
   it('is reopened by the rollback if the change closed it', async () => {
     const { roll, markers } = gated((host) => portReading(!isUpdated(host)))
     const { result, message } = await failureOf(roll())
@@ -46,7 +46,7 @@ describe('a client port that closes during a roll', () => {
     expect(markers.size).toBe(0)
   })
 
-  it('stops every rerun until the marker file is deleted, if the rollback does not help', async () => {
+  it('stops every rerun until its saved earlier state is deleted, if the rollback does not help', async () => {
     const { roll, markers } = gated(({ name, stops }) => portReading(name !== 'etcd-2' || stops === 0))
     expect((await failureOf(roll())).message).toMatchInlineSnapshot(
       `"etcd-2: a new problem appeared after its restart: other hosts could connect to its client port 10.0.0.2:2379 before, and now cannot (from etcd-3: no route to host); the rollback did not fix that; it was rolled back and is healthy with 3.5.16; no member was updated; not touched: etcd-1, etcd-3; allow connections to 10.0.0.2:2379 in the firewall, and save the rule so that it survives a reboot, then run again: the next run continues from here; if the new state is intended, first run on that host as root: rm /var/lib/etcd-deploy/etcd/health-before"`,
@@ -67,12 +67,12 @@ describe('a client port that closes during a roll', () => {
     expect([...markers.keys()]).toEqual(['etcd-1'])
   })
 
-  it('is rolled back before after-member', async () => {
+  it('causes a rollback, also if there is an after-member hook', async () => {
     const { roll } = gated((host) => portReading(!isUpdated(host)))
     expect((await failureOf(roll({}, { hasAfterHook: true }))).result.reverted).toBe('etcd-2')
   })
 
-  it('leaves a marker file if there is no rollback and after-member fails', async () => {
+  it('is saved in a marker file if there is no rollback and after-member fails', async () => {
     const { roll, markers } = gated(
       (host) => portReading(host.name !== 'etcd-1' || !isUpdated(host)),
       '3.6.14',
@@ -158,7 +158,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
     expect([...markers.keys()]).toEqual(['etcd-2'])
   })
 
-  it('stops each rerun of an interrupted turn until after-member reopens it', async () => {
+  it('stops each rerun of the interrupted run until after-member reopens it', async () => {
     const { start, finish, markers } = closingPorts()
     await failureOf(start(new Error('exit status 1')))
     expect((await failureOf(finish())).facts).toMatchObject(STOPPED)
@@ -168,7 +168,7 @@ describe.each(['restart', 'reboot'] as const)('a client port that closes at each
   })
 })
 
-describe('a rolling change completes', () => {
+describe('a rolling change with host health checks', () => {
   it.each<[string, (host: Host, now: number) => HostReading, string?]>([
     ['was closed before', () => portReading(false)],
     ['opens late', (host, now) => portReading(!isUpdated(host) || now > host.process!.startedAt + 8000)],
@@ -190,7 +190,7 @@ describe('a rolling change completes', () => {
     expect(markers.size).toBe(0)
   })
 
-  it('with two reads of each host, and no additional observation', async () => {
+  it('reads each host twice, and polls the cluster no more than without them', async () => {
     let reads = 0
     const { roll, run } = gated(() => portReading(++reads > 0))
     const plain = setUp(['good', 'good', 'good'], undefined, false)
@@ -203,7 +203,7 @@ describe('a rolling change completes', () => {
   })
 })
 
-describe('an error from a host health rule', () => {
+describe('an error from a host health check during a rolling change', () => {
   const withDatabase = (isLost: boolean): HostReading => {
     const unread = { ok: false, reason: 'systemd did not respond' } as const
     const lostFiles = {
@@ -222,32 +222,32 @@ describe('an error from a host health rule', () => {
     return { signals: { host: { ok: true, value } } }
   }
 
-  it('stops the roll if it is new, without a rollback that the member would not survive', async () => {
+  it('stops the run if it is new, without a rollback that the member would not survive', async () => {
     const { result, facts } = await failureOf(gated((host) => withDatabase(isUpdated(host))).roll())
     expect(result).toMatchObject({ rolled: ['etcd-2'], reverted: undefined })
     expect(facts).toMatchObject({ where: 'etcd-2', kinds: ['data-missing'] })
   })
 
-  it('stops the roll if the host could not be read before the restart', async () => {
+  it('stops the run if the host could not be read before the restart', async () => {
     const unread: HostReading = { signals: { host: { ok: false, reason: 'timeout', isUnexpected: true } } }
     const { facts } = await failureOf(gated((host) => (isUpdated(host) ? withDatabase(true) : unread)).roll())
     expect(facts).toMatchObject({ where: 'etcd-2', kinds: ['data-missing'] })
   })
 
-  it('stops the roll before after-member', async () => {
+  it('stops the run before after-member', async () => {
     const { roll } = gated((host) => withDatabase(isUpdated(host)))
     const { facts } = await failureOf(roll({ hook: failingAfter('etcd-2') }, { hasAfterHook: true }))
     expect(facts.kinds).toEqual(['data-missing'])
   })
 
-  it('does not stop the roll if it existed before, and rules that lack data are logged as skipped', async () => {
+  it('does not stop the run if it existed before, and checks that lack data are logged as skipped', async () => {
     const { roll, run } = gated(() => withDatabase(true))
     expect((await roll()).rolled).toEqual(ALL)
     expect(run.said).toContainEqual(mentioning('skipped', 'disk-full', 'systemd did not respond'))
   })
 })
 
-describe('an error from a cluster-wide health rule', () => {
+describe('an error from a cluster-wide health check during a rolling change', () => {
   /** Rolls while etcd-3 reports another raft term whenever `differs` holds for etcd-2. */
   const rollWithOtherTerm = (differs: (host: Host, now: number) => boolean) => {
     const { roll, run, cluster } = gated(() => portReading(true))
@@ -263,13 +263,13 @@ describe('an error from a cluster-wide health rule', () => {
     return roll({ observe })
   }
 
-  it('stops the roll without a rollback if it is new', async () => {
+  it('stops the run without a rollback if it is new', async () => {
     const { result, facts } = await failureOf(rollWithOtherTerm(isUpdated))
     expect(result).toMatchObject({ rolled: ['etcd-2'], reverted: undefined })
     expect(facts.kinds).toEqual(['term'])
   })
 
-  it('does not stop the roll if it existed before or is temporary', async () => {
+  it('does not stop the run if it existed before or is temporary', async () => {
     expect((await rollWithOtherTerm(() => true)).rolled).toEqual(ALL)
     const briefly = (host: Host, now: number) =>
       isUpdated(host) && now < (host.process?.startedAt ?? 0) + 8000

@@ -77,7 +77,7 @@ describe('a certificate that a killed renewal left unconfirmed', () => {
   })
 
   it.each([undefined, 'started'] as const)(
-    'is confirmed if the process started with it and is healthy (%s)',
+    'is kept if the process started with it and is healthy (state left on the host: %s)',
     async (left) => {
       const { go, did, host } = await killed(left)
       expect(await go(finishEarlier)).toEqual([])

@@ -58,7 +58,7 @@ describe('a failed health check between member restarts', () => {
   })
 })
 
-describe('verified success: the comparison of data before the first restart', () => {
+describe("verified success: the comparison of the members' data before the first restart", () => {
   it('is reported as skipped, with the unhealthy member that goes first and the reason', async () => {
     const { go, observe } = withSlowLeader((calls) => !calls.includes('restart etcd-1'))
     const said: string[] = []

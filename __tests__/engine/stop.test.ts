@@ -80,7 +80,7 @@ describe('the error of a stopped rolling change', () => {
 })
 
 it.each([{ next: 'free some space' }, retryAfter('free some space'), RETRY, RESUME])(
-  'an error advises "run again" exactly once if its next step is $next',
+  'an error says "run again" exactly once if its advice is $next',
   (step) => {
     expect(thenRunAgain(step).next.split('run again')).toHaveLength(2)
     expect(thenRunAgain(step).nextRun).toEqual({})
@@ -88,7 +88,7 @@ it.each([{ next: 'free some space' }, retryAfter('free some space'), RETRY, RESU
 )
 
 it.each([runOf('plan'), null])(
-  'causeFacts keeps the advised next run (%j) of the underlying failure',
+  'a wrapping error keeps the next run (%j) that the underlying error advises',
   (nextRun) => {
     expect(
       causeFacts(new Failure({ what: 'failed', why: 'a reason', next: 'fix it', nextRun })).nextRun,

@@ -23,11 +23,11 @@ const successor = async (
   return cluster.leader?.name
 }
 
-describe('the successor of a leader while members run different versions', () => {
+describe('the member that receives leadership while members run different versions', () => {
   const BOTH = ['etcd-2', 'etcd-3']
 
   it.each(['roll', 'restart', 'reboot', 'defragment'] as const)(
-    'runs the oldest version if the act %s changes no version',
+    'runs the oldest version if the operation (%s) changes no version',
     async (act) => {
       expect(await successor(['3.6.15', '3.5.33'], BOTH, { act })).toBe('etcd-3')
       expect(await successor(['3.5.33', '3.6.15'], BOTH, { act })).toBe('etcd-2')
@@ -35,7 +35,7 @@ describe('the successor of a leader while members run different versions', () =>
     },
   )
 
-  it('is a finished member on any version, so that the leadership moves only once', async () => {
+  it('is an already restarted member on any version, so that leadership moves only once', async () => {
     expect(await successor(['3.6.15', '3.5.33'], ['etcd-2'], { act: 'restart' })).toBe('etcd-2')
   })
 

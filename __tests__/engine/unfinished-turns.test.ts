@@ -90,13 +90,16 @@ describe('a failed after-member hook', () => {
     )
   })
 
-  it.each([true, false])('is repeated first, without another restart (own stage: %s)', async (hasStage) => {
-    const { deploy, events, markers } = upgrading()
-    await failureOf(deploy({ failing: 'after etcd-2' }))
-    await deploy({ hasStage })
-    expect(events).toEqual(['after etcd-2', ...turnOf('etcd-3'), ...turnOf('etcd-1')])
-    expect(markers.size).toBe(0)
-  })
+  it.each([true, false])(
+    'is repeated first by the next run, without another restart (as a planned step: %s)',
+    async (hasStage) => {
+      const { deploy, events, markers } = upgrading()
+      await failureOf(deploy({ failing: 'after etcd-2' }))
+      await deploy({ hasStage })
+      expect(events).toEqual(['after etcd-2', ...turnOf('etcd-3'), ...turnOf('etcd-1')])
+      expect(markers.size).toBe(0)
+    },
+  )
 
   it('is repeated without a second soak if no member is left to change', async () => {
     const { deploy, events, cluster } = upgrading()
@@ -141,7 +144,7 @@ describe('a member whose change failed or never started', () => {
     expect(facts.state).toContain('etcd-2 may still be drained')
   })
 
-  it('repeats its whole turn before the others, even if it has become the leader', async () => {
+  it('is handled first by the next run, with both hooks, even if it has become the leader', async () => {
     const { deploy, events, cluster } = upgrading()
     await failureOf(deploy({ failing: 'before etcd-2' }))
     cluster.moveLeader(cluster.hosts[1]!)
@@ -150,7 +153,7 @@ describe('a member whose change failed or never started', () => {
     expect(events.slice(0, 3)).toEqual(turnOf('etcd-2'))
   })
 
-  it('is not drained if its turn cannot be recorded', async () => {
+  it('is not drained by before-member if its progress marker file cannot be written', async () => {
     const { deploy, events } = upgrading()
     const save = () => Promise.reject(new Error('no space left on device'))
     const { message } = await failureOf(deploy({ driver: ({ turns }) => ({ turns: { ...turns, save } }) }))
@@ -161,8 +164,8 @@ describe('a member whose change failed or never started', () => {
   })
 })
 
-describe('a member that a killed run has left unconfirmed', () => {
-  it('is recorded as upgraded, and is soaked only once', async () => {
+describe('a member that a killed run upgraded but did not confirm', () => {
+  it('is recorded as upgraded, and gets only one soak time', async () => {
     const { cluster, task, run } = setUp(['good', 'good', 'good'])
     const turn = {
       member: 'etcd-2',
@@ -215,7 +218,7 @@ it.each([
   ['a patch upgrade', '3.5.30', []],
   ['a minor upgrade', '3.6.14', ['delete-turn']],
 ])(
-  '%s without hooks makes no marker file calls, except to end a soak after the confirmation',
+  '%s without hooks touches no progress marker file, except to end the last soak time',
   async (_, version, calls) => {
     expect(await upgrading(version).deploy({ hooks: false })).toEqual(calls)
   },

@@ -5,7 +5,7 @@ import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { mentioning } from '../plan/findings.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
-describe('an unexpected restart of a member before its first healthy observation', () => {
+describe('an unexpected restart of a member right after its change', () => {
   it.each([
     { act: 'defragment', during: 'defragment', engine: defragmentEngine, rules: DEFRAGMENT_RULES },
     {
@@ -14,7 +14,7 @@ describe('an unexpected restart of a member before its first healthy observation
       engine: createRenewalEngine(() => Promise.resolve()),
       rules: RENEW_RULES,
     },
-  ] as const)('stops $act at that member', async ({ act, during, engine, rules }) => {
+  ] as const)('stops the $act operation at that member', async ({ act, during, engine, rules }) => {
     const { run, task, calls } = setUp(['good', 'good', 'good'], '')
     // The second member is changed after an observation that queried no host.
     const observe: ClusterDriver['observe'] = async (closely) => {

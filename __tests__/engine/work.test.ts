@@ -15,7 +15,7 @@ const bLeads = viewOf(
   ['a', 'b', 'c'].map((name) => memberOf(name, { status: statusOf(name, { leader: 'b1' }) })),
 )
 
-describe('nextMember', () => {
+describe('the choice of the next member in a rolling change', () => {
   it.each([
     { name: 'the first follower first', done: [], rolling: ['a', 'b', 'c'], expected: 'b' },
     { name: 'the next follower after the first', done: ['b'], rolling: ['a', 'b', 'c'], expected: 'c' },
@@ -106,7 +106,7 @@ const heard = async (behaviours: readonly Behaviour[], more: Partial<ClusterDriv
 const phases = (spans: readonly PhaseSpan[], member: string): readonly string[] =>
   spans.filter((span) => span.member === member).map(({ phase, ok }) => (ok ? phase : `${phase} FAILED`))
 
-describe('the phase events of a rolling change', () => {
+describe('the progress events of a rolling change', () => {
   it('are emitted for each member and for the cluster, in chronological order', async () => {
     const { spans, phasesOf } = await heard(['good', 'good', 'good'])
     const rolled = ['arm', 'swap', 'restart', 'join', 'soak', 'confirm', 'gate after', 'after-member']

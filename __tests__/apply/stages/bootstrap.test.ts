@@ -55,7 +55,7 @@ const hosts = () => {
   })
 }
 
-it('reports a unit whose data check could not be added, even if another member fails the run', async () => {
+it('a bootstrap reports a unit whose WAL assertion could not be added, even if another member fails', async () => {
   const { said, context } = hosts()
   const items = names.map((member) => ({ member, reason: '' }))
   await expect(requireWalOnceActive(items, context)).rejects.toThrow(
@@ -64,7 +64,7 @@ it('reports a unit whose data check could not be added, even if another member f
   expect(said.join('\n')).toContain(`${first}: its unit does not yet check that the data exists: `)
 })
 
-it('adds the data check to the unit of an active member without waiting for a slow host', async () => {
+it("a bootstrap adds the WAL assertion to an active member's unit without waiting for a slow host", async () => {
   const { context, ran } = hostsThat(() => ({ stdout: 'ActiveState=active' }))
   const isGuarded = () => ran.some((line) => line.startsWith(`${first}: write`))
   const slow = (site: Site): Site => ({
@@ -78,7 +78,7 @@ it('adds the data check to the unit of an active member without waiting for a sl
   expect(ran.filter((line) => line.includes(': write'))).toHaveLength(names.length)
 })
 
-it('finishes adding the data check to the other units before it fails for a lost host', async () => {
+it('a bootstrap adds the WAL assertion to the other units before it fails for a lost host', async () => {
   const { context, ran } = hostsThat(() => ({ stdout: 'ActiveState=active' }))
   const run = (site: Site): Site['run'] =>
     site.member === first

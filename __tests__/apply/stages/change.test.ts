@@ -108,7 +108,7 @@ describe('the verification of a new certificate', () => {
 
 const found = (name: string) => `CA found on ${name}`
 
-it('caInForce returns the requested CA for updated members, and the observed CA for the others', () => {
+it('the CA in effect is the requested one for updated members, and the observed one for the others', () => {
   const [first, second, third] = w.names as [string, string, string]
   const hosts = changed({}).hosts.map((host) => ({
     ...host,
@@ -122,7 +122,7 @@ it('caInForce returns the requested CA for updated members, and the observed CA 
 const member = names[1]!
 const reason = 'the unit is not enabled'
 
-it('a host correction writes an audit entry to the journal after the change', async () => {
+it('a host fix that needs no restart writes an audit entry to the journal afterwards', async () => {
   const { ran, context } = hostsThat()
   await correctHosts([{ member, reason }], context)
   expect(ran.at(-1)).toBe(`${member}: audit: correct host: ${reason}`)
@@ -174,10 +174,10 @@ it('pruning releases does nothing after a cancel', async () => {
   expect(ran).toEqual([])
 })
 
-describe('staging a change', () => {
+describe('uploading the files for a change', () => {
   const items = names.map((member) => ({ member, parts: ['unit' as const], reason: 'unit' }))
 
-  it('checks the flags with the etcd binary before it stages anything on that host', async () => {
+  it('checks the flags with the etcd binary before it uploads anything to that host', async () => {
     const { ran, context } = hostsThat()
     await stageRestarts(items, context)
     for (const name of names) {

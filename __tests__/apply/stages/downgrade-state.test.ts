@@ -4,7 +4,7 @@ import { withDowngradeState } from '../../../src/apply/stages/downgrade.js'
 import { Failure, failureFacts } from '../../../src/failure.js'
 import * as w from '../../plan/world.js'
 
-it('names the version that undoes an unfinished downgrade', () => {
+it('the error of an unfinished downgrade gives the version that undoes it', () => {
   const from = ['3.5.33', '3.6.9', '3.6.15'].map((version, index) => ({ member: w.names[index], version }))
   const stages = [{ kind: 'end-downgrade', items: from }]
   const context = { plan: { upgrade: { from, to: '3.5.33' }, stages }, observed: w.convergedWorld }

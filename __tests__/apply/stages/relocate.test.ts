@@ -38,7 +38,7 @@ const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
   )
 }
 
-it('reports where the data is if a member does not start after a relocation', async () => {
+it('the error says where the data is if a member does not start after its data was moved', async () => {
   expect(await failureWith([['/old', '/new']])).toContain('in the old directory, but it does not serve')
   const failure = await failureWith([])
   expect(failure).toContain('its data was not moved')
